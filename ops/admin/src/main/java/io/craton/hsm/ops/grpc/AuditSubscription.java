@@ -4,17 +4,17 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
-import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.formats.log.AuditLogException;
 import io.craton.hsm.formats.log.Follower;
 import io.craton.hsm.formats.record.AuditRecord;
+import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.grpc.v1.Entry;
 import io.craton.hsm.ops.http.CallerGate.Decision;
 import io.craton.hsm.ops.http.RouteCaller.UnauthenticatedCaller;
 import io.craton.hsm.ops.http.SessionGate;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.audit.RecordEntry;
 import io.grpc.Status;
 import java.io.IOException;
@@ -50,7 +50,7 @@ final class AuditSubscription {
     }
 
     /** @param after start after the record with this number; if absent, start with the next new record */
-    record Begin(@Nullable Long after) implements Route.OnRecord {}
+    record Begin(@Nullable Long after) implements OnRecord {}
 
     record Begun(long after) {}
 
@@ -62,11 +62,12 @@ final class AuditSubscription {
                 call -> begin(node, call.request().after()));
     }
 
-    private static RouteResult<Begun> begin(NodeAccess node, @Nullable Long after) {
+    private static Begun begin(NodeAccess node, @Nullable Long after) {
         long last = node.audit().files().last();
-        return after != null && (after < 0 || after > last)
-                ? RouteResult.refused(ProblemKind.CONFLICT, "The log of this node ends with record " + last + ".")
-                : RouteResult.of(new Begun(after == null ? last : after));
+        if (after != null && (after < 0 || after > last)) {
+            throw Refusal.conflict("The log of this node ends with record " + last + ".");
+        }
+        return new Begun(after == null ? last : after);
     }
 
     void sendTo(ResponseStream<Entry> out, Duration longest) throws IOException {

@@ -243,8 +243,8 @@ final class Dispatcher {
 
     private static <R> ApiResponse written(Route<?, R> route, RouteResult<R> answer, String id) {
         return switch (answer) {
-            case RouteResult.Value<R>(R value) -> json(route.status(), value);
-            case RouteResult.WithStatus<R>(int status, R value) -> json(status, value);
+            case RouteResult.Value<R>(R value) ->
+                json(value instanceof Route.WithStatus own ? own.status() : route.status(), value);
             case RouteResult.Refused<R>(Problem problem) -> problem(problem, id);
             case RouteResult.Pending<R>(PendingApproval approval) -> json(PendingApproval.STATUS, approval);
             case RouteResult.Approved<R> approved -> written(route, approved.answer(), id);

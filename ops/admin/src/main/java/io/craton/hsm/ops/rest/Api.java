@@ -2,15 +2,14 @@ package io.craton.hsm.ops.rest;
 
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.admin.TrafficHistory;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.backup.TokenBackupFiles;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
 import io.craton.hsm.ops.route.Access;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Nothing;
 import io.craton.hsm.ops.route.Route.Text;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.TokenSessions;
 import io.craton.hsm.ops.route.UnknownOutcome;
 import io.craton.hsm.ops.route.application.ApplicationResource;
@@ -151,7 +150,7 @@ public final class Api {
                 openMetrics ? Access.Open.OPEN : Access.of(AdminOperation.METRICS_READ),
                 Nothing.class,
                 Text.class,
-                _ -> RouteResult.of(metrics.get()),
+                _ -> metrics.get(),
                 200));
         List<Route<?, ?>> documented = new ArrayList<>(routes);
         documented.add(document(""));
@@ -162,9 +161,6 @@ public final class Api {
 
     private static Route<Nothing, Text> document(String text) {
         return new Route<>(
-                AdminOperation.API_DESCRIBE,
-                Nothing.class,
-                Text.class,
-                _ -> RouteResult.of(new Text("application/json", text)));
+                AdminOperation.API_DESCRIBE, Nothing.class, Text.class, _ -> new Text("application/json", text));
     }
 }

@@ -1,12 +1,11 @@
 package io.craton.hsm.ops.rest;
 
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.keyring.unseal.UnsealService;
 import io.craton.hsm.ops.route.Access;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Nothing;
 import io.craton.hsm.ops.route.Route.Text;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.cluster.HealthResource.Health;
 import io.craton.hsm.ops.route.cluster.UnsealResource;
 import java.util.ArrayList;
@@ -35,7 +34,7 @@ public final class SealedApi {
                 .<Route<?, ?>>map(operation -> new Route<>(operation, Nothing.class, Health.class, _ -> {
                     boolean ok =
                             operation == AdminOperation.HEALTH_LIVE || operation == AdminOperation.HEALTH_SAFE_TO_STOP;
-                    return new RouteResult.WithStatus<>(ok ? 200 : 503, new Health(ok, "sealed: " + waitingFor.get()));
+                    return new Health(ok, "sealed: " + waitingFor.get());
                 }))
                 .toList();
     }
@@ -48,7 +47,7 @@ public final class SealedApi {
                 Access.Open.OPEN,
                 Nothing.class,
                 Text.class,
-                _ -> RouteResult.of(new Text("text/plain; version=0.0.4; charset=utf-8", METRICS)),
+                _ -> new Text("text/plain; version=0.0.4; charset=utf-8", METRICS),
                 200));
         return List.copyOf(routes);
     }

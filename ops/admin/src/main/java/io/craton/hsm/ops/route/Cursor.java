@@ -45,10 +45,6 @@ public final class Cursor {
         return limit >= 1 && limit <= MAX_LIMIT ? Optional.of(limit) : Optional.empty();
     }
 
-    public static <R> RouteResult<R> refused() {
-        return new RouteResult.Refused<>(Problem.of(invalid()));
-    }
-
     public static Refusal invalid() {
         return Refusal.malformed("The cursor is invalid, or the limit is not between 1 and " + MAX_LIMIT + ".");
     }

@@ -1,6 +1,8 @@
 package io.craton.hsm.ops.route;
 
-import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.NotCached;
+import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.backup.BackupStore;
 import java.util.Base64;
 
@@ -10,15 +12,16 @@ import java.util.Base64;
  * @param data base64
  * @param last whether the file ends here; otherwise, request the offset after this part
  */
-public record FilePart(String data, boolean last) implements Route.NotCached {
+public record FilePart(String data, boolean last) implements NotCached {
     /** @param offset in bytes */
-    public record From(Long offset) implements Route.OnRecord {
+    public record From(Long offset) implements OnRecord {
         private static final long MAX_OFFSET = 1L << 50;
 
-        public RouteResult<Long> checked() {
-            return offset >= 0 && offset <= MAX_OFFSET
-                    ? RouteResult.of(offset)
-                    : RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "The offset is out of range.");
+        public long checked() {
+            if (offset < 0 || offset > MAX_OFFSET) {
+                throw Refusal.malformed("The offset is out of range.");
+            }
+            return offset;
         }
     }
 

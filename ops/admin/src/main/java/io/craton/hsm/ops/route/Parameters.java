@@ -2,6 +2,7 @@ package io.craton.hsm.ops.route;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
@@ -19,6 +20,11 @@ public final class Parameters {
         return text.matches("\\d{1,3}") && Integer.parseInt(text) < SlotId.MAX_SLOTS
                 ? Optional.of(new SlotId(Integer.parseInt(text)))
                 : Optional.empty();
+    }
+
+    /** The path variable {@code slot}. Throws a {@link Refusal} if it is not the number of a slot. */
+    public static SlotId slot(ApiCall<?> call) {
+        return slot(call.parameter("slot")).orElseThrow(() -> noSuch("slot"));
     }
 
     public static Optional<ApplicationId> application(String text) {
@@ -43,7 +49,7 @@ public final class Parameters {
         }
     }
 
-    public static <R> RouteResult<R> noSuch(String what) {
-        return RouteResult.refused(ProblemKind.NOT_FOUND, "There is no such " + what + ".");
+    public static Refusal noSuch(String what) {
+        return new Refusal(ProblemKind.NOT_FOUND, "There is no such " + what + ".");
     }
 }

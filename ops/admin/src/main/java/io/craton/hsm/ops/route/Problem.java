@@ -37,17 +37,6 @@ public record Problem(
         return new Problem(typeOf(kind), kind.title(), status(kind), detail, null, null);
     }
 
-    /** The problem for a token's fault. */
-    public static Problem of(Fault fault) {
-        return of(fault, FaultText.of(fault));
-    }
-
-    /** The problem for a token's fault, with a more specific message. */
-    public static Problem of(Fault fault, String detail) {
-        ProblemKind kind = ProblemKind.of(fault);
-        return new Problem(typeOf(kind), kind.title(), status(kind), detail, null, fault.name());
-    }
-
     /** The problem for a thrown refusal. */
     public static Problem of(Refusal refusal) {
         ProblemKind kind = refusal.kind();

@@ -98,15 +98,10 @@ public record RequestText(String shown, List<Pin> secrets) {
         Map<String, Object> fields = new LinkedHashMap<>();
         for (RecordComponent component : request.getClass().getRecordComponents()) {
             Object value = value(component, request);
-            if (value != null
-                    && !(component.isAnnotationPresent(Route.Unrecorded.class)
-                            || component.isAnnotationPresent(Unrecorded.class))) {
+            if (value != null && !component.isAnnotationPresent(Unrecorded.class)) {
                 fields.put(
                         component.getName(),
-                        (component.isAnnotationPresent(Route.Digested.class)
-                                        || component.isAnnotationPresent(Digested.class))
-                                ? CHECKSUM + digest(value)
-                                : value);
+                        component.isAnnotationPresent(Digested.class) ? CHECKSUM + digest(value) : value);
             }
         }
         return fields;

@@ -32,18 +32,17 @@ public final class RouteAudit {
     /** Calls the route's handler. Open routes are not audited here; the sign-in service writes its own records. */
     public <Q extends Record, R> RouteResult<R> handle(Route<Q, R> route, ApiCall<Q> call) {
         if (call.operator().isEmpty() || !isAudited(route)) {
-            return route.handler().handle(call);
+            return route.handle(call);
         }
         Actor.Person person = call.principal().person();
         if (!trail.isWritable()) {
-            return RouteResult.refused(
-                    ProblemKind.UNAVAILABLE, "This node cannot write its audit log. Use another node.");
+            return notWritable("Use another node.");
         }
         Act act = withToken(act(route, call), call);
         UnknownOutcome unknown = new UnknownOutcome();
         RouteResult<R> answer;
         try {
-            answer = unknown.during(() -> route.handler().handle(call));
+            answer = unknown.during(() -> route.handle(call));
         } catch (RuntimeException e) {
             // The change may have been made despite the exception.
             trail.refused(person, act, ProblemKind.DEFECT.name(), call.requestId());
@@ -57,11 +56,12 @@ public final class RouteAudit {
                     .ifPresent(check -> LATE_OUTCOMES.follow(
                             call.requestId(), check, result -> trail.write(person, late, result, call.requestId())));
         }
-        return isRecorded
-                ? answer
-                : RouteResult.refused(
-                        ProblemKind.UNAVAILABLE,
-                        "This node cannot write its audit log. The change may have been made; check on another node.");
+        return isRecorded ? answer : notWritable("The change may have been made; check on another node.");
+    }
+
+    private static <R> RouteResult<R> notWritable(String advice) {
+        return new RouteResult.Refused<>(
+                Problem.of(ProblemKind.UNAVAILABLE, "This node cannot write its audit log. " + advice));
     }
 
     /** Records that an operator was denied permission for a route. */
@@ -109,8 +109,6 @@ public final class RouteAudit {
     private static String result(RouteResult<?> answer) {
         return switch (answer) {
             case RouteResult.Value<?> _ -> AuditEntry.SUCCESS;
-            case RouteResult.WithStatus<?>(int status, Object _) ->
-                status < 300 ? AuditEntry.SUCCESS : "HTTP " + status;
             case RouteResult.Refused<?>(Problem problem) -> reason(problem);
             case RouteResult.Pending<?> _ -> "APPROVAL_PENDING";
             case RouteResult.Approved<?> approved -> result(approved.answer());
@@ -140,7 +138,7 @@ public final class RouteAudit {
                 List.of(Act.detail("approval", pending.approval()), Act.detail("change", pending.description()));
             case RouteResult.Approved<?> approved ->
                 List.of(Act.detail("approval", approved.approval()), Act.detail("approvedBy", approved.by()));
-            case RouteResult.Value<?> _, RouteResult.WithStatus<?> _, RouteResult.Refused<?> _ -> List.of();
+            case RouteResult.Value<?> _, RouteResult.Refused<?> _ -> List.of();
         };
     }
 

@@ -5,26 +5,26 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.ops.operators.OperatorSignInService;
-import java.util.function.Function;
+import java.util.Optional;
 
-/** Calls a service of the node, or returns status 503 while the node starts or rejoins the cluster. */
+/** The services of the node. Each method throws a {@link Refusal} while the node starts or rejoins the cluster. */
 public final class ServingNode {
     private ServingNode() {}
 
-    public static <R> RouteResult<R> admin(NodeAccess node, Function<AdminService, RouteResult<R>> next) {
-        return node.admin().map(next).orElseGet(ServingNode::unavailable);
+    public static AdminService admin(NodeAccess node) {
+        return require(node.admin());
     }
 
-    public static <R> RouteResult<R> hsm(NodeAccess node, Function<HsmService, RouteResult<R>> next) {
-        return node.hsm().map(next).orElseGet(ServingNode::unavailable);
+    public static HsmService hsm(NodeAccess node) {
+        return require(node.hsm());
     }
 
-    public static <R> RouteResult<R> signIn(NodeAccess node, Function<OperatorSignInService, RouteResult<R>> next) {
-        return node.operators().map(next).orElseGet(ServingNode::unavailable);
+    public static OperatorSignInService signIn(NodeAccess node) {
+        return require(node.operators());
     }
 
-    public static <R> RouteResult<R> unavailable() {
-        return new RouteResult.Refused<>(Problem.of(starting()));
+    public static <T> T require(Optional<T> service) {
+        return service.orElseThrow(ServingNode::starting);
     }
 
     public static Refusal starting() {

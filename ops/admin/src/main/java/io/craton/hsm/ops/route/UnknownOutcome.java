@@ -4,9 +4,10 @@ import io.craton.hsm.actors.agreed.OutcomeCheck;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,13 +33,17 @@ public final class UnknownOutcome {
     /**
      * Says how to tell afterwards whether the call's change was made. Call this just before the change is sent.
      *
-     * @param isMade reads the state; it gets the call with a new deadline and with wiped secrets
+     * @param isMade reads the state; it gets the call with a new deadline and with wiped secrets, and throws a
+     *     {@link Refusal} if it cannot tell yet
      */
-    public static <Q> void checkBy(ApiCall<Q> call, Function<ApiCall<Q>, RouteResult<Boolean>> isMade) {
-        expect(() -> isMade.apply(call.withDeadline(System.nanoTime() + CHECK_TIMEOUT.toNanos()))
-                        instanceof RouteResult.Value<Boolean>(Boolean made)
-                ? Optional.of(made)
-                : Optional.empty());
+    public static <Q> void checkBy(ApiCall<Q> call, Predicate<ApiCall<Q>> isMade) {
+        expect(() -> {
+            try {
+                return Optional.of(isMade.test(call.withDeadline(System.nanoTime() + CHECK_TIMEOUT.toNanos())));
+            } catch (Refusal e) {
+                return Optional.empty();
+            }
+        });
     }
 
     private static void expect(OutcomeCheck check) {
@@ -55,9 +60,8 @@ public final class UnknownOutcome {
         }
         return route.handledBy(call -> reported(
                 isOneAgreedChange(route.operation())
-                        ? OutcomeCheck.collect(
-                                UnknownOutcome::expect, () -> route.handler().handle(call))
-                        : route.handler().handle(call),
+                        ? OutcomeCheck.collect(UnknownOutcome::expect, () -> route.handle(call))
+                        : route.handle(call),
                 call));
     }
 
@@ -72,7 +76,7 @@ public final class UnknownOutcome {
     private static <R> RouteResult<R> reported(RouteResult<R> result, ApiCall<?> call) {
         if (!(result instanceof RouteResult.Refused<R>(Problem problem))
                 || !problem.kind().equals(ProblemKind.UNAVAILABLE.name())
-                || result.equals(ServingNode.unavailable())) {
+                || problem.equals(Problem.of(ServingNode.starting()))) {
             return result;
         }
         boolean isFollowed = OF_CALL.isBound() && OF_CALL.get().check != null;

@@ -51,39 +51,39 @@ class DispatcherTest {
     private final MemoryTrail trail = new MemoryTrail();
     private final Dispatcher dispatcher = new Dispatcher((_, _) -> caller, trail.operators());
 
-    private final Route<Order, Receipt> order =
+    private final Route<Order, Receipt> plainOrder =
             new Route<>(AdminOperation.TOKEN_INIT, Order.class, Receipt.class, call -> {
                 lastPin = call.request().pin();
-                if (call.request().name().equals("refused")) {
-                    return RouteResult.of(Outcome.<Receipt>refused(Fault.PIN_LOCKED), receipt -> receipt);
-                }
-                if (call.request().name().equals("waits")) {
-                    return new RouteResult.Pending<>(
+                return switch (call.request().name()) {
+                    case "refused" -> Refusal.valueOf(Outcome.<Receipt>refused(Fault.PIN_LOCKED));
+                    case "thrown" -> throw Refusal.of(Fault.PIN_LOCKED);
+                    case "defect" -> throw new IllegalStateException("secret detail");
+                    default ->
+                        new Receipt(
+                                carriedOut.incrementAndGet(),
+                                call.parameter("id") + call.request().name());
+                };
+            });
+
+    private final Route<Order, Receipt> order =
+            plainOrder.handledBy(call -> switch (call.request().name()) {
+                case "waits" ->
+                    new RouteResult.Pending<>(
                             new PendingApproval("a1", "Drain", 2, carriedOut.get(), "2026-12-21T10:00:00Z", "Wait."));
-                }
-                if (call.request().name().equals("approved")) {
-                    return new RouteResult.Approved<>(
-                            RouteResult.of(new Receipt(carriedOut.incrementAndGet(), "")),
+                case "approved" ->
+                    new RouteResult.Approved<>(
+                            new RouteResult.Value<>(new Receipt(carriedOut.incrementAndGet(), "")),
                             "a1",
                             List.of(new OperatorId("ldap", "bob")));
-                }
-                if (call.request().name().equals("thrown")) {
-                    throw Refusal.of(Fault.PIN_LOCKED);
-                }
-                if (call.request().name().equals("defect")) {
-                    throw new IllegalStateException("secret detail");
-                }
-                return RouteResult.of(new Receipt(
-                        carriedOut.incrementAndGet(),
-                        call.parameter("id") + call.request().name()));
+                default -> plainOrder.handle(call);
             });
 
     private final Route<Query, Receipt> query = new Route<>(
             AdminOperation.TOKEN_LIST,
             Query.class,
             Receipt.class,
-            call -> RouteResult.of(new Receipt(
-                    call.request().limit() == null ? -1 : call.request().limit(), "")));
+            call -> new Receipt(
+                    call.request().limit() == null ? -1 : call.request().limit(), ""));
 
     @Test
     void executesPermittedOperations() throws IOException {
@@ -292,11 +292,8 @@ class DispatcherTest {
 
     @Test
     void readsAFormIfARouteTakesOneAndPassesOverWhatItDoesNotName() throws IOException {
-        Route<Told, Told> form = new Route<>(
-                AdminOperation.SIGN_IN_BACK_CHANNEL_LOGOUT,
-                Told.class,
-                Told.class,
-                call -> RouteResult.of(call.request()));
+        Route<Told, Told> form =
+                new Route<>(AdminOperation.SIGN_IN_BACK_CHANNEL_LOGOUT, Told.class, Told.class, call -> call.request());
         String type = "application/x-www-form-urlencoded; charset=utf-8";
         ApiResponse answer = dispatcher.serve(form, request("other=1&word=a%20b+c&other=2", type, null));
         assertThat(json(answer).get("word").asText()).isEqualTo("a b c");

@@ -11,7 +11,6 @@ import io.craton.hsm.ops.audit.MemoryTrail;
 import io.craton.hsm.ops.http.CallerGate.Decision;
 import io.craton.hsm.ops.listener.ListenerSettings;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.RouteResult;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -49,8 +48,8 @@ class HeldConnectionsTest {
     void start() throws IOException {
         TlsFiles files = TestAuthority.create(directory, "ca").issue("n1");
         tls = TestAuthority.foreign(files);
-        Route<Said, Said> echo = new Route<>(
-                AdminOperation.SIGN_IN_PASSWORD, Said.class, Said.class, call -> RouteResult.of(call.request()));
+        Route<Said, Said> echo =
+                new Route<>(AdminOperation.SIGN_IN_PASSWORD, Said.class, Said.class, call -> call.request());
 
         listener = ApiListener.start(
                 "test",

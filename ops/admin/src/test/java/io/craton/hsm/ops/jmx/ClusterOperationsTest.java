@@ -12,6 +12,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
+import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.audit.MemoryTrail;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.metrics.GeneratedSection;
@@ -188,8 +189,8 @@ class ClusterOperationsTest {
     void doesNotReportAPendingApprovalAsSuccess() {
         PendingApproval pending =
                 new PendingApproval("00ff", "Drain", 2, 0, "tomorrow", "Request 00ff needs approval.");
-        routes = List.of(new Route<Removal, Route.Done>(
-                AdminOperation.NODE_REMOVE, Removal.class, Route.Done.class, _ -> new RouteResult.Pending<>(pending)));
+        routes = List.of(new Route<Removal, Done>(AdminOperation.NODE_REMOVE, Removal.class, Done.class, _ -> Done.DONE)
+                .handledBy(_ -> new RouteResult.Pending<>(pending)));
 
         assertThatThrownBy(() -> as(Role.CLUSTER_ADMIN).removeNode("n2", true))
                 .isInstanceOf(IllegalStateException.class)

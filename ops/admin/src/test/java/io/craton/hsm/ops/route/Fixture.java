@@ -162,7 +162,6 @@ public final class Fixture implements NodeAccess, AutoCloseable {
             parameters.put(variables[i], variables[i + 1]);
         }
         return ((Route<Q, R>) route)
-                .handler()
                 .handle(new ApiCall<>(
                         "0123",
                         "192.0.2.1",
@@ -179,7 +178,6 @@ public final class Fixture implements NodeAccess, AutoCloseable {
     public static <T> T value(RouteResult<?> answer, Class<T> type) {
         return switch (answer) {
             case RouteResult.Value<?>(Object value) -> type.cast(value);
-            case RouteResult.WithStatus<?>(int _, Object value) -> type.cast(value);
             case RouteResult.Refused<?>(Problem problem) -> throw new AssertionError("refused: " + problem);
             case RouteResult.Pending<?>(PendingApproval approval) -> throw new AssertionError("not done: " + approval);
             case RouteResult.Approved<?> approved -> value(approved.answer(), type);

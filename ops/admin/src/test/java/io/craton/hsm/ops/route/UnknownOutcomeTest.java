@@ -88,15 +88,14 @@ class UnknownOutcomeTest {
                     .orElseThrow();
             UnknownOutcome unknown = new UnknownOutcome();
 
-            var _ = unknown.during(() -> route.handler()
-                    .handle(new ApiCall<>(
-                            "0123",
-                            "192.0.2.1",
-                            List.of(),
-                            Optional.of(OLGA),
-                            path,
-                            new StateRequest("test"),
-                            System.nanoTime() + PATIENCE.toNanos())));
+            var _ = unknown.during(() -> route.handle(new ApiCall<>(
+                    "0123",
+                    "192.0.2.1",
+                    List.of(),
+                    Optional.of(OLGA),
+                    path,
+                    new StateRequest("test"),
+                    System.nanoTime() + PATIENCE.toNanos())));
 
             await().atMost(PATIENCE)
                     .until(() -> unknown.check().orElseThrow().isMade().orElse(false));

@@ -1,13 +1,12 @@
 package io.craton.hsm.ops.route.application;
 
-import static io.craton.hsm.ops.route.token.SlotResource.inSlot;
-
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.view.ApplicationView;
 import io.craton.hsm.actors.view.Page;
 import io.craton.hsm.actors.view.SessionEntry;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.Caller;
@@ -15,14 +14,13 @@ import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.Cursor;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Nothing;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import io.craton.hsm.ops.route.application.ProcessEviction.Evicted;
 import io.craton.hsm.ops.route.token.TokenWords;
@@ -30,7 +28,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -89,24 +86,22 @@ public final class ApplicationResource {
                         AdminOperation.APPLICATION_LIST,
                         PageRequest.class,
                         Applications.class,
-                        call -> inSlot(call, slot -> ServingNode.admin(access, admin -> list(admin, slot, call)))),
+                        call -> list(Parameters.slot(call), ServingNode.admin(access), call)),
                 new Route<>(
                                 AdminOperation.APPLICATION_EVICT,
                                 Nothing.class,
                                 Evicted.class,
-                                call -> eviction(call, eviction -> ServingNode.hsm(access, eviction::evict)))
-                        .describedBy(call -> eviction(
+                                call -> eviction(call).evict(ServingNode.hsm(access)))
+                        .describedBy(call -> TokenWords.describe(
+                                access,
                                 call,
-                                eviction -> TokenWords.describe(
-                                        access,
-                                        call,
-                                        token -> "Close all sessions of " + eviction.target() + " with " + token.name()
-                                                + " and log it out"))),
+                                token -> "Close all sessions of "
+                                        + eviction(call).target() + " with " + token.name() + " and log it out")),
                 new Route<>(
                         AdminOperation.SESSION_LIST,
                         SessionPageRequest.class,
                         Sessions.class,
-                        call -> inSlot(call, slot -> ServingNode.admin(access, admin -> sessions(admin, slot, call)))),
+                        call -> sessions(Parameters.slot(call), ServingNode.admin(access), call)),
                 new Route<>(AdminOperation.SESSION_CLOSE, Nothing.class, Evicted.class, this::close)
                         .describedBy(this::describeClosing));
     }
@@ -133,34 +128,30 @@ public final class ApplicationResource {
                 .orElse(null);
     }
 
-    private <R> RouteResult<R> eviction(ApiCall<Nothing> call, Function<ProcessEviction, RouteResult<R>> next) {
-        return inSlot(
-                call,
-                slot -> ServingNode.admin(access, admin -> next.apply(new ProcessEviction(access, admin, slot, call))));
+    private ProcessEviction eviction(ApiCall<Nothing> call) {
+        SlotId slot = Parameters.slot(call);
+        return new ProcessEviction(access, ServingNode.admin(access), slot, call);
     }
 
-    private <R> RouteResult<R> ofSession(
-            ApiCall<Nothing> call, BiFunction<ProcessEviction, SessionHandle, RouteResult<R>> next) {
-        return inSlot(
-                call,
-                slot -> Parameters.session(call.parameter("session"))
-                        .filter(handle -> handle.slot().equals(slot))
-                        .map(session -> eviction(call, eviction -> next.apply(eviction, session)))
-                        .orElseGet(() -> Parameters.noSuch("session")));
+    private static SessionHandle session(ApiCall<Nothing> call) {
+        SlotId slot = Parameters.slot(call);
+        return Parameters.session(call.parameter("session"))
+                .filter(handle -> handle.slot().equals(slot))
+                .orElseThrow(() -> Parameters.noSuch("session"));
     }
 
-    private RouteResult<Evicted> close(ApiCall<Nothing> call) {
-        return ofSession(call, (eviction, session) -> ServingNode.hsm(access, hsm -> eviction.close(hsm, session)));
+    private Evicted close(ApiCall<Nothing> call) {
+        SessionHandle session = session(call);
+        return eviction(call).close(ServingNode.hsm(access), session);
     }
 
-    private RouteResult<ChangeSummary> describeClosing(ApiCall<Nothing> call) {
-        return ofSession(
+    private ChangeSummary describeClosing(ApiCall<Nothing> call) {
+        SessionHandle session = session(call);
+        return TokenWords.describe(
+                access,
                 call,
-                (eviction, session) -> TokenWords.describe(
-                        access,
-                        call,
-                        token -> "Close session " + ChangeSummary.quote(call.parameter("session"))
-                                + eviction.owner(session) + " of " + token.name() + ": destroys its session objects"));
+                token -> "Close session " + ChangeSummary.quote(call.parameter("session"))
+                        + eviction(call).owner(session) + " of " + token.name() + ": destroys its session objects");
     }
 
     static @Nullable String label(Optional<Role> login) {
@@ -171,17 +162,14 @@ public final class ApplicationResource {
                 .orElse(null);
     }
 
-    private RouteResult<Applications> list(AdminService admin, SlotId slot, ApiCall<PageRequest> call) {
-        Optional<Optional<ApplicationId>> after = Cursor.position(
-                call.request().cursor(),
-                Optional.empty(),
-                text -> Optional.of(Parameters.application(text).orElseThrow(IllegalArgumentException::new)));
-        Optional<Integer> limit = Cursor.limit(call.request().limit());
-        if (after.isEmpty() || limit.isEmpty()) {
-            return Cursor.refused();
-        }
-        return RouteResult.of(
-                admin.applications(slot, after.get(), limit.get(), call.deadlineNanos()), this::applications);
+    private Applications list(SlotId slot, AdminService admin, ApiCall<PageRequest> call) {
+        Optional<ApplicationId> after = Cursor.<Optional<ApplicationId>>position(
+                        call.request().cursor(),
+                        Optional.empty(),
+                        text -> Optional.of(Parameters.application(text).orElseThrow(IllegalArgumentException::new)))
+                .orElseThrow(Cursor::invalid);
+        int limit = Cursor.limit(call.request().limit()).orElseThrow(Cursor::invalid);
+        return applications(Refusal.valueOf(admin.applications(slot, after, limit, call.deadlineNanos())));
     }
 
     private Applications applications(Page<ApplicationView> page) {
@@ -204,24 +192,16 @@ public final class ApplicationResource {
                         : Cursor.of(page.entries().getLast().application().toString()));
     }
 
-    private RouteResult<Sessions> sessions(AdminService admin, SlotId slot, ApiCall<SessionPageRequest> call) {
-        Optional<SessionHandle> after = Cursor.position(
-                call.request().cursor(),
-                new SessionHandle(0),
-                text -> Parameters.session(text).orElseThrow(IllegalArgumentException::new));
-        Optional<Integer> limit = Cursor.limit(call.request().limit());
-        if (after.isEmpty() || limit.isEmpty()) {
-            return Cursor.refused();
-        }
-        Optional<ApplicationId> application = Optional.empty();
-        if (call.request().application() != null) {
-            application = Parameters.application(call.request().application());
-            if (application.isEmpty()) {
-                return Parameters.noSuch("application");
-            }
-        }
-        return RouteResult.of(
-                admin.sessions(slot, application, after.get(), limit.get(), call.deadlineNanos()), this::sessions);
+    private Sessions sessions(SlotId slot, AdminService admin, ApiCall<SessionPageRequest> call) {
+        SessionHandle after = Cursor.position(
+                        call.request().cursor(),
+                        new SessionHandle(0),
+                        text -> Parameters.session(text).orElseThrow(IllegalArgumentException::new))
+                .orElseThrow(Cursor::invalid);
+        int limit = Cursor.limit(call.request().limit()).orElseThrow(Cursor::invalid);
+        Optional<ApplicationId> application = Optional.ofNullable(call.request().application())
+                .map(id -> Parameters.application(id).orElseThrow(() -> Parameters.noSuch("application")));
+        return sessions(Refusal.valueOf(admin.sessions(slot, application, after, limit, call.deadlineNanos())));
     }
 
     private Sessions sessions(Page<SessionEntry> page) {

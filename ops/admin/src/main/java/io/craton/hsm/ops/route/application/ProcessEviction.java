@@ -4,23 +4,21 @@ import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.view.ApplicationView;
 import io.craton.hsm.actors.view.Page;
 import io.craton.hsm.core.Printable;
-import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.ops.api.ResultOnRecord;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.Cursor;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
 import io.craton.hsm.ops.route.Parameters;
-import io.craton.hsm.ops.route.Problem;
-import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.RouteResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +35,7 @@ final class ProcessEviction {
      * @param name their application or operator; empty if no answering node knows it
      * @param from their addresses or local users
      */
-    record Evicted(String name, String from, int processes) implements Route.ResultOnRecord {}
+    record Evicted(String name, String from, int processes) implements ResultOnRecord {}
 
     private final NodeAccess access;
     private final AdminService admin;
@@ -52,26 +50,22 @@ final class ProcessEviction {
     }
 
     /** Evicts the process with the ID in the path, or all processes with that name. */
-    RouteResult<Evicted> evict(HsmService hsm) {
-        return withSelected(processes -> {
-            Evicted evicted = describe(processes);
-            OperatorApplication operator =
-                    new OperatorApplication(hsm, call.caller().id());
-            Outcome<Outcome.Unit> outcome = Outcome.OK;
-            for (ApplicationId process : processes) {
-                outcome = outcome.flatMap(
-                        _ -> admin.evictApplication(slot, process, operator.request(), call.deadlineNanos()));
-            }
-            return RouteResult.of(outcome, _ -> evicted);
-        });
+    Evicted evict(HsmService hsm) {
+        List<ApplicationId> processes = selected();
+        Evicted evicted = describe(processes);
+        OperatorApplication operator =
+                new OperatorApplication(hsm, call.caller().id());
+        for (ApplicationId process : processes) {
+            var _ = Refusal.valueOf(admin.evictApplication(slot, process, operator.request(), call.deadlineNanos()));
+        }
+        return evicted;
     }
 
-    RouteResult<Evicted> close(HsmService hsm, SessionHandle session) {
+    Evicted close(HsmService hsm, SessionHandle session) {
         Evicted evicted = describe(ownerOf(session));
-        return RouteResult.of(
-                admin.evictSession(
-                        session, new OperatorApplication(hsm, call.caller().id()).request(), call.deadlineNanos()),
-                _ -> evicted);
+        var _ = Refusal.valueOf(admin.evictSession(
+                session, new OperatorApplication(hsm, call.caller().id()).request(), call.deadlineNanos()));
+        return evicted;
     }
 
     /** Words for approvers, such as {@code application "web"} or {@code process 9c41 of "web"}. */
@@ -106,43 +100,33 @@ final class ProcessEviction {
                 : List.of();
     }
 
-    private <R> RouteResult<R> withSelected(Function<List<ApplicationId>, RouteResult<R>> next) {
+    private List<ApplicationId> selected() {
         String target = call.parameter("application");
         Optional<ApplicationId> id = Parameters.application(target);
         if (id.isPresent()) {
-            return next.apply(List.of(id.get()));
+            return List.of(id.get());
         }
-        return switch (all()) {
-            case Outcome.Refused<List<ApplicationId>>(Fault fault) -> new RouteResult.Refused<>(Problem.of(fault));
-            case Outcome.Done<List<ApplicationId>>(List<ApplicationId> all) -> {
-                Map<ApplicationId, Caller> names = ApplicationResource.names(access, all);
-                List<ApplicationId> named = all.stream()
-                        .filter(it -> names.containsKey(it)
-                                && Objects.requireNonNull(names.get(it)).name().equals(target))
-                        .toList();
-                yield named.isEmpty()
-                        ? RouteResult.refused(ProblemKind.NOT_FOUND, "No process with this name or ID uses the token.")
-                        : next.apply(named);
-            }
-        };
+        List<ApplicationId> all = all();
+        Map<ApplicationId, Caller> names = ApplicationResource.names(access, all);
+        List<ApplicationId> named = all.stream()
+                .filter(it -> names.containsKey(it)
+                        && Objects.requireNonNull(names.get(it)).name().equals(target))
+                .toList();
+        if (named.isEmpty()) {
+            throw new Refusal(ProblemKind.NOT_FOUND, "No process with this name or ID uses the token.");
+        }
+        return named;
     }
 
-    private Outcome<List<ApplicationId>> all() {
+    private List<ApplicationId> all() {
         List<ApplicationId> all = new ArrayList<>();
-        while (true) {
+        Page<ApplicationView> page;
+        do {
             Optional<ApplicationId> after = all.isEmpty() ? Optional.empty() : Optional.of(all.getLast());
-            switch (admin.applications(slot, after, Cursor.MAX_LIMIT, call.deadlineNanos())) {
-                case Outcome.Refused<Page<ApplicationView>>(Fault fault) -> {
-                    return Outcome.refused(fault);
-                }
-                case Outcome.Done<Page<ApplicationView>>(Page<ApplicationView> page) -> {
-                    page.entries().forEach(entry -> all.add(entry.application()));
-                    if (page.isLast() || page.entries().isEmpty()) {
-                        return Outcome.done(all);
-                    }
-                }
-            }
-        }
+            page = Refusal.valueOf(admin.applications(slot, after, Cursor.MAX_LIMIT, call.deadlineNanos()));
+            page.entries().forEach(entry -> all.add(entry.application()));
+        } while (!page.isLast() && !page.entries().isEmpty());
+        return all;
     }
 
     /** Call before the change, after which the nodes may forget the processes. */

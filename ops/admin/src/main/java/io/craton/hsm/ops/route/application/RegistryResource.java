@@ -12,10 +12,13 @@ import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.applications.ApplicationService.Result;
 import io.craton.hsm.ops.route.ApiCall;
@@ -24,8 +27,6 @@ import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Nothing;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -63,7 +64,7 @@ public final class RegistryResource {
             @Nullable Integer connections,
             @Nullable Integer sessions,
             @Nullable Integer requestMegabytes)
-            implements Route.OnRecord {}
+            implements OnRecord {}
 
     /** An absent field stays as it is. A limit of 0 removes the limit. */
     public record ApplicationChange(
@@ -75,10 +76,10 @@ public final class RegistryResource {
             @Nullable Integer connections,
             @Nullable Integer sessions,
             @Nullable Integer requestMegabytes)
-            implements Route.OnRecord {}
+            implements OnRecord {}
 
     /** @param grant for example {@code slot=0 label=web allow=use} */
-    record GrantRequest(String grant) implements Route.OnRecord {}
+    record GrantRequest(String grant) implements OnRecord {}
 
     /**
      * A committed change.
@@ -96,7 +97,7 @@ public final class RegistryResource {
             String words) {}
 
     private interface Step<R> {
-        RouteResult<R> with(ApplicationService service) throws UnavailableException;
+        R with(ApplicationService service) throws UnavailableException;
     }
 
     private static final String NAME = "name";
@@ -145,22 +146,22 @@ public final class RegistryResource {
                         call -> new ApplicationCommand.Delete(call.parameter(NAME))));
     }
 
-    private RouteResult<RegisteredApplications> list(KeyFilter filter) {
-        return parsed(() -> known(filter))
-                .then(key -> serve(service -> {
-                    ApplicationRegistry registry = service.read();
-                    List<ApplicationEntry> entries = new ArrayList<>();
-                    for (RegisteredApplication application : registry.applications()) {
-                        List<Grant> grants = application.policy().grants().stream()
-                                .filter(grant -> mayCover(grant, filter.slot(), key))
-                                .toList();
-                        if (!grants.isEmpty() || filter.equals(new KeyFilter(null, null, null))) {
-                            entries.add(ApplicationEntry.of(application, grants));
-                        }
-                    }
-                    entries.sort(Comparator.comparing(ApplicationEntry::name));
-                    return RouteResult.of(new RegisteredApplications(registry.isImported(), entries));
-                }));
+    private RegisteredApplications list(KeyFilter filter) {
+        Attributes key = parsed(() -> known(filter));
+        return serve(service -> {
+            ApplicationRegistry registry = service.read();
+            List<ApplicationEntry> entries = new ArrayList<>();
+            for (RegisteredApplication application : registry.applications()) {
+                List<Grant> grants = application.policy().grants().stream()
+                        .filter(grant -> mayCover(grant, filter.slot(), key))
+                        .toList();
+                if (!grants.isEmpty() || filter.equals(new KeyFilter(null, null, null))) {
+                    entries.add(ApplicationEntry.of(application, grants));
+                }
+            }
+            entries.sort(Comparator.comparing(ApplicationEntry::name));
+            return new RegisteredApplications(registry.isImported(), entries);
+        });
     }
 
     private static Attributes known(KeyFilter filter) {
@@ -186,11 +187,11 @@ public final class RegistryResource {
                         .allMatch(condition -> key.get(condition.type()).isEmpty() || condition.matches(key));
     }
 
-    private RouteResult<ApplicationEntry> show(String name) {
+    private ApplicationEntry show(String name) {
         return serve(service -> service.read()
                 .find(name)
-                .map(application -> RouteResult.of(ApplicationEntry.of(application)))
-                .orElseGet(() -> Parameters.noSuch("application")));
+                .map(ApplicationEntry::of)
+                .orElseThrow(() -> Parameters.noSuch("application")));
     }
 
     private static ApplicationCommand create(NewApplication request) {
@@ -243,35 +244,36 @@ public final class RegistryResource {
                         operation,
                         request,
                         ApplicationChanged.class,
-                        call -> parsed(() -> command.apply(call)).then(it -> execute(it, call)))
-                .describedBy(call -> parsed(() -> command.apply(call)).then(this::describe));
+                        call -> execute(parsed(() -> command.apply(call)), call))
+                .describedBy(call -> describe(parsed(() -> command.apply(call))));
     }
 
-    private RouteResult<ChangeSummary> describe(ApplicationCommand command) {
+    private ChangeSummary describe(ApplicationCommand command) {
         return serve(service -> {
             ApplicationRegistry registry = service.read();
-            return ApplicationService.check(registry, command) instanceof Decision.Refused refusal
-                    ? refused(refusal)
-                    : RouteResult.of(RegistryWords.of(registry, command));
+            if (ApplicationService.check(registry, command) instanceof Decision.Refused refusal) {
+                throw refused(refusal);
+            }
+            return RegistryWords.of(registry, command);
         });
     }
 
-    private RouteResult<ApplicationChanged> execute(ApplicationCommand command, ApiCall<?> call) {
+    private ApplicationChanged execute(ApplicationCommand command, ApiCall<?> call) {
         String name = command instanceof ApplicationCommand.Create create ? create.name() : call.parameter(NAME);
         return serve(service -> switch (service.change(
                 command, call.caller().id().toString())) {
-            case Result.Refused(Decision.Refused refusal) -> refused(refusal);
+            case Result.Refused(Decision.Refused refusal) -> throw refused(refusal);
             case Result.Changed(ApplicationRegistry registry, List<String> unconfirmed) -> {
                 Optional<RegisteredApplication> application = registry.find(name);
                 Boolean sessionsClosed = application
                         .filter(RegisteredApplication::revoked)
                         .map(it -> evict(it, call))
                         .orElse(null);
-                yield RouteResult.of(new ApplicationChanged(
+                yield new ApplicationChanged(
                         application.map(ApplicationEntry::of).orElse(null),
                         unconfirmed,
                         sessionsClosed,
-                        words(unconfirmed, sessionsClosed) + hint(command, call)));
+                        words(unconfirmed, sessionsClosed) + hint(command, call));
             }
         });
     }
@@ -305,31 +307,29 @@ public final class RegistryResource {
                 : nodes;
     }
 
-    private static <T> RouteResult<T> parsed(Supplier<T> parser) {
+    private static <T> T parsed(Supplier<T> parser) {
         try {
-            return RouteResult.of(parser.get());
+            return parser.get();
         } catch (IllegalArgumentException e) {
-            return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "Invalid request: " + e.getMessage() + ".");
+            throw Refusal.malformed("Invalid request: " + e.getMessage() + ".");
         }
     }
 
-    private static <R> RouteResult<R> refused(Decision.Refused refusal) {
+    private static Refusal refused(Decision.Refused refusal) {
         ProblemKind kind = switch (refusal.reason()) {
             case INVALID -> ProblemKind.MALFORMED_REQUEST;
             case NOT_FOUND -> ProblemKind.NOT_FOUND;
             case CONFLICT -> ProblemKind.CONFLICT;
             case FULL -> ProblemKind.FULL;
         };
-        return RouteResult.refused(kind, refusal.message());
+        return new Refusal(kind, refusal.message());
     }
 
-    private <R> RouteResult<R> serve(Step<R> step) {
-        Optional<ApplicationService> service = access.applications();
+    private <R> R serve(Step<R> step) {
         try {
-            return service.isPresent() ? step.with(service.get()) : ServingNode.unavailable();
+            return step.with(ServingNode.require(access.applications()));
         } catch (UnavailableException e) {
-            return RouteResult.refused(
-                    ProblemKind.UNAVAILABLE, "Applications are unavailable: " + e.getMessage() + ".");
+            throw new Refusal(ProblemKind.UNAVAILABLE, "Applications are unavailable: " + e.getMessage() + ".");
         }
     }
 }

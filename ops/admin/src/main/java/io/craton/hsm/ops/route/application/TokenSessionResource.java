@@ -1,27 +1,22 @@
 package io.craton.hsm.ops.route.application;
 
-import static io.craton.hsm.ops.route.token.SlotResource.inSlot;
-
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
 import io.craton.hsm.ops.route.Parameters;
-import io.craton.hsm.ops.route.Problem;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Done;
-import io.craton.hsm.ops.route.Route.Nothing;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import io.craton.hsm.ops.route.TokenSession;
 import io.craton.hsm.ops.route.TokenSessions;
@@ -53,12 +48,7 @@ public final class TokenSessionResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(
-                                AdminOperation.TOKEN_SESSION_OPEN,
-                                OpenRequest.class,
-                                Opened.class,
-                                call -> inSlot(call, slot -> ServingNode.hsm(access, hsm -> open(hsm, slot, call))),
-                                201)
+                new Route<>(AdminOperation.TOKEN_SESSION_OPEN, OpenRequest.class, Opened.class, this::open, 201)
                         .describedBy(call -> TokenWords.describe(
                                 access,
                                 call,
@@ -69,59 +59,53 @@ public final class TokenSessionResource {
                 new Route<>(AdminOperation.TOKEN_SESSION_CLOSE, Nothing.class, Done.class, this::end));
     }
 
-    private RouteResult<Opened> open(HsmService hsm, SlotId slot, ApiCall<OpenRequest> call) {
+    private Opened open(ApiCall<OpenRequest> call) {
+        SlotId slot = Parameters.slot(call);
+        HsmService hsm = ServingNode.hsm(access);
         if (!sessions.hasRoom(call.caller().id())) {
-            return full();
+            throw full();
         }
         OperatorApplication caller = new OperatorApplication(hsm, call.caller().id());
-        Outcome<SessionHandle> opened =
-                hsm.ask(caller.next(call.principal(), call.deadlineNanos()), new HsmRequest.OpenSession(slot, true));
-        RouteResult<Opened> answer = switch (opened) {
-            case Outcome.Refused<SessionHandle>(Fault fault) -> new RouteResult.Refused<>(Problem.of(fault));
-            case Outcome.Done<SessionHandle>(SessionHandle handle) -> logIn(hsm, caller, handle, call);
-        };
-        if (opened.isDone() && answer instanceof RouteResult.Refused<Opened>) {
+        SessionHandle handle = Refusal.valueOf(
+                hsm.ask(caller.next(call.principal(), call.deadlineNanos()), new HsmRequest.OpenSession(slot, true)));
+        try {
+            return logIn(hsm, caller, handle, call);
+        } catch (Refusal e) {
             caller.leave(access, slot, call.deadlineNanos());
+            throw e;
         }
-        return answer;
     }
 
-    private RouteResult<Opened> logIn(
-            HsmService hsm, OperatorApplication caller, SessionHandle handle, ApiCall<OpenRequest> call) {
+    private Opened logIn(HsmService hsm, OperatorApplication caller, SessionHandle handle, ApiCall<OpenRequest> call) {
         Optional<Role> login = Optional.empty();
         Pin pin = call.request().pin();
         if (pin != null) {
             login = Optional.of(Role.USER);
-            Outcome<Outcome.Unit> done = hsm.ask(
+            var _ = Refusal.valueOf(hsm.ask(
                     caller.next(call.principal(), call.deadlineNanos()),
-                    new HsmRequest.Login(handle, Role.USER, pin.into(hsm.secrets())));
-            if (done instanceof Outcome.Refused<Outcome.Unit>(Fault fault)) {
-                return new RouteResult.Refused<>(Problem.of(fault));
-            }
+                    new HsmRequest.Login(handle, Role.USER, pin.into(hsm.secrets()))));
         }
         TokenSession session =
                 new TokenSession(sessions.newId(), call.caller().id(), caller, handle, login, System.nanoTime());
         if (!sessions.add(session)) {
-            return full();
+            throw full();
         }
-        return RouteResult.of(new Opened(
+        return new Opened(
                 session.id(),
                 handle.slot().value(),
                 ApplicationResource.label(login),
                 access.self().node(),
-                TokenSessions.IDLE.toSeconds()));
+                TokenSessions.IDLE.toSeconds());
     }
 
-    private static RouteResult<Opened> full() {
-        return RouteResult.refused(ProblemKind.FULL, "Too many token sessions are open on this node.");
+    private static Refusal full() {
+        return new Refusal(ProblemKind.FULL, "Too many token sessions are open on this node.");
     }
 
-    private RouteResult<Done> end(ApiCall<Nothing> call) {
-        return sessions.find(call.parameter("token-session"), call.caller().id())
-                .map(session -> {
-                    sessions.end(session);
-                    return RouteResult.of(Done.DONE);
-                })
-                .orElseGet(() -> Parameters.noSuch("token session on this node, or it belongs to another operator"));
+    private Done end(ApiCall<Nothing> call) {
+        sessions.end(sessions.find(
+                        call.parameter("token-session"), call.caller().id())
+                .orElseThrow(() -> Parameters.noSuch("token session on this node, or it belongs to another operator")));
+        return Done.DONE;
     }
 }

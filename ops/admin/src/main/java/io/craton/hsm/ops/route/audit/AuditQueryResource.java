@@ -3,6 +3,7 @@ package io.craton.hsm.ops.route.audit;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.formats.log.AuditFiles;
 import io.craton.hsm.formats.log.Search;
 import io.craton.hsm.formats.query.KeyQuery;
@@ -10,12 +11,12 @@ import io.craton.hsm.formats.query.KeyUsageDocument;
 import io.craton.hsm.formats.query.KeyUsageReports;
 import io.craton.hsm.formats.query.LogCoverage;
 import io.craton.hsm.formats.query.MergedSearch;
+import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.audit.ClusterLogs;
 import io.craton.hsm.ops.route.Cursor;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import java.io.IOException;
 import java.time.DateTimeException;
@@ -23,7 +24,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +99,7 @@ public final class AuditQueryResource {
             @Nullable String since,
             @Nullable String until,
             @Nullable String cursor)
-            implements Route.OnRecord {}
+            implements OnRecord {}
 
     private final NodeAccess access;
 
@@ -118,25 +118,27 @@ public final class AuditQueryResource {
                         AdminOperation.AUDIT_SEARCH_CLUSTER,
                         SearchRequest.class,
                         ClusterRecords.class,
-                        call -> inCluster(logs -> clusterRecords(logs, call.request()))),
+                        call -> withTimes(() -> clusterRecords(clusterLogs(), call.request()))),
                 new Route<>(
                         AdminOperation.AUDIT_KEY_USAGE,
                         KeyUsageRequest.class,
                         KeyUsageDocument.class,
-                        call -> inCluster(logs -> keyUsage(logs.reports(), call.request()))));
+                        call -> withTimes(() -> keyUsage(clusterLogs().reports(), call.request()))));
     }
 
-    private <R> RouteResult<R> inCluster(Function<ClusterLogs, RouteResult<R>> next) {
+    private ClusterLogs clusterLogs() {
         ClusterLogs logs = access.audit().cluster();
-        return logs.isConnected() ? withTimes(() -> next.apply(logs)) : ServingNode.unavailable();
+        if (!logs.isConnected()) {
+            throw ServingNode.starting();
+        }
+        return logs;
     }
 
-    private static <R> RouteResult<R> withTimes(Supplier<RouteResult<R>> next) {
+    private static <R> R withTimes(Supplier<R> next) {
         try {
             return next.get();
         } catch (DateTimeException e) {
-            return RouteResult.refused(
-                    ProblemKind.MALFORMED_REQUEST, "Invalid time. Use the format 2026-12-18T19:00:00Z.");
+            throw Refusal.malformed("Invalid time. Use the format 2026-12-18T19:00:00Z.");
         }
     }
 
@@ -147,55 +149,49 @@ public final class AuditQueryResource {
         return text == null ? null : Instant.parse(text);
     }
 
-    private RouteResult<Records> records(SearchRequest request) {
-        Optional<Long> before = Cursor.position(request.cursor(), Long.MAX_VALUE, Long::valueOf);
-        Optional<Integer> limit = Cursor.limit(request.limit());
-        if (before.isEmpty() || limit.isEmpty()) {
-            return Cursor.refused();
-        }
+    private Records records(SearchRequest request) {
+        long before =
+                Cursor.position(request.cursor(), Long.MAX_VALUE, Long::valueOf).orElseThrow(Cursor::invalid);
+        int limit = Cursor.limit(request.limit()).orElseThrow(Cursor::invalid);
         if (request.node() != null) {
-            return RouteResult.refused(
-                    ProblemKind.MALFORMED_REQUEST,
-                    "To select a node, use " + AdminOperation.AUDIT_SEARCH_CLUSTER.path() + ".");
+            throw Refusal.malformed("To select a node, use " + AdminOperation.AUDIT_SEARCH_CLUSTER.path() + ".");
         }
         try {
-            AuditFiles.Page page = access.audit().files().newest(request.search(), before.get(), limit.get());
-            return RouteResult.of(new Records(
+            AuditFiles.Page page = access.audit().files().newest(request.search(), before, limit);
+            return new Records(
                     access.self().node(),
                     page.records().stream().map(RecordEntry::of).toList(),
-                    page.next() == AuditFiles.Page.NO_MORE ? null : Cursor.of(Long.toString(page.next()))));
+                    page.next() == AuditFiles.Page.NO_MORE ? null : Cursor.of(Long.toString(page.next())));
         } catch (IOException e) {
-            return AuditResource.unreadable(e);
+            throw AuditResource.unreadable(e);
         }
     }
 
-    private static RouteResult<ClusterRecords> clusterRecords(ClusterLogs logs, SearchRequest request) {
+    private static ClusterRecords clusterRecords(ClusterLogs logs, SearchRequest request) {
         String node = request.node();
         if (node != null && !logs.nodes().contains(node)) {
-            return Parameters.noSuch("node");
+            throw Parameters.noSuch("node");
         }
-        Optional<MergedSearch.Position> position = Cursor.position(
-                request.cursor(),
-                MAX_CURSOR_CHARS,
-                MergedSearch.Position.start(node == null ? logs.nodes() : List.of(node)),
-                MergedSearch.Position::parse);
-        Optional<Integer> limit = Cursor.limit(request.limit());
-        if (position.isEmpty() || limit.isEmpty()) {
-            return Cursor.refused();
-        }
-        MergedSearch.Page page = MergedSearch.page(logs, request.search(), position.get(), limit.get());
-        return RouteResult.of(new ClusterRecords(
+        MergedSearch.Position position = Cursor.position(
+                        request.cursor(),
+                        MAX_CURSOR_CHARS,
+                        MergedSearch.Position.start(node == null ? logs.nodes() : List.of(node)),
+                        MergedSearch.Position::parse)
+                .orElseThrow(Cursor::invalid);
+        int limit = Cursor.limit(request.limit()).orElseThrow(Cursor::invalid);
+        MergedSearch.Page page = MergedSearch.page(logs, request.search(), position, limit);
+        return new ClusterRecords(
                 page.records().stream().map(RecordEntry::of).toList(),
                 page.nodes(),
-                page.next().map(next -> Cursor.of(next.text())).orElse(null)));
+                page.next().map(next -> Cursor.of(next.text())).orElse(null));
     }
 
-    private static RouteResult<KeyUsageDocument> keyUsage(KeyUsageReports reports, KeyUsageRequest request) {
+    private static KeyUsageDocument keyUsage(KeyUsageReports reports, KeyUsageRequest request) {
         if (request.cursor() != null) {
             return reports.resume(request.cursor())
                     .map(AuditQueryResource::document)
-                    .orElseGet(() -> RouteResult.refused(
-                            ProblemKind.NOT_FOUND, "This node no longer has the report. Start it again."));
+                    .orElseThrow(() ->
+                            new Refusal(ProblemKind.NOT_FOUND, "This node no longer has the report. Start it again."));
         }
         Instant until = Optional.ofNullable(time(request.until())).orElseGet(Instant::now);
         Instant since = Optional.ofNullable(time(request.since())).orElseGet(() -> until.minus(DEFAULT_PERIOD));
@@ -203,12 +199,12 @@ public final class AuditQueryResource {
         try {
             query = new KeyQuery(request.label(), request.token(), request.slot(), request.handle(), since, until);
         } catch (IllegalArgumentException e) {
-            return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, String.valueOf(e.getMessage()));
+            throw Refusal.malformed(String.valueOf(e.getMessage()));
         }
         return document(reports.begin(query));
     }
 
-    private static RouteResult<KeyUsageDocument> document(KeyUsageReports.Progress progress) {
-        return RouteResult.of(KeyUsageDocument.of(progress.report(), progress.next()));
+    private static KeyUsageDocument document(KeyUsageReports.Progress progress) {
+        return KeyUsageDocument.of(progress.report(), progress.next());
     }
 }

@@ -7,23 +7,23 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.Checkpoint;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.formats.log.AuditFiles;
 import io.craton.hsm.formats.log.AuditLogException;
 import io.craton.hsm.formats.query.LogQuestion;
 import io.craton.hsm.formats.query.NodeLogs;
+import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.audit.ClusterLogs;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Done;
-import io.craton.hsm.ops.route.Route.Nothing;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The audit tree that the cluster shares, and this node's audit log. */
@@ -53,7 +53,7 @@ public final class AuditResource {
     record Renewed(boolean changed) {}
 
     /** @param node by default this node */
-    record FilesRequest(@Nullable String node) implements Route.OnRecord {}
+    record FilesRequest(@Nullable String node) implements OnRecord {}
 
     /**
      * @param nodes the members of the cluster
@@ -65,9 +65,9 @@ public final class AuditResource {
      * @param record the sequence number of the last exported record
      * @param hash the hash of that record, in hexadecimal
      */
-    record Exported(long record, String hash) implements Route.OnRecord {}
+    record Exported(long record, String hash) implements OnRecord {}
 
-    record PartRequest(@Nullable String node, @Nullable Long offset) implements Route.OnRecord {}
+    record PartRequest(@Nullable String node, @Nullable Long offset) implements OnRecord {}
 
     /** @param content Base64 */
     record Part(String content) {}
@@ -108,14 +108,11 @@ public final class AuditResource {
                         call -> part(call.parameter("file"), call.request())));
     }
 
-    private RouteResult<Tree> tree() {
+    private Tree tree() {
         try {
-            return access.audit()
-                    .tree()
-                    .<RouteResult<Tree>>map(tree -> RouteResult.of(view(tree)))
-                    .orElseGet(ServingNode::unavailable);
+            return view(ServingNode.require(access.audit().tree()));
         } catch (AgreedState.UnavailableException e) {
-            return unavailable(e);
+            throw unavailable(e);
         }
     }
 
@@ -142,83 +139,78 @@ public final class AuditResource {
                 log.broken().isEmpty() ? null : log.broken());
     }
 
-    private RouteResult<Renewed> renew(String node) {
+    private Renewed renew(String node) {
         try {
-            return RouteResult.of(new Renewed(access.audit().renew(node)));
+            return new Renewed(access.audit().renew(node));
         } catch (AgreedState.UnavailableException e) {
-            return unavailable(e);
+            throw unavailable(e);
         }
     }
 
-    private static <R> RouteResult<R> unavailable(AgreedState.UnavailableException e) {
-        return RouteResult.refused(ProblemKind.UNAVAILABLE, "The audit tree is unavailable: " + e.getMessage() + ".");
+    private static Refusal unavailable(AgreedState.UnavailableException e) {
+        return new Refusal(ProblemKind.UNAVAILABLE, "The audit tree is unavailable: " + e.getMessage() + ".");
     }
 
-    static <R> RouteResult<R> unreadable(IOException e) {
-        return RouteResult.refused(ProblemKind.UNAVAILABLE, "The audit log cannot be read: " + e.getMessage() + ".");
+    static Refusal unreadable(IOException e) {
+        return new Refusal(ProblemKind.UNAVAILABLE, "The audit log cannot be read: " + e.getMessage() + ".");
     }
 
-    private RouteResult<Files> files(@Nullable String node) {
+    private Files files(@Nullable String node) {
         ClusterLogs logs = access.audit().cluster();
         String name = node == null ? logs.self() : node;
-        return ask(
-                name,
-                new LogQuestion.Files(),
-                found -> RouteResult.of(new Files(name, found.files(), logs.nodes(), found.keyUses())));
+        var found = ask(name, new LogQuestion.Files());
+        return new Files(name, found.files(), logs.nodes(), found.keyUses());
     }
 
-    private <A, R> RouteResult<R> ask(String node, LogQuestion<A> question, Function<A, RouteResult<R>> next) {
+    private <A> A ask(String node, LogQuestion<A> question) {
         ClusterLogs logs = access.audit().cluster();
         if (!node.equals(logs.self()) && !logs.nodes().contains(node)) {
-            return Parameters.noSuch("node");
+            throw Parameters.noSuch("node");
         }
         return switch (NodeLogs.await(logs.ask(node, question))) {
-            case NodeLogs.Reply.Answered<A>(A answer) -> next.apply(answer);
+            case NodeLogs.Reply.Answered<A>(A answer) -> answer;
             case NodeLogs.Reply.Failed<A>(String reason) ->
-                RouteResult.refused(ProblemKind.UNAVAILABLE, "Node " + node + " " + reason + ".");
+                throw new Refusal(ProblemKind.UNAVAILABLE, "Node " + node + " " + reason + ".");
         };
     }
 
-    private RouteResult<Done> exported(Exported request) {
+    private Done exported(Exported request) {
         if (request.record() < 1 || !request.hash().matches("[0-9a-f]{64}")) {
-            return RouteResult.refused(
-                    ProblemKind.MALFORMED_REQUEST,
-                    "Specify a record number and the record's hash (64 hexadecimal digits).");
+            throw Refusal.malformed("Specify a record number and the record's hash (64 hexadecimal digits).");
         }
         try {
-            return access.audit().exports().confirm(request.record(), Octets.ofHex(request.hash()))
-                    ? RouteResult.of(Done.DONE)
-                    : RouteResult.refused(ProblemKind.CONFLICT, "This node has no record with that number and hash.");
+            if (!access.audit().exports().confirm(request.record(), Octets.ofHex(request.hash()))) {
+                throw Refusal.conflict("This node has no record with that number and hash.");
+            }
+            return Done.DONE;
         } catch (IOException e) {
-            return unreadable(e);
+            throw unreadable(e);
         } catch (AuditLogException e) {
-            return RouteResult.refused(ProblemKind.CONFLICT, e.getMessage() + ".");
+            throw Refusal.conflict(e.getMessage() + ".");
         }
     }
 
-    private RouteResult<Part> part(String file, PartRequest request) {
+    private Part part(String file, PartRequest request) {
         long offset = request.offset() == null ? 0 : request.offset();
         if (offset < 0) {
-            return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "The offset must not be negative.");
+            throw Refusal.malformed("The offset must not be negative.");
         }
         String node = request.node();
         if (node != null && !node.equals(access.audit().cluster().self())) {
-            return ask(
-                    node,
-                    new LogQuestion.Part(file, offset),
-                    found -> found.content() == null
-                            ? Parameters.noSuch("file")
-                            : RouteResult.of(new Part(found.content())));
+            String content = ask(node, new LogQuestion.Part(file, offset)).content();
+            if (content == null) {
+                throw Parameters.noSuch("file");
+            }
+            return new Part(content);
         }
         try {
             return access.audit()
                     .files()
                     .read(file, offset, AuditFiles.MAX_BYTES)
-                    .<RouteResult<Part>>map(
-                            bytes -> RouteResult.of(new Part(Base64.getEncoder().encodeToString(bytes))))
-                    .orElseGet(() -> Parameters.noSuch("file"));
+                    .map(bytes -> new Part(Base64.getEncoder().encodeToString(bytes)))
+                    .orElseThrow(() -> Parameters.noSuch("file"));
         } catch (IOException e) {
-            return unreadable(e);
+            throw unreadable(e);
         }
     }
 }

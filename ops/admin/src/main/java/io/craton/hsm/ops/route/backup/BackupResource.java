@@ -4,6 +4,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.backup.BackupException;
 import io.craton.hsm.ops.backup.BackupName;
 import io.craton.hsm.ops.backup.BackupSchedule;
@@ -18,17 +21,15 @@ import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.FilePart;
 import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.OptionalServices;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Nothing;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Creates and schedules cluster backups, and lists, downloads, verifies and expires those in this node's destination. */
@@ -37,7 +38,7 @@ public final class BackupResource {
     private static final int MAX_SHOWN = 1_000;
 
     /** @param local keep the backup on this node, whatever the configured destination */
-    record BackupRequest(@Nullable Boolean local) implements Route.OnRecord {}
+    record BackupRequest(@Nullable Boolean local) implements OnRecord {}
 
     /**
      * @param node the node that created the backup
@@ -79,7 +80,7 @@ public final class BackupResource {
             @Nullable Integer offsetSeconds,
             @Nullable Integer keepCount,
             @Nullable Integer keepDays)
-            implements Route.OnRecord {
+            implements OnRecord {
         /** @throws IllegalArgumentException if a value is out of range */
         BackupSchedule appliedTo(BackupSchedule now) {
             return new BackupSchedule(
@@ -101,13 +102,13 @@ public final class BackupResource {
     record ExpireRequest(
             @Nullable Integer keepCount,
             @Nullable Integer keepDays,
-            @Nullable Boolean dryRun) implements Route.OnRecord {}
+            @Nullable Boolean dryRun) implements OnRecord {}
 
     /** @param expired the newest of {@code count} expired backups */
     record Expired(boolean dryRun, int count, int kept, List<StoredBackup> expired, String words) {}
 
     private interface Work<R> {
-        RouteResult<R> with(BackupScheduler service) throws BackupException, UnavailableException;
+        R with(BackupScheduler service) throws BackupException, UnavailableException;
     }
 
     private final NodeAccess access;
@@ -130,26 +131,28 @@ public final class BackupResource {
                                 AdminOperation.BACKUP_SCHEDULE_SET,
                                 ScheduleRequest.class,
                                 Schedule.class,
-                                call -> checked(call.request())
-                                        .then(request -> run(service ->
-                                                RouteResult.of(view(service, service.change(request::appliedTo))))))
-                        .describedBy(call -> checked(call.request()).then(this::describeSchedule)));
+                                call -> schedule(checked(call.request())))
+                        .describedBy(call -> describeSchedule(checked(call.request()))));
     }
 
-    private static RouteResult<ScheduleRequest> checked(ScheduleRequest request) {
+    private Schedule schedule(ScheduleRequest request) {
+        return run(service -> view(service, service.change(request::appliedTo)));
+    }
+
+    private static ScheduleRequest checked(ScheduleRequest request) {
         try {
             var _ = request.appliedTo(BackupSchedule.NONE);
-            return RouteResult.of(request);
+            return request;
         } catch (IllegalArgumentException e) {
-            return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, String.valueOf(e.getMessage()));
+            throw Refusal.malformed(String.valueOf(e.getMessage()));
         }
     }
 
-    private RouteResult<ChangeSummary> describeSchedule(ScheduleRequest request) {
+    private ChangeSummary describeSchedule(ScheduleRequest request) {
         return run(service -> {
             BackupSchedule now = service.schedule();
-            return RouteResult.of(ChangeSummary.of("Change the backup schedule from (" + now.words() + ") to ("
-                    + request.appliedTo(now).words() + ")"));
+            return ChangeSummary.of("Change the backup schedule from (" + now.words() + ") to ("
+                    + request.appliedTo(now).words() + ")");
         });
     }
 
@@ -165,11 +168,11 @@ public final class BackupResource {
                 "Schedule: " + schedule.words() + ".");
     }
 
-    private RouteResult<Backup> create(ApiCall<BackupRequest> call) {
+    private Backup create(ApiCall<BackupRequest> call) {
         return run(service -> {
             Backups.Backup created =
                     service.backups().make(Boolean.TRUE.equals(call.request().local()));
-            return RouteResult.of(new Backup(
+            return new Backup(
                     created.name().toString(),
                     access.self().node(),
                     created.location(),
@@ -177,16 +180,15 @@ public final class BackupResource {
                     created.name().created().toString(),
                     created.groups().stream()
                             .map(it -> new Group(it.group().toString(), it.term(), it.index()))
-                            .toList()));
+                            .toList());
         });
     }
 
-    private RouteResult<BackupList> list(BackupScheduler service) throws BackupException {
+    private BackupList list(BackupScheduler service) throws BackupException {
         StoredBackups stored = service.backups().stored();
         List<BackupStore.Entry> all = stored.list();
         Schedule schedule = view(service, latestSchedule(service));
-        return RouteResult.of(
-                new BackupList(access.self().node(), stored.location(), schedule, all.size(), shown(all)));
+        return new BackupList(access.self().node(), stored.location(), schedule, all.size(), shown(all));
     }
 
     private static BackupSchedule latestSchedule(BackupScheduler service) {
@@ -206,97 +208,89 @@ public final class BackupResource {
                 .toList();
     }
 
-    private RouteResult<FilePart> download(ApiCall<FilePart.From> call) {
-        return call.request()
-                .checked()
-                .then(offset -> run(service -> {
-                    StoredBackups stored = service.backups().stored();
-                    Optional<BackupName> name = stored.named(call.parameter("backup"));
-                    return name.isEmpty()
-                            ? Parameters.noSuch("backup")
-                            : RouteResult.of(FilePart.of(stored.read(name.get(), offset)));
-                }));
-    }
-
-    private RouteResult<Verified> verify(ApiCall<Nothing> call) {
+    private FilePart download(ApiCall<FilePart.From> call) {
+        long offset = call.request().checked();
         return run(service -> {
             StoredBackups stored = service.backups().stored();
-            Optional<BackupName> name = stored.named(call.parameter("backup"));
-            if (name.isEmpty()) {
-                return Parameters.noSuch("backup");
-            }
-            Manifest manifest = stored.verify(name.get());
-            return RouteResult.of(new Verified(
-                    name.get().toString(),
+            return FilePart.of(stored.read(named(stored, call), offset));
+        });
+    }
+
+    private static BackupName named(StoredBackups stored, ApiCall<?> call) throws BackupException {
+        return stored.named(call.parameter("backup")).orElseThrow(() -> Parameters.noSuch("backup"));
+    }
+
+    private Verified verify(ApiCall<Nothing> call) {
+        return run(service -> {
+            StoredBackups stored = service.backups().stored();
+            BackupName name = named(stored, call);
+            Manifest manifest = stored.verify(name);
+            return new Verified(
+                    name.toString(),
                     manifest.node(),
                     manifest.version(),
                     manifest.created(),
                     manifest.groups().stream()
                             .map(it -> new Group(it.name(), it.term(), it.index()))
                             .toList(),
-                    name.get() + " is intact, and the cluster key of this node opens it."));
+                    name + " is intact, and the cluster key of this node opens it.");
         });
     }
 
-    private RouteResult<Retention> retention(ExpireRequest request) {
+    private Retention retention(ExpireRequest request) {
         return run(service -> {
             int count = Objects.requireNonNullElse(request.keepCount(), 0);
             int days = Objects.requireNonNullElse(request.keepDays(), 0);
             Retention retention = request.keepCount() == null && request.keepDays() == null
                     ? service.schedule().retention()
                     : new Retention(count, Duration.ofDays(days));
-            return retention.keepsAll() || Math.min(count, days) < 0 || Math.max(count, days) > BackupSettings.MAX_KEEP
-                    ? RouteResult.refused(
-                            ProblemKind.MALFORMED_REQUEST,
-                            "Specify how many backups or days to keep (1 to " + BackupSettings.MAX_KEEP
-                                    + "), or set them with 'craton-admin backup schedule'.")
-                    : RouteResult.of(retention);
+            if (retention.keepsAll() || Math.min(count, days) < 0 || Math.max(count, days) > BackupSettings.MAX_KEEP) {
+                throw Refusal.malformed("Specify how many backups or days to keep (1 to " + BackupSettings.MAX_KEEP
+                        + "), or set them with 'craton-admin backup schedule'.");
+            }
+            return retention;
         });
     }
 
-    private RouteResult<ChangeSummary> describeExpiry(ApiCall<ExpireRequest> call) {
-        return retention(call.request())
-                .then(retention -> run(service -> RouteResult.of(ChangeSummary.of(
-                        (Boolean.TRUE.equals(call.request().dryRun()) ? "List" : "Delete") + " all backups in "
-                                + ChangeSummary.quote(service.backups().stored().location())
-                                + " except the newest " + Math.max(1, retention.count())
-                                + (retention.age().isZero()
-                                        ? ""
-                                        : " and those of the last "
-                                                + ChangeSummary.count(
-                                                        retention.age().toDays(), "day"))))));
+    private ChangeSummary describeExpiry(ApiCall<ExpireRequest> call) {
+        Retention retention = retention(call.request());
+        return run(service ->
+                ChangeSummary.of((Boolean.TRUE.equals(call.request().dryRun()) ? "List" : "Delete") + " all backups in "
+                        + ChangeSummary.quote(service.backups().stored().location())
+                        + " except the newest " + Math.max(1, retention.count())
+                        + (retention.age().isZero()
+                                ? ""
+                                : " and those of the last "
+                                        + ChangeSummary.count(retention.age().toDays(), "day"))));
     }
 
-    private RouteResult<Expired> expire(ApiCall<ExpireRequest> call) {
+    private Expired expire(ApiCall<ExpireRequest> call) {
         boolean isDryRun = Boolean.TRUE.equals(call.request().dryRun());
-        return retention(call.request())
-                .then(retention -> run(service -> {
-                    StoredBackups.Expiry expiry = service.backups().expire(retention, isDryRun);
-                    int count = expiry.expired().size();
-                    String words = (isDryRun ? "Would delete " : "Deleted ") + ChangeSummary.count(count, "backup")
-                            + (isDryRun ? " and keep " : " and kept ") + expiry.kept() + "."
-                            + expiry.intact()
-                                    .map(name -> " " + name + " is intact.")
-                                    .orElse("");
-                    return RouteResult.of(new Expired(isDryRun, count, expiry.kept(), shown(expiry.expired()), words));
-                }));
+        Retention retention = retention(call.request());
+        return run(service -> {
+            StoredBackups.Expiry expiry = service.backups().expire(retention, isDryRun);
+            int count = expiry.expired().size();
+            String words = (isDryRun ? "Would delete " : "Deleted ") + ChangeSummary.count(count, "backup")
+                    + (isDryRun ? " and keep " : " and kept ") + expiry.kept() + "."
+                    + expiry.intact().map(name -> " " + name + " is intact.").orElse("");
+            return new Expired(isDryRun, count, expiry.kept(), shown(expiry.expired()), words);
+        });
     }
 
-    private <R> RouteResult<R> run(Work<R> work) {
-        Optional<BackupScheduler> service = access.backups();
+    private <R> R run(Work<R> work) {
         try {
-            return service.isEmpty() ? ServingNode.unavailable() : work.with(service.get());
+            return work.with(ServingNode.require(access.backups()));
         } catch (BackupException e) {
-            return refused(e);
+            throw refused(e);
         } catch (UnavailableException e) {
-            return RouteResult.refused(ProblemKind.UNAVAILABLE, "The request failed: " + e.getMessage() + ".");
+            throw OptionalServices.failed(e);
         }
     }
 
     /** A problem with the content of a file has no cause, unlike a failure of the node or of the storage. */
-    static <R> RouteResult<R> refused(BackupException failure) {
+    static Refusal refused(BackupException failure) {
         String message = String.valueOf(failure.getMessage());
-        return RouteResult.refused(
+        return new Refusal(
                 switch (failure.getCause()) {
                     case null -> ProblemKind.CONFLICT;
                     case NoSuchFileException _ -> ProblemKind.NOT_FOUND;

@@ -6,7 +6,7 @@ import static io.craton.hsm.ops.route.ChangeSummary.quote;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.Role;
@@ -15,7 +15,11 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.shares.ShareSet;
 import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.ops.api.NotCached;
+import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.ResultOnRecord;
+import io.craton.hsm.ops.api.Unrecorded;
 import io.craton.hsm.ops.backup.BackupException;
 import io.craton.hsm.ops.backup.TokenBackupFiles;
 import io.craton.hsm.ops.backup.TokenBackupKey;
@@ -26,13 +30,9 @@ import io.craton.hsm.ops.route.FaultText;
 import io.craton.hsm.ops.route.FilePart;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
-import io.craton.hsm.ops.route.Problem;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import io.craton.hsm.ops.route.token.RecoveryResource;
-import io.craton.hsm.ops.route.token.SlotReader;
-import io.craton.hsm.ops.route.token.SlotResource;
 import io.craton.hsm.ops.route.token.TokenWords;
 import java.nio.CharBuffer;
 import java.time.Duration;
@@ -59,7 +59,7 @@ public final class TokenBackupResource {
             Pin userPin,
             @Nullable Pin passphrase,
             @Nullable Integer threshold,
-            @Nullable Integer shares) implements Route.OnRecord {}
+            @Nullable Integer shares) implements OnRecord {}
 
     /**
      * @param digest the SHA-256 of the file, under which the caller can download it from this node for an hour
@@ -72,9 +72,9 @@ public final class TokenBackupResource {
             String serial,
             int objects,
             int omitted,
-            @Route.Unrecorded List<String> shares,
+            @Unrecorded List<String> shares,
             String words)
-            implements Route.NotCached, Route.ResultOnRecord {}
+            implements NotCached, ResultOnRecord {}
 
     /** Anyone who has the file can try passphrases without limit, so a PIN of the usual length is not enough. */
     private static final int MIN_PASSPHRASE = 16;
@@ -98,15 +98,14 @@ public final class TokenBackupResource {
                                 AdminOperation.TOKEN_BACKUP,
                                 TokenBackupRequest.class,
                                 TokenBackup.class,
-                                call -> token(call).then(token -> create(token, call)),
+                                call -> create(token(call), call),
                                 201)
-                        .describedBy(call ->
-                                token(call).then(token -> token.summary(_ -> describe(token, call.request())))),
+                        .describedBy(call -> token(call).summary(token -> describe(token, call.request()))),
                 new Route<>(AdminOperation.TOKEN_BACKUP_DOWNLOAD, FilePart.From.class, FilePart.class, this::download));
     }
 
-    static RouteResult<TokenBackups> service(NodeAccess node) {
-        return node.tokenBackups().map(RouteResult::of).orElseGet(ServingNode::unavailable);
+    static TokenBackups service(NodeAccess node) {
+        return ServingNode.require(node.tokenBackups());
     }
 
     private static String describe(TokenWords token, TokenBackupRequest request) {
@@ -117,47 +116,40 @@ public final class TokenBackupResource {
                         : "the requester's passphrase opens");
     }
 
-    private RouteResult<TokenWords> token(ApiCall<TokenBackupRequest> call) {
+    private TokenWords token(ApiCall<TokenBackupRequest> call) {
         if (!isAllowed) {
-            return RouteResult.refused(
-                    ProblemKind.CONFLICT,
+            throw Refusal.conflict(
                     "Token backups export keys that are not extractable, and are disabled on this node. To allow"
                             + " them, set backup.token-backups = true in its configuration.");
         }
-        return protection(call.request())
-                .then(_ -> service(node))
-                .then(_ -> SlotResource.inSlot(
-                        call,
-                        slot -> new SlotReader(node)
-                                .token(slot, call)
-                                .then(token -> token.initialized()
-                                        ? RouteResult.of(new TokenWords(slot.value(), token))
-                                        : RouteResult.refused(
-                                                ProblemKind.CONFLICT, "Slot " + slot.value() + " has no token."))));
+        checkProtection(call.request());
+        var _ = service(node);
+        TokenWords token = TokenWords.of(node, call);
+        if (!token.token().initialized()) {
+            throw Refusal.conflict("Slot " + token.slot() + " has no token.");
+        }
+        return token;
     }
 
-    private static RouteResult<TokenBackupRequest> protection(TokenBackupRequest request) {
+    private static void checkProtection(TokenBackupRequest request) {
         Integer threshold = request.threshold();
         Integer shares = request.shares();
         Pin passphrase = request.passphrase();
         if (passphrase != null && threshold == null && shares == null) {
-            return isWeak(passphrase, request)
-                    ? RouteResult.refused(
-                            ProblemKind.MALFORMED_REQUEST,
-                            "The passphrase must have at least " + MIN_PASSPHRASE + " characters, " + MIN_DIFFERENT
-                                    + " of them different, and must not be a PIN of the token: it can be guessed offline.")
-                    : RouteResult.of(request);
+            if (isWeak(passphrase, request)) {
+                throw Refusal.malformed(
+                        "The passphrase must have at least " + MIN_PASSPHRASE + " characters, " + MIN_DIFFERENT
+                                + " of them different, and must not be a PIN of the token: it can be guessed offline.");
+            }
+            return;
         }
         if (passphrase != null || threshold == null || shares == null) {
-            return RouteResult.refused(
-                    ProblemKind.MALFORMED_REQUEST,
-                    "Specify either a passphrase, or a threshold and a number of shares.");
+            throw Refusal.malformed("Specify either a passphrase, or a threshold and a number of shares.");
         }
         try {
             ShareSet.requireSizes(threshold, shares);
-            return RouteResult.of(request);
         } catch (IllegalArgumentException e) {
-            return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "Invalid shares: " + e.getMessage() + ".");
+            throw Refusal.malformed("Invalid shares: " + e.getMessage() + ".");
         }
     }
 
@@ -176,24 +168,22 @@ public final class TokenBackupResource {
         }
     }
 
-    private RouteResult<TokenBackup> create(TokenWords token, ApiCall<TokenBackupRequest> call) {
-        return service(node)
-                .then(backups -> ServingNode.hsm(node, hsm -> {
-                    OperatorApplication operator =
-                            new OperatorApplication(hsm, call.caller().id());
-                    RouteResult<TokenState> state;
-                    try {
-                        state = logIn(hsm, operator, token.id(), call)
-                                .then(_ -> RouteResult.of(
-                                        backups.tokens().read(token.id(), operator.application(), deadline()),
-                                        it -> it));
-                    } finally {
-                        operator.leave(node, token.id(), deadline());
-                    }
-                    return state.then(it -> it.identity().orElseThrow().serial().equals(token.serial())
-                            ? write(backups, it, hsm, call)
-                            : RecoveryResource.refused(Fault.ACTION_PROHIBITED));
-                }));
+    private TokenBackup create(TokenWords token, ApiCall<TokenBackupRequest> call) {
+        TokenBackups backups = service(node);
+        HsmService hsm = ServingNode.hsm(node);
+        OperatorApplication operator =
+                new OperatorApplication(hsm, call.caller().id());
+        TokenState state;
+        try {
+            logIn(hsm, operator, token.id(), call);
+            state = Refusal.valueOf(backups.tokens().read(token.id(), operator.application(), deadline()));
+        } finally {
+            operator.leave(node, token.id(), deadline());
+        }
+        if (!state.identity().orElseThrow().serial().equals(token.serial())) {
+            throw RecoveryResource.refused(Fault.ACTION_PROHIBITED);
+        }
+        return write(backups, state, hsm, call);
     }
 
     /** Each step has its own time, because it may follow slow PIN checks or the reading of a large file. */
@@ -202,40 +192,35 @@ public final class TokenBackupResource {
     }
 
     /** Wrong PINs are counted, and lock the PIN, as in any other login. */
-    private static RouteResult<Outcome.Unit> logIn(
+    private static void logIn(
             HsmService hsm, OperatorApplication operator, SlotId slot, ApiCall<TokenBackupRequest> call) {
-        Outcome<SessionHandle> opened =
-                hsm.ask(operator.next(call.principal(), deadline()), new HsmRequest.OpenSession(slot, true));
-        return RouteResult.of(opened, it -> it)
-                .then(session -> checked(
-                                "SO PIN",
-                                hsm.ask(
-                                                operator.next(call.principal(), deadline()),
-                                                new HsmRequest.Login(
-                                                        session,
-                                                        Role.SECURITY_OFFICER,
-                                                        call.request().soPin().into(hsm.secrets())))
-                                        .flatMap(_ -> hsm.ask(
-                                                operator.next(call.principal(), deadline()),
-                                                new HsmRequest.Logout(session))))
-                        .then(_ -> checked(
-                                "user PIN",
-                                hsm.ask(
-                                        operator.next(call.principal(), deadline()),
-                                        new HsmRequest.Login(
-                                                session,
-                                                Role.USER,
-                                                call.request().userPin().into(hsm.secrets()))))));
+        TokenBackupRequest pins = call.request();
+        SessionHandle session = Refusal.valueOf(
+                hsm.ask(operator.next(call.principal(), deadline()), new HsmRequest.OpenSession(slot, true)));
+        checkLogin(
+                "SO PIN",
+                hsm.ask(
+                                operator.next(call.principal(), deadline()),
+                                new HsmRequest.Login(
+                                        session,
+                                        Role.SECURITY_OFFICER,
+                                        pins.soPin().into(hsm.secrets())))
+                        .flatMap(_ ->
+                                hsm.ask(operator.next(call.principal(), deadline()), new HsmRequest.Logout(session))));
+        checkLogin(
+                "user PIN",
+                hsm.ask(
+                        operator.next(call.principal(), deadline()),
+                        new HsmRequest.Login(session, Role.USER, pins.userPin().into(hsm.secrets()))));
     }
 
-    private static RouteResult<Outcome.Unit> checked(String pin, Outcome<Outcome.Unit> login) {
-        return login instanceof Outcome.Refused<Outcome.Unit>(Fault fault)
-                ? new RouteResult.Refused<>(
-                        Problem.of(fault, "The login with the " + pin + " failed. " + FaultText.of(fault)))
-                : RouteResult.of(Outcome.Unit.UNIT);
+    private static void checkLogin(String pin, Outcome<Outcome.Unit> login) {
+        if (login instanceof Outcome.Refused<Outcome.Unit>(Fault fault)) {
+            throw Refusal.of(fault, "The login with the " + pin + " failed. " + FaultText.of(fault));
+        }
     }
 
-    private RouteResult<TokenBackup> write(
+    private TokenBackup write(
             TokenBackups backups, TokenState state, HsmService hsm, ApiCall<TokenBackupRequest> call) {
         AtomicReference<TokenManifest> written = new AtomicReference<>();
         try (TokenBackupKey key = key(backups, hsm, call.request())) {
@@ -244,7 +229,7 @@ public final class TokenBackupResource {
                     out -> written.set(backups.write(state, key, out)),
                     file -> backups.verify(file, key));
             TokenManifest it = Objects.requireNonNull(written.get());
-            return RouteResult.of(new TokenBackup(
+            return new TokenBackup(
                     digest,
                     it.label(),
                     it.serial(),
@@ -254,9 +239,9 @@ public final class TokenBackupResource {
                     "The backup of token " + quote(it.label()) + " has " + count(it.objects(), "object") + "."
                             + (it.omitted() == 0
                                     ? ""
-                                    : " It omits " + count(it.omitted(), "stateful private key") + ".")));
+                                    : " It omits " + count(it.omitted(), "stateful private key") + "."));
         } catch (BackupException e) {
-            return BackupResource.refused(e);
+            throw BackupResource.refused(e);
         }
     }
 
@@ -273,14 +258,12 @@ public final class TokenBackupResource {
         }
     }
 
-    private RouteResult<FilePart> download(ApiCall<FilePart.From> call) {
-        return call.request().checked().then(offset -> {
-            try {
-                return RouteResult.of(
-                        FilePart.of(files.read(call.caller().id().toString(), call.parameter("digest"), offset)));
-            } catch (BackupException e) {
-                return BackupResource.refused(e);
-            }
-        });
+    private FilePart download(ApiCall<FilePart.From> call) {
+        long offset = call.request().checked();
+        try {
+            return FilePart.of(files.read(call.caller().id().toString(), call.parameter("digest"), offset));
+        } catch (BackupException e) {
+            throw BackupResource.refused(e);
+        }
     }
 }

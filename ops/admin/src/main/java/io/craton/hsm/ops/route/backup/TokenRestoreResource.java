@@ -5,12 +5,14 @@ import static io.craton.hsm.ops.route.ChangeSummary.quote;
 
 import io.craton.hsm.actors.seal.NewPinSealer;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.ResultOnRecord;
 import io.craton.hsm.ops.backup.BackupException;
 import io.craton.hsm.ops.backup.TokenBackupFiles;
 import io.craton.hsm.ops.backup.TokenBackupKey;
@@ -21,8 +23,6 @@ import io.craton.hsm.ops.route.FilePart;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Done;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import io.craton.hsm.ops.route.token.RecoveryResource;
 import io.craton.hsm.ops.route.token.SlotReader;
@@ -60,12 +60,12 @@ public final class TokenRestoreResource {
             Pin soPin,
             Pin userPin,
             @Nullable Boolean dryRun)
-            implements Route.OnRecord {}
+            implements OnRecord {}
 
     /** @param created when the backup was created, in the cluster {@code cluster} */
     record TokenRestored(
             int slot, String label, String serial, int objects, String cluster, String created, String words)
-            implements Route.ResultOnRecord {}
+            implements ResultOnRecord {}
 
     /** A backup that has been opened and verified. */
     private record Opened(TokenBackups service, Path file, TokenBackupKey key, TokenManifest manifest) {}
@@ -90,31 +90,26 @@ public final class TokenRestoreResource {
                                 AdminOperation.TOKEN_RESTORE,
                                 TokenRestoreRequest.class,
                                 TokenRestored.class,
-                                call -> emptySlot(call).then(slot -> open(slot, call)))
-                        .describedBy(call ->
-                                emptySlot(call).then(slot -> slot.summary(_ -> describe(slot, call.request())))));
+                                call -> open(emptySlot(call), call))
+                        .describedBy(call -> emptySlot(call).summary(slot -> describe(slot, call.request()))));
     }
 
-    private RouteResult<Done> upload(ApiCall<UploadRequest> call) {
-        return new FilePart.From(call.request().offset())
-                .checked()
-                .then(offset -> TokenBackupResource.service(node).then(_ -> {
-                    try {
-                        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-                        call.request()
-                                .data()
-                                .forEach(text -> bytes.writeBytes(
-                                        Base64.getDecoder().decode(Objects.requireNonNullElse(text, "?"))));
-                        files.write(
-                                call.caller().id().toString(), call.parameter("digest"), offset, bytes.toByteArray());
-                        return RouteResult.of(Done.DONE);
-                    } catch (IllegalArgumentException e) {
-                        return RouteResult.refused(
-                                ProblemKind.MALFORMED_REQUEST, "The field 'data' must be a list of base64 texts.");
-                    } catch (BackupException e) {
-                        return BackupResource.refused(e);
-                    }
-                }));
+    private Done upload(ApiCall<UploadRequest> call) {
+        long offset = new FilePart.From(call.request().offset()).checked();
+        var _ = TokenBackupResource.service(node);
+        try {
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            call.request()
+                    .data()
+                    .forEach(text ->
+                            bytes.writeBytes(Base64.getDecoder().decode(Objects.requireNonNullElse(text, "?"))));
+            files.write(call.caller().id().toString(), call.parameter("digest"), offset, bytes.toByteArray());
+            return Done.DONE;
+        } catch (IllegalArgumentException e) {
+            throw Refusal.malformed("The field 'data' must be a list of base64 texts.");
+        } catch (BackupException e) {
+            throw BackupResource.refused(e);
+        }
     }
 
     private static boolean isDryRun(TokenRestoreRequest request) {
@@ -128,80 +123,71 @@ public final class TokenRestoreResource {
                 + TokenWords.clause("existing grants give access to", TokenResource.permitted(slot));
     }
 
-    private RouteResult<TokenWords> emptySlot(ApiCall<TokenRestoreRequest> call) {
+    private TokenWords emptySlot(ApiCall<TokenRestoreRequest> call) {
         if ((call.request().passphrase() == null) == (call.request().shares() == null)) {
-            return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "Specify either a passphrase or shares.");
+            throw Refusal.malformed("Specify either a passphrase or shares.");
         }
-        return TokenBackupResource.service(node)
-                .then(_ -> SlotResource.inSlot(
-                        call,
-                        slot -> slots.token(slot, call)
-                                .then(token -> token.initialized()
-                                        ? RouteResult.refused(
-                                                ProblemKind.CONFLICT, "Slot " + slot.value() + " is not empty.")
-                                        : RouteResult.of(new TokenWords(slot.value(), token)))));
+        var _ = TokenBackupResource.service(node);
+        TokenWords slot = TokenWords.of(node, call);
+        if (slot.token().initialized()) {
+            throw Refusal.conflict("Slot " + slot.slot() + " is not empty.");
+        }
+        return slot;
     }
 
-    private RouteResult<TokenRestored> open(TokenWords slot, ApiCall<TokenRestoreRequest> call) {
+    private TokenRestored open(TokenWords slot, ApiCall<TokenRestoreRequest> call) {
         TokenRestoreRequest request = call.request();
         Pin given = Objects.requireNonNull(request.shares() == null ? request.passphrase() : request.shares());
-        return TokenBackupResource.service(node).then(service -> {
-            try (TokenBackupFiles.Taken file = files.take(call.caller().id().toString(), request.digest());
-                    Secret secret = given.into(service.crypto().secrets());
-                    TokenBackupKey key =
-                            TokenBackupKey.of(service.crypto(), file.path(), secret, request.shares() != null)) {
-                Opened opened = new Opened(service, file.path(), key, service.verify(file.path(), key));
-                return label(slot, opened.manifest(), call).then(label -> restore(opened, slot, label, call));
-            } catch (BackupException e) {
-                return BackupResource.refused(e);
-            }
-        });
+        TokenBackups service = TokenBackupResource.service(node);
+        try (TokenBackupFiles.Taken file = files.take(call.caller().id().toString(), request.digest());
+                Secret secret = given.into(service.crypto().secrets());
+                TokenBackupKey key =
+                        TokenBackupKey.of(service.crypto(), file.path(), secret, request.shares() != null)) {
+            Opened opened = new Opened(service, file.path(), key, service.verify(file.path(), key));
+            return restore(opened, slot, label(slot, opened.manifest(), call), call);
+        } catch (BackupException e) {
+            throw BackupResource.refused(e);
+        }
     }
 
     /** A second copy of a token in one cluster would escape the states and limits that its keys got since the backup. A dry run passes, so that you can check a backup before you delete its token. */
-    private RouteResult<String> label(TokenWords slot, TokenManifest manifest, ApiCall<TokenRestoreRequest> call) {
+    private String label(TokenWords slot, TokenManifest manifest, ApiCall<TokenRestoreRequest> call) {
         String label = Objects.requireNonNullElse(call.request().label(), manifest.label());
-        return slots.all(call.withDeadline(TokenBackupResource.deadline())).then(all -> {
-            for (SlotView other : all) {
-                if (other.token() != null
-                        && manifest.serial().equals(other.token().serial())) {
-                    return isDryRun(call.request())
-                            ? RouteResult.of(label)
-                            : RouteResult.refused(
-                                    ProblemKind.CONFLICT,
-                                    "This token still exists in slot " + other.slot()
-                                            + ". Delete it first, or restore the backup in another cluster.");
+        List<SlotView> all = slots.all(call.withDeadline(TokenBackupResource.deadline()));
+        for (SlotView other : all) {
+            if (other.token() != null && manifest.serial().equals(other.token().serial())) {
+                if (isDryRun(call.request())) {
+                    return label;
                 }
+                throw Refusal.conflict("This token still exists in slot " + other.slot()
+                        + ". Delete it first, or restore the backup in another cluster.");
             }
-            return TokenLabels.checkAll(label, slot.slot(), all).then(_ -> RouteResult.of(label));
-        });
+        }
+        TokenLabels.checkAll(label, slot.slot(), all);
+        return label;
     }
 
-    private RouteResult<TokenRestored> restore(
-            Opened backup, TokenWords slot, String label, ApiCall<TokenRestoreRequest> call) {
+    private TokenRestored restore(Opened backup, TokenWords slot, String label, ApiCall<TokenRestoreRequest> call) {
         TokenManifest manifest = backup.manifest();
         int minimum = Math.max(manifest.minPinLength(), minPinBytes);
-        return ServingNode.hsm(node, hsm -> {
-            try (Secret soPin = call.request().soPin().into(hsm.secrets());
-                    Secret userPin = call.request().userPin().into(hsm.secrets())) {
-                if (!NewPinSealer.check(soPin, minimum)
-                        .flatMap(_ -> NewPinSealer.check(userPin, minimum))
-                        .isDone()) {
-                    return new RouteResult.Refused<>(SlotResource.wrongLength(minimum));
-                }
-                if (isDryRun(call.request())) {
-                    return RouteResult.of(result("Would restore", slot, label, manifest));
-                }
-                RequestId by = new OperatorApplication(hsm, call.caller().id()).request();
-                TokenBackups.Target target = new TokenBackups.Target(slot.id(), by, label, soPin, userPin);
-                return backup.service().restore(backup.file(), backup.key(), manifest, target)
-                                instanceof Outcome.Refused<Outcome.Unit>(Fault fault)
-                        ? RecoveryResource.refused(fault)
-                        : RouteResult.of(result("Restored", slot, label, manifest));
-            } catch (BackupException e) {
-                return BackupResource.refused(e);
+        HsmService hsm = ServingNode.hsm(node);
+        try (Secret soPin = call.request().soPin().into(hsm.secrets());
+                Secret userPin = call.request().userPin().into(hsm.secrets())) {
+            if (!NewPinSealer.check(soPin, minimum)
+                    .flatMap(_ -> NewPinSealer.check(userPin, minimum))
+                    .isDone()) {
+                throw SlotResource.wrongLength(minimum);
             }
-        });
+            if (isDryRun(call.request())) {
+                return result("Would restore", slot, label, manifest);
+            }
+            RequestId by = new OperatorApplication(hsm, call.caller().id()).request();
+            TokenBackups.Target target = new TokenBackups.Target(slot.id(), by, label, soPin, userPin);
+            RecoveryResource.require(backup.service().restore(backup.file(), backup.key(), manifest, target));
+            return result("Restored", slot, label, manifest);
+        } catch (BackupException e) {
+            throw BackupResource.refused(e);
+        }
     }
 
     private static TokenRestored result(String verb, TokenWords slot, String label, TokenManifest it) {

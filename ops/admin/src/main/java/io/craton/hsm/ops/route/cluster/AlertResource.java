@@ -1,10 +1,9 @@
 package io.craton.hsm.ops.route.cluster;
 
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Nothing;
-import io.craton.hsm.ops.route.RouteResult;
 import java.util.List;
 
 /** Lists the active alerts. Answers from memory, so it also works without a quorum. */
@@ -24,8 +23,7 @@ public final class AlertResource {
     }
 
     public List<Route<?, ?>> routes() {
-        return List.of(
-                new Route<>(AdminOperation.ALERT_LIST, Nothing.class, Alerts.class, _ -> RouteResult.of(list())));
+        return List.of(new Route<>(AdminOperation.ALERT_LIST, Nothing.class, Alerts.class, _ -> list()));
     }
 
     private Alerts list() {

@@ -4,18 +4,17 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.keyring.ClusterKeyEvent;
 import io.craton.hsm.core.keyring.ClusterKeys;
 import io.craton.hsm.core.keyring.ClusterKeys.Added;
 import io.craton.hsm.core.keyring.ClusterKeys.Decision;
-import io.craton.hsm.core.keyring.ClusterKeys.Refusal;
 import io.craton.hsm.crypto.seal.ClusterKeyException;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.keyring.FormerKeyRemoval.Remainder;
 import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Nothing;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +63,7 @@ public final class ClusterKeyResource {
 
     /** A call to {@link KeyReplacement}, which fails without a quorum. */
     private interface ReplacementCall<R> {
-        RouteResult<R> ask(KeyReplacement replacement) throws UnavailableException;
+        R ask(KeyReplacement replacement) throws UnavailableException;
     }
 
     public List<Route<?, ?>> routes() {
@@ -89,40 +88,36 @@ public final class ClusterKeyResource {
                                         "Delete the old cluster keys: older backups can then be restored only with a copy of them"));
     }
 
-    private <R> RouteResult<R> ask(ReplacementCall<R> call) {
-        if (node.keys().isEmpty()) {
-            return ServingNode.unavailable();
-        }
+    private <R> R ask(ReplacementCall<R> call) {
         try {
-            return call.ask(node.keys().get());
+            return call.ask(ServingNode.require(node.keys()));
         } catch (ClusterKeyException e) {
-            return RouteResult.refused(ProblemKind.CONFLICT, "The request failed: " + e.getMessage() + ".");
+            throw Refusal.conflict("The request failed: " + e.getMessage() + ".");
         } catch (UnavailableException e) {
-            return RouteResult.refused(
+            throw new Refusal(
                     ProblemKind.UNAVAILABLE,
                     "The request failed: " + e.getMessage() + ". Check the cluster keys before you try again.");
         }
     }
 
-    private RouteResult<Keys> begin(KeyReplacement replacement) throws UnavailableException {
+    private Keys begin(KeyReplacement replacement) throws UnavailableException {
         return after(replacement.begin(), replacement);
     }
 
-    private static RouteResult<Keys> after(Decision decision, KeyReplacement replacement) throws UnavailableException {
+    private static Keys after(Decision decision, KeyReplacement replacement) throws UnavailableException {
         return switch (decision) {
             case Decision.Accepted(ClusterKeyEvent _) -> view(replacement);
             case Decision.Nothing() -> view(replacement);
-            case Decision.Refused(Refusal reason) -> RouteResult.refused(ProblemKind.CONFLICT, words(reason));
+            case Decision.Refused(var reason) -> throw Refusal.conflict(words(reason));
             case Decision.Lacking(List<String> nodes) ->
-                RouteResult.refused(
-                        ProblemKind.CONFLICT,
+                throw Refusal.conflict(
                         "These nodes do not have the new key yet, or have used it exclusively for less than a minute: "
                                 + String.join(", ", nodes) + ".");
-            case Decision.Remaining(List<String> where) -> RouteResult.refused(ProblemKind.CONFLICT, remaining(where));
+            case Decision.Remaining(List<String> where) -> throw Refusal.conflict(remaining(where));
         };
     }
 
-    private static String words(Refusal reason) {
+    private static String words(ClusterKeys.Refusal reason) {
         return switch (reason) {
             case CHANGE_UNDER_WAY -> "A new key is already being distributed. Activate it first.";
             case RING_FULL -> "The key ring is full (" + (ClusterKeys.MAX_ADDED + 1) + " keys).";
@@ -133,7 +128,7 @@ public final class ClusterKeyResource {
         };
     }
 
-    private static RouteResult<Keys> view(KeyReplacement replacement) throws UnavailableException {
+    private static Keys view(KeyReplacement replacement) throws UnavailableException {
         ClusterKeys agreed = replacement.agreed();
         String first = replacement.first(agreed).toString();
         List<Key> keys = new ArrayList<>();
@@ -141,12 +136,12 @@ public final class ClusterKeyResource {
         agreed.added()
                 .forEach(key ->
                         keys.add(new Key(key.id().toHex(), List.copyOf(key.storedBy()), List.copyOf(key.usedBy()))));
-        return RouteResult.of(new Keys(
+        return new Keys(
                 agreed.active().map(Added::id).map(id -> id.toHex()).orElse(first),
                 agreed.coming().map(Added::id).map(id -> id.toHex()).orElse(null),
                 keys,
                 replacement.left().stream().map(ClusterKeyResource::left).toList(),
-                agreed.active().isEmpty() ? null : waitingFor(replacement.tryFinish(agreed))));
+                agreed.active().isEmpty() ? null : waitingFor(replacement.tryFinish(agreed)));
     }
 
     private static @Nullable String waitingFor(Decision finish) {

@@ -3,10 +3,10 @@ package io.craton.hsm.ops.route.cluster;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Nothing;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import io.craton.hsm.ops.upgrade.ClusterUpgrade;
 import java.util.List;
@@ -30,31 +30,29 @@ public final class ClusterResource {
                         AdminOperation.CLUSTER_SHOW,
                         Nothing.class,
                         ClusterView.class,
-                        call -> ServingNode.admin(node, this::view)),
+                        _ -> view(ServingNode.admin(node))),
                 new Route<>(
                                 AdminOperation.CLUSTER_UPGRADE,
                                 Nothing.class,
                                 Upgraded.class,
-                                call -> node.upgrade()
-                                        .map(ClusterResource::upgrade)
-                                        .orElseGet(ServingNode::unavailable))
+                                _ -> upgrade(ServingNode.require(node.upgrade())))
                         .describedAs(_ ->
                                 "Enable the features of the new build: nodes can then no longer run an older build"));
     }
 
-    private static RouteResult<Upgraded> upgrade(ClusterUpgrade upgrade) {
+    private static Upgraded upgrade(ClusterUpgrade upgrade) {
         return switch (upgrade.raise()) {
-            case ClusterUpgrade.Outcome.Raised(int level) -> RouteResult.of(new Upgraded(level));
-            case ClusterUpgrade.Outcome.Refused(String reason) -> RouteResult.refused(ProblemKind.CONFLICT, reason);
+            case ClusterUpgrade.Outcome.Raised(int level) -> new Upgraded(level);
+            case ClusterUpgrade.Outcome.Refused(String reason) -> throw Refusal.conflict(reason);
             case ClusterUpgrade.Outcome.Unavailable(String cause) ->
-                RouteResult.refused(
+                throw new Refusal(
                         ProblemKind.UNAVAILABLE,
                         "The upgrade failed: " + cause + ". Check the cluster level before you try again.");
         };
     }
 
-    private RouteResult<ClusterView> view(AdminService admin) {
-        return RouteResult.of(ClusterView.of(
-                clusterName, admin.self(), admin.nodes(), node.alerts().active(), node.sealedNodes()));
+    private ClusterView view(AdminService admin) {
+        return ClusterView.of(
+                clusterName, admin.self(), admin.nodes(), node.alerts().active(), node.sealedNodes());
     }
 }

@@ -4,11 +4,10 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.admin.ProcessFacts;
 import io.craton.hsm.ops.admin.RecentLog;
 import io.craton.hsm.ops.admin.ThreadDump;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.config.EffectiveSettings;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Nothing;
-import io.craton.hsm.ops.route.RouteResult;
 import java.time.Instant;
 import java.util.List;
 
@@ -37,8 +36,8 @@ public final class DiagnosticsResource {
     }
 
     public List<Route<?, ?>> routes() {
-        return List.of(new Route<>(
-                AdminOperation.DIAGNOSTICS_COLLECT, Nothing.class, Diagnostics.class, _ -> RouteResult.of(collect())));
+        return List.of(
+                new Route<>(AdminOperation.DIAGNOSTICS_COLLECT, Nothing.class, Diagnostics.class, _ -> collect()));
     }
 
     private Diagnostics collect() {

@@ -4,10 +4,9 @@ import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.NodeCondition;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Nothing;
-import io.craton.hsm.ops.route.RouteResult;
 import java.util.List;
 import java.util.function.Function;
 
@@ -17,7 +16,12 @@ import java.util.function.Function;
  */
 public final class HealthResource {
     /** @param words the reason, in one line */
-    public record Health(boolean ok, String words) {}
+    public record Health(boolean ok, String words) implements Route.WithStatus {
+        @Override
+        public int status() {
+            return ok ? 200 : 503;
+        }
+    }
 
     private final NodeAccess access;
     private final ConditionCheck stop = new ConditionCheck(NodeCondition.SAFE_TO_STOP, System::nanoTime);
@@ -74,10 +78,7 @@ public final class HealthResource {
     }
 
     private Route<Nothing, Health> route(AdminOperation operation, Function<NodeDescription, Health> check) {
-        return new Route<>(operation, Nothing.class, Health.class, _ -> {
-            Health health = check.apply(access.self());
-            return new RouteResult.WithStatus<>(health.ok() ? 200 : 503, health);
-        });
+        return new Route<>(operation, Nothing.class, Health.class, _ -> check.apply(access.self()));
     }
 
     static Health ready(NodeDescription node) {

@@ -5,6 +5,7 @@ import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.keyring.KeyLock;
 import io.craton.hsm.core.keyring.KeyProtection;
 import io.craton.hsm.core.keyring.ProtectionMethod;
@@ -15,21 +16,19 @@ import io.craton.hsm.core.shares.Share;
 import io.craton.hsm.core.shares.ShareSet;
 import io.craton.hsm.crypto.memory.SecretMemory;
 import io.craton.hsm.crypto.seal.KeyLocks;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.ResultOnRecord;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
 import io.craton.hsm.ops.route.ApiCall;
-import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.Clearance;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Nothing;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +74,7 @@ public final class KeyProtectionResource {
             @Nullable Integer shares,
             boolean complete,
             List<NodeProtection> nodes)
-            implements Route.ResultOnRecord {}
+            implements ResultOnRecord {}
 
     /**
      * @param method the protection of its key file, as it last reported
@@ -101,7 +100,7 @@ public final class KeyProtectionResource {
     private record Checked(ProtectionMethod method, Optional<ShareSet> set) {}
 
     public interface ServiceCall<R> {
-        RouteResult<R> ask(KeyProtectionService service) throws UnavailableException;
+        R ask(KeyProtectionService service) throws UnavailableException;
     }
 
     public List<Route<?, ?>> routes() {
@@ -110,47 +109,39 @@ public final class KeyProtectionResource {
                         AdminOperation.CLUSTER_KEY_PROTECTION_SHOW,
                         Nothing.class,
                         Protection.class,
-                        _ -> ask(node, service -> RouteResult.of(view(service, service.agreed())))),
-                new Route<>(
-                                AdminOperation.CLUSTER_KEY_PROTECT,
-                                Switch.class,
-                                Protection.class,
-                                call -> checked(
-                                        call.request(),
-                                        it -> ask(node, service -> usable(service, it.method()))
-                                                .then(_ -> ask(node, service -> protect(service, it, call)))))
-                        .describedBy(
-                                call -> checked(call.request(), it -> RouteResult.of(ChangeSummary.of(words(it))))));
+                        _ -> ask(node, service -> view(service, service.agreed()))),
+                new Route<>(AdminOperation.CLUSTER_KEY_PROTECT, Switch.class, Protection.class, call -> {
+                            Checked change = checked(call.request());
+                            checkUsable(node, change.method());
+                            return ask(node, service -> protect(service, change, call));
+                        })
+                        .describedAs(call -> words(checked(call.request()))));
     }
 
-    public static <R> RouteResult<R> ask(NodeAccess node, ServiceCall<R> call) {
-        Optional<KeyProtectionService> service = node.keyProtection();
+    public static <R> R ask(NodeAccess node, ServiceCall<R> call) {
         try {
-            return service.isPresent() ? call.ask(service.get()) : ServingNode.unavailable();
+            return call.ask(ServingNode.require(node.keyProtection()));
         } catch (UnavailableException e) {
-            return RouteResult.refused(
+            throw new Refusal(
                     ProblemKind.UNAVAILABLE,
                     "The request failed: " + e.getMessage()
                             + ". Check 'craton-admin cluster key protection' before you try again.");
         }
     }
 
-    private static <R> RouteResult<R> checked(Switch request, Function<Checked, RouteResult<R>> next) {
-        Optional<ProtectionMethod> method = ProtectionMethod.named(request.method());
-        if (method.isEmpty()) {
-            return malformed("The method must be file, passphrase, shares, tpm or pkcs11.");
-        }
-        Optional<String> problem = secretProblem(method.get(), request);
+    private static Checked checked(Switch request) {
+        ProtectionMethod method = ProtectionMethod.named(request.method())
+                .orElseThrow(() -> Refusal.malformed("The method must be file, passphrase, shares, tpm or pkcs11."));
+        Optional<String> problem = secretProblem(method, request);
         if (problem.isPresent()) {
-            return malformed(problem.get());
+            throw Refusal.malformed(problem.get());
         }
-        Optional<ShareSet> set;
         try {
-            set = Optional.ofNullable(request.shareSet()).map(hex -> ShareSet.decode(Octets.ofHex(hex)));
+            return new Checked(
+                    method, Optional.ofNullable(request.shareSet()).map(hex -> ShareSet.decode(Octets.ofHex(hex))));
         } catch (IllegalArgumentException e) {
-            return malformed("The field shareSet is not the description of a set of shares.");
+            throw Refusal.malformed("The field shareSet is not the description of a set of shares.");
         }
-        return next.apply(new Checked(method.get(), set));
     }
 
     private static Optional<String> secretProblem(ProtectionMethod method, Switch request) {
@@ -187,16 +178,14 @@ public final class KeyProtectionResource {
     }
 
     /** Refuses a method that the cluster or this node cannot use. */
-    public static RouteResult<Route.Done> usable(KeyProtectionService service, ProtectionMethod method) {
-        Optional<String> obstacle = service.obstacle(method);
+    public static void checkUsable(NodeAccess node, ProtectionMethod method) {
+        Optional<String> obstacle = ServingNode.require(node.keyProtection()).obstacle(method);
         if (obstacle.isPresent()) {
-            return RouteResult.refused(
-                    ProblemKind.CONFLICT, "This node cannot use the method: " + obstacle.get() + ".");
+            throw Refusal.conflict("This node cannot use the method: " + obstacle.get() + ".");
         }
-        return RouteResult.of(Route.Done.DONE);
     }
 
-    private static RouteResult<Protection> protect(KeyProtectionService service, Checked change, ApiCall<Switch> call)
+    private static Protection protect(KeyProtectionService service, Checked change, ApiCall<Switch> call)
             throws UnavailableException {
         Pin passphrase = call.request().passphrase();
         Pin shares = call.request().shares();
@@ -207,7 +196,7 @@ public final class KeyProtectionResource {
                 if (characters < MIN_PASSPHRASE_CHARACTERS
                         || secret.length() > MAX_PASSPHRASE_BYTES
                         || hasLineBreak(secret)) {
-                    return malformed("The passphrase must be one line of at least " + MIN_PASSPHRASE_CHARACTERS
+                    throw Refusal.malformed("The passphrase must be one line of at least " + MIN_PASSPHRASE_CHARACTERS
                             + " characters and at most " + MAX_PASSPHRASE_BYTES + " bytes.");
                 }
                 lock = Optional.of(service.lockWith(secret));
@@ -216,12 +205,12 @@ public final class KeyProtectionResource {
             try {
                 lock = Optional.of(lockWith(change.set().orElseThrow(), shares));
             } catch (InvalidShareException e) {
-                return malformed("The shares cannot be used: " + e.getMessage() + ".");
+                throw Refusal.malformed("The shares cannot be used: " + e.getMessage() + ".");
             }
         }
         return service.switchTo(change.method(), lock, call.clearance().approvals() > 0)
-                .map(switched -> RouteResult.of(view(service, switched)))
-                .orElseGet(() -> RouteResult.refused(ProblemKind.CONFLICT, Clearance.OVERTAKEN));
+                .map(switched -> view(service, switched))
+                .orElseThrow(() -> Refusal.conflict(Clearance.OVERTAKEN));
     }
 
     private static boolean hasLineBreak(Secret secret) {
@@ -242,10 +231,6 @@ public final class KeyProtectionResource {
             Arrays.fill(text, (byte) 0);
             shares.forEach(Share::close);
         }
-    }
-
-    private static <R> RouteResult<R> malformed(String detail) {
-        return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, detail);
     }
 
     public static Protection view(KeyProtectionService service, ProtectionState state) {

@@ -3,12 +3,13 @@ package io.craton.hsm.ops.route.cluster;
 import ch.qos.logback.classic.Level;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.admin.LogLevels;
 import io.craton.hsm.ops.admin.LogLevels.Component;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Nothing;
-import io.craton.hsm.ops.route.RouteResult;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
@@ -28,7 +29,7 @@ public final class LogResource {
     private static final List<String> LEVELS = List.of("debug", "info", "warn", NORMAL);
 
     /** @param minutes how long the level applies */
-    record LogLevelRequest(String level, @Nullable Integer minutes) implements Route.OnRecord {}
+    record LogLevelRequest(String level, @Nullable Integer minutes) implements OnRecord {}
 
     record NodeLog(String node, List<ComponentLevel> components) {}
 
@@ -44,34 +45,31 @@ public final class LogResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(AdminOperation.LOG_SHOW, Nothing.class, NodeLog.class, _ -> RouteResult.of(show())),
+                new Route<>(AdminOperation.LOG_SHOW, Nothing.class, NodeLog.class, _ -> show()),
                 new Route<>(AdminOperation.LOG_SET_LEVEL, LogLevelRequest.class, NodeLog.class, this::set));
     }
 
-    private RouteResult<NodeLog> set(ApiCall<LogLevelRequest> call) {
+    private NodeLog set(ApiCall<LogLevelRequest> call) {
         List<String> names =
                 Arrays.stream(Component.values()).map(LogResource::word).toList();
         int index = names.indexOf(call.parameter("component"));
         String level = call.request().level();
         int minutes = Objects.requireNonNullElse(call.request().minutes(), DEFAULT_MINUTES);
         if (index < 0) {
-            return RouteResult.refused(
-                    ProblemKind.NOT_FOUND, "The component must be one of: " + String.join(", ", names) + ".");
+            throw new Refusal(ProblemKind.NOT_FOUND, "The component must be one of: " + String.join(", ", names) + ".");
         }
         if (!LEVELS.contains(level)) {
-            return RouteResult.refused(
-                    ProblemKind.MALFORMED_REQUEST, "The level must be one of: " + String.join(", ", LEVELS) + ".");
+            throw Refusal.malformed("The level must be one of: " + String.join(", ", LEVELS) + ".");
         }
         if (minutes < 1 || minutes > MAX_MINUTES) {
-            return RouteResult.refused(
-                    ProblemKind.MALFORMED_REQUEST, "The duration must be 1 to " + MAX_MINUTES + " minutes.");
+            throw Refusal.malformed("The duration must be 1 to " + MAX_MINUTES + " minutes.");
         }
         if (level.equals(NORMAL)) {
             LogLevels.PROCESS.reset(Component.values()[index]);
         } else {
             LogLevels.PROCESS.set(Component.values()[index], Level.toLevel(level), Duration.ofMinutes(minutes));
         }
-        return RouteResult.of(show());
+        return show();
     }
 
     private NodeLog show() {

@@ -1,10 +1,9 @@
 package io.craton.hsm.ops.route.cluster;
 
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Nothing;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import java.util.List;
 
@@ -21,6 +20,6 @@ public final class MechanismResource {
                 AdminOperation.MECHANISM_LIST,
                 Nothing.class,
                 MechanismView.class,
-                _ -> ServingNode.admin(node, admin -> RouteResult.of(MechanismView.of(admin.lastKnown())))));
+                _ -> MechanismView.of(ServingNode.admin(node).lastKnown())));
     }
 }

@@ -7,11 +7,12 @@ import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import io.craton.hsm.ops.route.UnknownOutcome;
 import java.time.Duration;
@@ -26,10 +27,10 @@ import java.util.stream.Stream;
 public final class MembersResource {
     private static final Duration DEADLINE = Duration.ofSeconds(12);
 
-    record AddRequest(String name, String host, Integer raftPort, Integer actorPort) implements Route.OnRecord {}
+    record AddRequest(String name, String host, Integer raftPort, Integer actorPort) implements OnRecord {}
 
     /** @param force remove the node even if the cluster can then tolerate no failure */
-    record RemoveRequest(Boolean force) implements Route.OnRecord {}
+    record RemoveRequest(Boolean force) implements OnRecord {}
 
     /** @param words one sentence that says what happens next */
     record Accepted(String words) {}
@@ -46,7 +47,7 @@ public final class MembersResource {
                                 AdminOperation.NODE_ADD,
                                 AddRequest.class,
                                 Accepted.class,
-                                call -> ServingNode.admin(access, admin -> add(admin, call)))
+                                call -> add(ServingNode.admin(access), call))
                         .describedAs(call ->
                                 "Add node " + ChangeSummary.quote(call.request().name()) + " at "
                                         + ChangeSummary.quote(call.request().host())
@@ -55,7 +56,7 @@ public final class MembersResource {
                                 AdminOperation.NODE_REMOVE,
                                 RemoveRequest.class,
                                 Accepted.class,
-                                call -> ServingNode.admin(access, admin -> remove(admin, call)))
+                                call -> remove(ServingNode.admin(access), call))
                         .describedAs(call ->
                                 "Remove node " + ChangeSummary.quote(call.parameter("node")) + " from the cluster"
                                         + (call.request().force()
@@ -63,41 +64,38 @@ public final class MembersResource {
                                                 : "")));
     }
 
-    private RouteResult<Accepted> add(AdminService admin, ApiCall<AddRequest> call) {
+    private Accepted add(AdminService admin, ApiCall<AddRequest> call) {
         AddRequest request = call.request();
         UnknownOutcome.checkBy(call, _ -> isMember(request.name()));
         return answer(admin.addNode(
                 new NewNode(request.name(), request.host(), request.raftPort(), request.actorPort()), DEADLINE));
     }
 
-    private RouteResult<Accepted> remove(AdminService admin, ApiCall<RemoveRequest> call) {
+    private Accepted remove(AdminService admin, ApiCall<RemoveRequest> call) {
         String node = call.parameter("node");
-        UnknownOutcome.checkBy(call, _ -> isMember(node).then(isMember -> RouteResult.of(!isMember)));
+        UnknownOutcome.checkBy(call, _ -> !isMember(node));
         return answer(admin.removeNode(node, call.request().force(), DEADLINE));
     }
 
     /** Whether the leader of meta counts the node as a member that is not being removed. */
-    private RouteResult<Boolean> isMember(String name) {
-        return ServingNode.admin(
-                access,
-                admin -> admin.nodes().stream()
-                        .flatMap(answer -> answer instanceof NodeAnswer.Described it
-                                ? it.description().groups().stream()
-                                : Stream.empty())
-                        .filter(group -> group.name().equals("meta") && group.role() == NodeDescription.Role.LEADER)
-                        .max(Comparator.comparingLong(NodeDescription.Group::term))
-                        .map(meta -> RouteResult.of(meta.members().stream()
-                                .anyMatch(member -> member.name().equals(name)
-                                        && member.stay() == NodeDescription.MemberStatus.STAYS)))
-                        .orElseGet(() -> RouteResult.refused(ProblemKind.UNAVAILABLE, "No leader of meta is known.")));
+    private boolean isMember(String name) {
+        return ServingNode.admin(access).nodes().stream()
+                .flatMap(answer ->
+                        answer instanceof NodeAnswer.Described it ? it.description().groups().stream() : Stream.empty())
+                .filter(group -> group.name().equals("meta") && group.role() == NodeDescription.Role.LEADER)
+                .max(Comparator.comparingLong(NodeDescription.Group::term))
+                .map(meta -> meta.members().stream()
+                        .anyMatch(member ->
+                                member.name().equals(name) && member.stay() == NodeDescription.MemberStatus.STAYS))
+                .orElseThrow(() -> new Refusal(ProblemKind.UNAVAILABLE, "No leader of meta is known."));
     }
 
-    private static RouteResult<Accepted> answer(MembersAnswer answer) {
+    private static Accepted answer(MembersAnswer answer) {
         String words = answer.words() + ".";
         return switch (answer.kind()) {
-            case AGREED -> RouteResult.of(new Accepted(words));
-            case REFUSED -> RouteResult.refused(ProblemKind.CONFLICT, words);
-            case UNAVAILABLE -> RouteResult.refused(ProblemKind.UNAVAILABLE, words);
+            case AGREED -> new Accepted(words);
+            case REFUSED -> throw Refusal.conflict(words);
+            case UNAVAILABLE -> throw new Refusal(ProblemKind.UNAVAILABLE, words);
         };
     }
 }

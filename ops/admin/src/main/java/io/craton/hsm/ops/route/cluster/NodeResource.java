@@ -5,16 +5,15 @@ import io.craton.hsm.actors.admin.DrainAnswer;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Parameters;
-import io.craton.hsm.ops.route.Problem;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Done;
-import io.craton.hsm.ops.route.Route.Nothing;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import java.time.Duration;
 import java.util.List;
@@ -24,9 +23,9 @@ public final class NodeResource {
     /** Draining and leadership transfer take at most one election. */
     private static final Duration DEADLINE = Duration.ofSeconds(10);
 
-    record DrainRequest(Boolean draining) implements Route.OnRecord {}
+    record DrainRequest(Boolean draining) implements OnRecord {}
 
-    record LeaderRequest(String node) implements Route.OnRecord {}
+    record LeaderRequest(String node) implements OnRecord {}
 
     private final NodeAccess access;
     private final String clusterName;
@@ -42,64 +41,52 @@ public final class NodeResource {
                         AdminOperation.NODE_SHOW,
                         Nothing.class,
                         ClusterView.Node.class,
-                        call -> ServingNode.admin(access, admin -> node(admin, call))),
-                new Route<>(
-                                AdminOperation.NODE_DRAIN,
-                                DrainRequest.class,
-                                Done.class,
-                                call -> ServingNode.admin(access, admin -> drain(admin, call)))
+                        call -> node(ServingNode.admin(access), call)),
+                new Route<>(AdminOperation.NODE_DRAIN, DrainRequest.class, Done.class, this::drain)
                         .describedAs(call -> (call.request().draining() ? "Drain node " : "Stop draining node ")
                                 + ChangeSummary.quote(call.parameter("node"))),
-                new Route<>(
-                                AdminOperation.GROUP_TRANSFER_LEADERSHIP,
-                                LeaderRequest.class,
-                                Done.class,
-                                call -> ServingNode.admin(access, admin -> lead(admin, call)))
+                new Route<>(AdminOperation.GROUP_TRANSFER_LEADERSHIP, LeaderRequest.class, Done.class, this::lead)
                         .describedAs(call -> "Make node "
                                 + ChangeSummary.quote(call.request().node()) + " the leader of group "
                                 + ChangeSummary.quote(call.parameter("group"))));
     }
 
-    private RouteResult<ClusterView.Node> node(AdminService admin, ApiCall<Nothing> call) {
+    private ClusterView.Node node(AdminService admin, ApiCall<Nothing> call) {
         return ClusterView.of(clusterName, admin.self(), admin.nodes(), List.of(), access.sealedNodes())
                 .nodes()
                 .stream()
                 .filter(node -> node.name().equals(call.parameter("node")))
                 .findFirst()
-                .map(RouteResult::of)
-                .orElseGet(() -> Parameters.noSuch("node"));
+                .orElseThrow(() -> Parameters.noSuch("node"));
     }
 
-    private static RouteResult<Done> drain(AdminService admin, ApiCall<DrainRequest> call) {
+    private Done drain(ApiCall<DrainRequest> call) {
+        AdminService admin = ServingNode.admin(access);
         return switch (admin.drain(call.parameter("node"), call.request().draining(), DEADLINE)) {
-            case DrainAnswer.Done _ -> RouteResult.of(Done.DONE);
-            case DrainAnswer.NoSuchNode _ -> RouteResult.refused(ProblemKind.NOT_FOUND, "There is no such node.");
-            case DrainAnswer.Refused(String words) -> RouteResult.refused(ProblemKind.CONFLICT, words + ".");
-            case DrainAnswer.Failed(Fault fault) -> timedOut(fault);
+            case DrainAnswer.Done _ -> Done.DONE;
+            case DrainAnswer.NoSuchNode _ -> throw Parameters.noSuch("node");
+            case DrainAnswer.Refused(String words) -> throw Refusal.conflict(words + ".");
+            case DrainAnswer.Failed(Fault fault) -> throw timedOut(fault);
         };
     }
 
-    private static RouteResult<Done> lead(AdminService admin, ApiCall<LeaderRequest> call) {
-        return switch (admin.transferLeadership(
-                call.parameter("group"), call.request().node(), DEADLINE)) {
-            case Outcome.Done<Outcome.Unit> _ -> RouteResult.of(Done.DONE);
-            case Outcome.Refused<Outcome.Unit>(Fault fault) -> refusedTransfer(fault);
-        };
-    }
-
-    private static RouteResult<Done> refusedTransfer(Fault fault) {
-        if (fault == Fault.ARGUMENTS_BAD) {
-            return RouteResult.refused(ProblemKind.NOT_FOUND, "There is no such group or node.");
+    private Done lead(ApiCall<LeaderRequest> call) {
+        AdminService admin = ServingNode.admin(access);
+        if (admin.transferLeadership(call.parameter("group"), call.request().node(), DEADLINE)
+                instanceof Outcome.Refused<Outcome.Unit> refused) {
+            throw switch (refused.fault()) {
+                case ARGUMENTS_BAD -> Parameters.noSuch("group or node");
+                case ACTION_PROHIBITED ->
+                    Refusal.conflict(
+                            "The target node is draining or not responding, or a transfer is already in progress.");
+                default -> timedOut(refused.fault());
+            };
         }
-        return fault == Fault.ACTION_PROHIBITED
-                ? RouteResult.refused(
-                        ProblemKind.CONFLICT,
-                        "The target node is draining or not responding, or a transfer is already in progress.")
-                : timedOut(fault);
+        return Done.DONE;
     }
 
-    private static RouteResult<Done> timedOut(Fault fault) {
-        return new RouteResult.Refused<>(Problem.of(
-                fault, "The node did not complete the operation in time. Check the cluster's status, and try again."));
+    private static Refusal timedOut(Fault fault) {
+        return Refusal.of(
+                fault, "The node did not complete the operation in time. Check the cluster's status, and try again.");
     }
 }

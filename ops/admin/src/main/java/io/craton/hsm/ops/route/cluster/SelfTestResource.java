@@ -3,10 +3,9 @@ package io.craton.hsm.ops.route.cluster;
 import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Nothing;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import java.time.Instant;
 import java.util.List;
@@ -47,10 +46,10 @@ public final class SelfTestResource {
                         AdminOperation.SELF_TEST_LIST,
                         Nothing.class,
                         SelfTests.class,
-                        call -> ServingNode.admin(access, admin -> RouteResult.of(selfTests(admin.nodes())))),
+                        _ -> selfTests(ServingNode.admin(access).nodes())),
                 new Route<>(AdminOperation.SELF_TEST_RUN, Nothing.class, NodeTests.class, _ -> {
                     access.repeatSelfTests();
-                    return RouteResult.of(tests(access.self()));
+                    return tests(access.self());
                 }));
     }
 

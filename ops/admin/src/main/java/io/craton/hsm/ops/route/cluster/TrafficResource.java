@@ -1,11 +1,10 @@
 package io.craton.hsm.ops.route.cluster;
 
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.admin.Traffic;
 import io.craton.hsm.ops.admin.TrafficHistory;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.RouteResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,11 +54,11 @@ public final class TrafficResource {
                 AdminOperation.TRAFFIC_SHOW, TrafficQuery.class, TrafficView.class, call -> show(call.request())));
     }
 
-    RouteResult<TrafficView> show(TrafficQuery query) {
+    TrafficView show(TrafficQuery query) {
         int hours = query.hours() == null ? 1 : query.hours();
         long most = TrafficHistory.RETENTION.toHours();
         if (hours < 1 || hours > most) {
-            return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "The hours must be between 1 and " + most + ".");
+            throw Refusal.malformed("The hours must be between 1 and " + most + ".");
         }
         Instant now = history.now();
         long stepSeconds = Duration.ofHours(hours).toSeconds() / STEPS;
@@ -73,7 +72,7 @@ public final class TrafficResource {
             total = total.plus(step);
         }
         Traffic recent = history.recent();
-        return RouteResult.of(new TrafficView(
-                stepSeconds, Period.of(now.minusMillis(recent.millis()), recent), Period.of(start, total), steps));
+        return new TrafficView(
+                stepSeconds, Period.of(now.minusMillis(recent.millis()), recent), Period.of(start, total), steps);
     }
 }

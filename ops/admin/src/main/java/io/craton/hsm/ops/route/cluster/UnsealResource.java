@@ -3,15 +3,15 @@ package io.craton.hsm.ops.route.cluster;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.crypto.memory.SecretMemory;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.keyring.unseal.SealedPeers;
 import io.craton.hsm.ops.keyring.unseal.UnsealService;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Nothing;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import java.util.List;
 import java.util.Optional;
@@ -48,37 +48,35 @@ public final class UnsealResource {
                         AdminOperation.UNSEAL_RECIPIENTS,
                         Nothing.class,
                         SealedPeers.Recipients.class,
-                        _ -> service.get().map(UnsealResource::recipients).orElseGet(ServingNode::unavailable)),
+                        _ -> recipients(ServingNode.require(service.get()))),
                 new Route<>(
                         AdminOperation.UNSEAL,
                         Submission.class,
                         Progress.class,
-                        call -> service.get().map(it -> submit(it, call)).orElseGet(ServingNode::unavailable)));
+                        call -> submit(ServingNode.require(service.get()), call)));
     }
 
-    private static RouteResult<SealedPeers.Recipients> recipients(UnsealService service) {
+    private static SealedPeers.Recipients recipients(UnsealService service) {
         return service.recipients()
-                .map(RouteResult::of)
-                .orElseGet(() -> RouteResult.refused(
-                        ProblemKind.CONFLICT, "This node's key file is not protected; use the sealed node."));
+                .orElseThrow(() -> Refusal.conflict("This node's key file is not protected; use the sealed node."));
     }
 
-    private static RouteResult<Progress> submit(UnsealService service, ApiCall<Submission> call) {
+    private static Progress submit(UnsealService service, ApiCall<Submission> call) {
         if (call.request().secret().length() > KeyProtectionResource.MAX_PASSPHRASE_BYTES) {
-            return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "The secret is too long.");
+            throw Refusal.malformed("The secret is too long.");
         }
         try (Secret secret = call.request().secret().into(SecretMemory.ofProcess())) {
             return switch (service.submit(secret, call.source(), call.requestId())) {
                 case UnsealService.Accepted it ->
-                    RouteResult.of(new Progress(
+                    new Progress(
                             it.share() == 0 ? null : it.share(),
                             it.share() == 0 ? null : it.threshold(),
                             it.submitted(),
                             it.unsealed(),
                             it.sealed(),
-                            words(it)));
+                            words(it));
                 case UnsealService.Refused(UnsealService.Reason reason, String detail) ->
-                    RouteResult.refused(
+                    throw new Refusal(
                             kind(reason), Character.toUpperCase(detail.charAt(0)) + detail.substring(1) + ".");
             };
         }

@@ -7,14 +7,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.keyring.ProtectionMethod;
 import io.craton.hsm.core.keyring.ProtectionState;
+import io.craton.hsm.ops.api.Digested;
+import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Done;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.cluster.KeyProtectionResource;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -34,10 +35,10 @@ public final class CeremonyResource {
     }
 
     /** @param method shares, tpm or pkcs11 */
-    record CeremonyCheck(String method) implements Route.OnRecord {}
+    record CeremonyCheck(String method) implements OnRecord {}
 
     /** @param report a JSON object; its field {@code shareSet} must describe the shares that are in use */
-    record CeremonyReport(@Route.Digested String report) implements Route.OnRecord {}
+    record CeremonyReport(@Digested String report) implements OnRecord {}
 
     /**
      * @param transcript JSON text
@@ -52,24 +53,21 @@ public final class CeremonyResource {
                 new Route<>(AdminOperation.CEREMONY_SIGN, CeremonyReport.class, SignedTranscript.class, this::sign));
     }
 
-    private RouteResult<Done> check(CeremonyCheck request) {
-        return ProtectionMethod.named(request.method())
-                .map(method -> KeyProtectionResource.ask(node, service -> KeyProtectionResource.usable(service, method))
-                        .then(_ -> {
-                            // Only a signature shows that the key exists and that its certificates are valid.
-                            var _ = AttestationKeyResource.service(node).signDocument("ceremony-check", new byte[0]);
-                            return RouteResult.of(Done.DONE);
-                        }))
-                .orElseGet(() -> RouteResult.refused(
-                        ProblemKind.MALFORMED_REQUEST, "The method must be shares, tpm or pkcs11."));
+    private Done check(CeremonyCheck request) {
+        ProtectionMethod method = ProtectionMethod.named(request.method())
+                .orElseThrow(() -> Refusal.malformed("The method must be shares, tpm or pkcs11."));
+        KeyProtectionResource.checkUsable(node, method);
+        // Only a signature shows that the key exists and that its certificates are valid.
+        var _ = AttestationKeyResource.service(node).signDocument("ceremony-check", new byte[0]);
+        return Done.DONE;
     }
 
-    private RouteResult<SignedTranscript> sign(ApiCall<CeremonyReport> call) {
+    private SignedTranscript sign(ApiCall<CeremonyReport> call) {
         JsonNode report;
         try {
             report = JSON.readTree(call.request().report());
         } catch (JsonProcessingException e) {
-            return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "The report is not JSON.");
+            throw Refusal.malformed("The report is not JSON.");
         }
         return KeyProtectionResource.ask(node, service -> {
             ProtectionState state = service.agreed();
@@ -78,7 +76,7 @@ public final class CeremonyResource {
                     .filter(set ->
                             set.encoded().toHex().equals(report.path("shareSet").asText()))
                     .isEmpty()) {
-                return RouteResult.refused(ProblemKind.CONFLICT, "The shares of this ceremony are not in use.");
+                throw Refusal.conflict("The shares of this ceremony are not in use.");
             }
             ObjectNode transcript = JSON.createObjectNode()
                     .put("format", "craton-ceremony-transcript-1")
@@ -89,8 +87,8 @@ public final class CeremonyResource {
         });
     }
 
-    private RouteResult<SignedTranscript> signed(String text) {
-        return RouteResult.of(new SignedTranscript(
-                text, AttestationKeyResource.service(node).signDocument(TYPE, text.getBytes(StandardCharsets.UTF_8))));
+    private SignedTranscript signed(String text) {
+        return new SignedTranscript(
+                text, AttestationKeyResource.service(node).signDocument(TYPE, text.getBytes(StandardCharsets.UTF_8)));
     }
 }

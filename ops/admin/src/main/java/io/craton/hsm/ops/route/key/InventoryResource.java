@@ -3,7 +3,7 @@ package io.craton.hsm.ops.route.key;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.view.TokenSlots;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -16,14 +16,12 @@ import io.craton.hsm.ops.route.OperatorApplication;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Periods;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -82,40 +80,32 @@ public final class InventoryResource {
     }
 
     public List<Route<?, ?>> routes() {
-        return List.of(new Route<>(
-                AdminOperation.KEY_INVENTORY,
-                InventoryRequest.class,
-                InventoryPage.class,
-                call -> ServingNode.hsm(
-                        node,
-                        hsm -> query(call.request(), hsm.slots())
-                                .then(query -> ServingNode.admin(
-                                        node, admin -> RouteResult.of(page(hsm, admin, query, call)))))));
+        return List.of(new Route<>(AdminOperation.KEY_INVENTORY, InventoryRequest.class, InventoryPage.class, call -> {
+            HsmService hsm = ServingNode.hsm(node);
+            Query query = query(call.request(), hsm.slots());
+            return page(hsm, ServingNode.admin(node), query, call);
+        }));
     }
 
-    private static RouteResult<Query> query(InventoryRequest request, int slots) {
+    private static Query query(InventoryRequest request, int slots) {
         int first = Objects.requireNonNullElse(request.slot(), 0);
         if (first < 0 || first >= slots) {
-            return Parameters.noSuch("slot");
+            throw Parameters.noSuch("slot");
         }
-        Optional<Position> start = Cursor.position(request.cursor(), Position.at(first), Position::parse)
-                .filter(it -> it.slot() >= first);
-        Optional<Integer> limit = Cursor.limit(request.limit());
-        if (start.isEmpty() || limit.isEmpty()) {
-            return Cursor.refused();
-        }
+        Position start = Cursor.position(request.cursor(), Position.at(first), Position::parse)
+                .filter(it -> it.slot() >= first)
+                .orElseThrow(Cursor::invalid);
+        int limit = Cursor.limit(request.limit()).orElseThrow(Cursor::invalid);
         int age = Objects.requireNonNullElse(request.maxAgeDays(), DEFAULT_MAX_AGE_DAYS);
         int unused = Objects.requireNonNullElse(request.unusedDays(), DEFAULT_UNUSED_DAYS);
         if (Math.min(age, unused) < 1 || Math.max(age, unused) > MAX_DAYS) {
-            return RouteResult.refused(
-                    ProblemKind.MALFORMED_REQUEST, "A number of days must be between 1 and " + MAX_DAYS + ".");
+            throw Refusal.malformed("A number of days must be between 1 and " + MAX_DAYS + ".");
         }
-        return rules(request.policies())
-                .then(rules -> RouteResult.of(new Query(
-                        rules, age, unused, start.get(), request.slot() == null ? slots : first + 1, limit.get())));
+        return new Query(
+                rules(request.policies()), age, unused, start, request.slot() == null ? slots : first + 1, limit);
     }
 
-    private static RouteResult<List<InventoryRule>> rules(@Nullable String policies) {
+    private static List<InventoryRule> rules(@Nullable String policies) {
         List<String> known = Stream.of(InventoryRule.Policy.values())
                 .map(InventoryRule.Policy::id)
                 .toList();
@@ -124,18 +114,22 @@ public final class InventoryResource {
                         .map(InventoryRule.Policy::id)
                         .toList()
                 : List.of(policies.split(",", -1));
-        return known.containsAll(wanted)
-                ? RouteResult.of(Stream.of(InventoryRule.values())
-                        .filter(rule -> wanted.contains(rule.policy().id()))
-                        .toList())
-                : RouteResult.refused(
-                        ProblemKind.MALFORMED_REQUEST, "A policy must be one of: " + String.join(", ", known) + ".");
+        if (!known.containsAll(wanted)) {
+            throw Refusal.malformed("A policy must be one of: " + String.join(", ", known) + ".");
+        }
+        return Stream.of(InventoryRule.values())
+                .filter(rule -> wanted.contains(rule.policy().id()))
+                .toList();
     }
 
-    private RouteResult<KeyPage> keysOf(SlotId slot, ObjectHandle after, int limit, ApiCall<?> call) {
+    /** Null if the token does not answer, or refuses. */
+    private @Nullable KeyPage keysOf(SlotId slot, ObjectHandle after, int limit, ApiCall<?> call) {
         ApiCall<?> brief = call.withDeadline(System.nanoTime() + TIMEOUT.toNanos());
-        return RouteResult.caught(
-                () -> RouteResult.of(OperatorApplication.keys(node, brief, slot).page("", after, limit)));
+        try {
+            return OperatorApplication.keys(node, brief, slot).page("", after, limit);
+        } catch (Refusal e) {
+            return null;
+        }
     }
 
     /** Ends the page early if the next token might not answer before the deadline. */
@@ -158,7 +152,7 @@ public final class InventoryResource {
                     && (slots.isComplete() || query.endSlot() == service.slots())) {
                 at = Position.at(slot + 1);
             } else if (keysOf(new SlotId(slot), at.after(), query.limit() - keys.size(), call)
-                    instanceof RouteResult.Value<KeyPage>(KeyPage found)) {
+                    instanceof KeyPage found) {
                 found.keys()
                         .forEach(key -> key.versions().stream()
                                 .filter(version ->

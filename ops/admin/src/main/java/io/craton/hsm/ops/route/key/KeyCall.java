@@ -42,8 +42,7 @@ record KeyCall<Q>(ApiCall<Q> api, NodeAccess node, KeyService keys) {
 
     /** The summary for approvers, given the name of the token. It holds only for the token that is in the slot now. */
     ChangeSummary summary(UnaryOperator<String> words) {
-        return TokenWords.describe(node, keys.slot(), api, token -> words.apply(token.name()))
-                .orThrow();
+        return TokenWords.of(node, keys.slot(), api).summary(token -> words.apply(token.name()));
     }
 
     /**

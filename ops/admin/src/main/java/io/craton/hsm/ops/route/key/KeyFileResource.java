@@ -42,7 +42,7 @@ final class KeyFileResource {
     List<Route<?, ?>> routes() {
         return List.of(
                 routes.direct(KeyApi.IMPORT, call -> withPlan(call, (file, plan) -> run(call, file, plan)))
-                        .summarizedBy(api -> {
+                        .describedBy(api -> {
                             KeyCall<KeyFiles.Import> call = routes.open(api);
                             return withPlan(call, (file, plan) -> summary(call, file, plan));
                         }),

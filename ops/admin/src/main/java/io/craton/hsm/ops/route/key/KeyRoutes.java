@@ -77,7 +77,7 @@ public final class KeyRoutes {
     /** A route whose plan is shown to approvers if it needs any. */
     <Q extends Record, R extends Record> Route<Q, R> planned(
             Endpoint<Q, R> endpoint, Function<KeyCall<Q>, Plan<R>> planner) {
-        return direct(endpoint, call -> execute(call, planner.apply(call))).summarizedBy(api -> {
+        return direct(endpoint, call -> execute(call, planner.apply(call))).describedBy(api -> {
             KeyCall<Q> call = open(api);
             return summary(call, planner.apply(call));
         });

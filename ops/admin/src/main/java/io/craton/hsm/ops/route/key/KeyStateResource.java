@@ -16,7 +16,6 @@ import io.craton.hsm.ops.api.key.StateChanged;
 import io.craton.hsm.ops.api.key.StateRequest;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.UnknownOutcome;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -57,7 +56,7 @@ final class KeyStateResource {
                     call.requireAsApproved(() -> summary(call, key, to, verb, how));
                     return change(call, key, to);
                 })
-                .summarizedBy(api -> {
+                .describedBy(api -> {
                     KeyCall<StateRequest> call = routes.open(api);
                     return summary(call, target(call), to, verb, how);
                 });
@@ -85,14 +84,14 @@ final class KeyStateResource {
         String name = KeyWords.capitalized(call.keys().inWords(key));
         UnknownOutcome.checkBy(
                 call.api(),
-                later -> RouteResult.caught(() -> RouteResult.of(routes.open(later)
+                later -> routes.open(later)
                         .keys()
                         .states()
                         .status(key.selected())
                         .record()
                         .last()
                         .filter(last -> last.to() == to)
-                        .isPresent())));
+                        .isPresent());
         List<ObjectHandle> changed =
                 call.keys().states().set(key, to, call.request().reason());
         return new StateChanged(

@@ -6,14 +6,13 @@ import io.craton.hsm.actors.view.TokenSlots;
 import io.craton.hsm.actors.view.TokenUsage;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UsageLimits;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -50,18 +49,16 @@ public final class UsageResource {
                 AdminOperation.USAGE_SHOW,
                 UsageRequest.class,
                 UsageView.class,
-                call -> ServingNode.admin(node, admin -> show(admin, call.request()))));
+                call -> show(ServingNode.admin(node), call.request())));
     }
 
-    private static RouteResult<UsageView> show(AdminService admin, UsageRequest request) {
+    private static UsageView show(AdminService admin, UsageRequest request) {
         KeyStatisticsService statistics = admin.keyStatistics();
         int days = Objects.requireNonNullElse(request.days(), DEFAULT_DAYS);
         int limit = Objects.requireNonNullElse(request.limit(), DEFAULT_LIMIT);
         if (days < 1 || days > UsageLimits.MAX_DAYS || limit < 1 || limit > MAX_LIMIT) {
-            return RouteResult.refused(
-                    ProblemKind.MALFORMED_REQUEST,
-                    "The number of days must be between 1 and " + UsageLimits.MAX_DAYS
-                            + ", and the limit between 1 and " + MAX_LIMIT + ".");
+            throw Refusal.malformed("The number of days must be between 1 and " + UsageLimits.MAX_DAYS
+                    + ", and the limit between 1 and " + MAX_LIMIT + ".");
         }
         LocalDate first = LocalDate.now(ZoneOffset.UTC).minusDays(days - 1L);
         String since = first.atStartOfDay(ZoneOffset.UTC).toInstant().toString();
@@ -71,7 +68,7 @@ public final class UsageResource {
                 .gather(Gatherers.mapConcurrent(
                         SlotId.MAX_SLOTS, slot -> statistics.busiest(slot, first, limit, deadline)))
                 .toList();
-        return RouteResult.of(merged(slots, tokens, since, limit));
+        return merged(slots, tokens, since, limit);
     }
 
     private static UsageView merged(TokenSlots slots, List<Outcome<TokenUsage>> tokens, String since, int limit) {

@@ -9,6 +9,7 @@ import io.craton.hsm.auth.approval.ChangeText;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.approvals.ApprovalExecutor.Result;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.approvals.ApprovalService.ApprovalStatus;
@@ -26,6 +27,7 @@ import io.craton.hsm.ops.route.RequestText;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteAudit;
 import io.craton.hsm.ops.route.RouteResult;
+import io.craton.hsm.ops.route.TokenSession;
 import io.craton.hsm.ops.route.TokenSessions;
 import java.time.Duration;
 import java.util.Arrays;
@@ -34,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Wraps the routes that require approval, so that every interface (API, console, JMX) enforces it. The first request is
@@ -59,22 +62,15 @@ public final class ApprovalGate {
 
     /** Returns the route with the approval check added, if its operation supports approval. */
     public <Q extends Record, R> Route<Q, R> before(Route<Q, R> route) {
-        if (route.operation() == AdminOperation.APPROVAL_APPROVE) {
-            return route.handledBy(
-                    call -> confirmed(route, call).then(_ -> route.handler().handle(call)));
-        }
-        if (!route.operation().supportsApproval()) {
+        AdminOperation operation = route.operation();
+        if (!operation.supportsApproval() && operation != AdminOperation.APPROVAL_APPROVE) {
             return route;
         }
-        return route.handledBy(call -> confirmed(route, call).then(_ -> {
-            int needed = needed(route, call);
-            return needed == 0 ? route.handler().handle(call) : handle(route, needed, call);
-        }));
-    }
-
-    private RouteResult<Operator> confirmed(Route<?, ?> route, ApiCall<?> call) {
-        return SettingsRoutes.confirmed(
-                node, call, route.operation().permission().orElseThrow());
+        return route.handledBy(call -> {
+            SettingsRoutes.confirm(node, call, operation.permission().orElseThrow());
+            int needed = operation == AdminOperation.APPROVAL_APPROVE ? 0 : needed(route, call);
+            return needed == 0 ? route.handle(call) : ask(route, needed, call);
+        });
     }
 
     private int needed(Route<?, ?> route, ApiCall<?> call) {
@@ -84,20 +80,12 @@ public final class ApprovalGate {
                 .orElseGet(() -> approvers.getOrDefault(route.operation(), 0));
     }
 
-    private <Q extends Record, R> RouteResult<R> handle(Route<Q, R> route, int needed, ApiCall<Q> call) {
-        Optional<Map<String, String>> parameters = stableParameters(call);
-        if (parameters.isEmpty()) {
-            return Parameters.noSuch("token session on this node, or it belongs to another operator");
-        }
-        RequestText text = RequestText.of(route, parameters.get(), call.request());
-        return route.describe(call).then(summary -> ask(route, needed, call, text, summary));
-    }
-
-    private <Q extends Record, R> RouteResult<R> ask(
-            Route<Q, R> route, int needed, ApiCall<Q> call, RequestText text, ChangeSummary summary) {
+    private <Q extends Record, R> RouteResult<R> ask(Route<Q, R> route, int needed, ApiCall<Q> call) {
+        RequestText text = RequestText.of(route, stableParameters(call), call.request());
+        ChangeSummary summary = route.describe(call);
         String described = text.with(summary).joined();
         if (described.length() > ApprovalLimits.MAX_TEXT_CHARS) {
-            return RouteResult.refused(
+            throw new Refusal(
                     ProblemKind.TOO_LARGE,
                     "A request that requires approval must not exceed " + ApprovalLimits.MAX_TEXT_CHARS
                             + " characters.");
@@ -114,20 +102,18 @@ public final class ApprovalGate {
                                 .executor()
                                 .register(
                                         stored,
-                                        approved ->
-                                                executeForRequester(approvals, route, call, receivedMillis, approved));
+                                        approved -> resultOf(() ->
+                                                executeForRequester(approvals, route, call, receivedMillis, approved)));
                     }
                     yield new RouteResult.Pending<>(PendingApproval.of(route.operation(), stored, previous));
                 }
                 case ApprovalStatus.Started(StoredRequest stored) -> execute(approvals, route, call, summary, stored);
                 case ApprovalStatus.AlreadyExecuted(StoredRequest stored) ->
-                    RouteResult.refused(
-                            ProblemKind.CONFLICT,
-                            "You already made this request (" + stored.id() + "). "
-                                    + ApprovalEntry.describe(stored.request())
-                                    + " You can request the same change again "
-                                    + ApprovalService.RETRY_WINDOW.toMinutes() + " minutes after that time.");
-                case ApprovalStatus.Refused(Fault fault) -> ApprovalResource.refused(fault);
+                    throw Refusal.conflict("You already made this request (" + stored.id() + "). "
+                            + ApprovalEntry.describe(stored.request())
+                            + " You can request the same change again "
+                            + ApprovalService.RETRY_WINDOW.toMinutes() + " minutes after that time.");
+                case ApprovalStatus.Refused(Fault fault) -> throw ApprovalResource.refused(fault);
             });
         } finally {
             Arrays.fill(whole, '\0');
@@ -136,24 +122,23 @@ public final class ApprovalGate {
 
     /**
      * The path variables with the token session replaced by its slot, so that a repeated request matches even from a
-     * new session. Empty if the caller does not own the session.
+     * new session. Refuses a session that the caller does not own.
      */
-    private Optional<Map<String, String>> stableParameters(ApiCall<?> call) {
+    private Map<String, String> stableParameters(ApiCall<?> call) {
         String session = call.parameters().get(AdminOperation.TOKEN_SESSION);
         if (session == null) {
-            return Optional.of(call.parameters());
+            return call.parameters();
         }
-        return sessions.find(session, call.caller().id()).map(found -> {
-            Map<String, String> parameters = new HashMap<>(call.parameters());
-            parameters.put(
-                    AdminOperation.TOKEN_SESSION,
-                    "slot-" + found.handle().slot().value());
-            return parameters;
-        });
+        TokenSession found = sessions.find(session, call.caller().id())
+                .orElseThrow(() -> Parameters.noSuch("token session on this node, or it belongs to another operator"));
+        Map<String, String> parameters = new HashMap<>(call.parameters());
+        parameters.put(
+                AdminOperation.TOKEN_SESSION, "slot-" + found.handle().slot().value());
+        return parameters;
     }
 
     /** Checks the requester again, then executes their original call and audits it under their name. */
-    private <Q extends Record, R> Result executeForRequester(
+    private <Q extends Record, R> RouteResult<R> executeForRequester(
             ApprovalService approvals,
             Route<Q, R> route,
             ApiCall<Q> original,
@@ -161,25 +146,23 @@ public final class ApprovalGate {
             StoredRequest stored) {
         RouteAudit audit = new RouteAudit(approvals.trail());
         Permission permission = route.operation().permission().orElseThrow();
-        return result(OptionalServices.ofSignIn(node, signIn -> {
+        return OptionalServices.ofSignIn(node, signIn -> {
             Optional<Operator> requester =
                     signIn.reauthorize(original.caller().id(), original.chain(), receivedMillis, permission);
             if (requester.isEmpty()) {
                 Map<String, String> details = new TreeMap<>(original.parameters());
                 details.put("approval", stored.id());
                 audit.denied(route, original.caller(), original.source(), details, original.requestId());
-                return RouteResult.refused(
+                throw new Refusal(
                         ProblemKind.NOT_ALLOWED,
                         "The requester is signed out or locked, their certificate is no longer valid, or they no longer have the permission.");
             }
             if (needed(route, original) > stored.request().needed()) {
-                return RouteResult.refused(
-                        ProblemKind.CONFLICT,
+                throw Refusal.conflict(
                         ApprovalEntry.OUTDATED + "The change now needs more approvals. Request it again.");
             }
             return audit.handle(
-                    route.handledBy(call -> unchanged(route, call, stored)
-                            .then(summary -> claimAndExecute(route, call, summary, stored))),
+                    route.handledBy(call -> claimAndExecute(route, call, unchanged(route, call, stored), stored)),
                     new ApiCall<>(
                             original.requestId(),
                             original.source(),
@@ -188,34 +171,33 @@ public final class ApprovalGate {
                             original.parameters(),
                             original.request(),
                             System.nanoTime() + EXECUTION_TIMEOUT.toNanos()));
-        }));
+        });
     }
 
     /** Refuses a change that would now do something other than what its approvers were told. */
-    private static <Q extends Record> RouteResult<ChangeSummary> unchanged(
+    private static <Q extends Record> ChangeSummary unchanged(
             Route<Q, ?> route, ApiCall<Q> call, StoredRequest stored) {
-        return route.describe(call).then(summary -> {
-            ChangeText now =
-                    RequestText.of(route, call.parameters(), call.request()).with(summary);
-            ChangeText approved = ChangeText.parse(stored.request().text());
-            return now.request().equals(approved.request())
-                            && now.basis().equals(approved.basis())
-                            && (summary.mayBeReworded() || now.description().equals(approved.description()))
-                    ? RouteResult.of(summary)
-                    : RouteResult.refused(
-                            ProblemKind.CONFLICT,
-                            ApprovalEntry.OUTDATED + "What it refers to has changed, and it would now do this: "
-                                    + now.description() + ". Request it again.");
-        });
+        ChangeSummary summary = route.describe(call);
+        ChangeText now =
+                RequestText.of(route, call.parameters(), call.request()).with(summary);
+        ChangeText approved = ChangeText.parse(stored.request().text());
+        if (!now.request().equals(approved.request())
+                || !now.basis().equals(approved.basis())
+                || !(summary.mayBeReworded() || now.description().equals(approved.description()))) {
+            throw Refusal.conflict(ApprovalEntry.OUTDATED + "What it refers to has changed, and it would now do this: "
+                    + now.description() + ". Request it again.");
+        }
+        return summary;
     }
 
     private <Q extends Record, R> RouteResult<R> claimAndExecute(
             Route<Q, R> route, ApiCall<Q> call, ChangeSummary summary, StoredRequest stored) {
-        return OptionalServices.ofApprovals(
-                node,
-                approvals -> approvals.begin(stored, call.requestId()) instanceof ApprovalDecision.Refused(Fault fault)
-                        ? ApprovalResource.refused(fault)
-                        : execute(approvals, route, call, summary, stored));
+        return OptionalServices.ofApprovals(node, approvals -> {
+            if (approvals.begin(stored, call.requestId()) instanceof ApprovalDecision.Refused(Fault fault)) {
+                throw ApprovalResource.refused(fault);
+            }
+            return execute(approvals, route, call, summary, stored);
+        });
     }
 
     /**
@@ -229,7 +211,7 @@ public final class ApprovalGate {
             ChangeSummary summary,
             StoredRequest stored) {
         RouteResult<R> result =
-                route.handler().handle(call.approvedAs(summary, stored.request().needed()));
+                route.handle(call.approvedAs(summary, stored.request().needed()));
         if (!(result instanceof RouteResult.Refused<R>(Problem problem))) {
             approvals.finish(stored, call.requestId(), true);
         } else if (problem.status() < Problem.status(ProblemKind.DEFECT)) {
@@ -239,11 +221,18 @@ public final class ApprovalGate {
                 result, stored.id(), List.copyOf(stored.request().approvals().keySet()));
     }
 
+    private static Result resultOf(Supplier<RouteResult<?>> execution) {
+        try {
+            return result(execution.get());
+        } catch (Refusal refusal) {
+            return new Result.Failed(Problem.of(refusal).detail());
+        }
+    }
+
     private static Result result(RouteResult<?> result) {
         return switch (result) {
             case RouteResult.Value<?>(Object value) ->
                 new Result.Succeeded(JSON.valueToTree(value).toString());
-            case RouteResult.WithStatus<?>(int _, Object value) -> result(RouteResult.of(value));
             case RouteResult.Approved<?> approved -> result(approved.answer());
             case RouteResult.Refused<?>(Problem problem) -> new Result.Failed(problem.detail());
             case RouteResult.Pending<?> _ -> throw new IllegalStateException("an approved change cannot be pending");

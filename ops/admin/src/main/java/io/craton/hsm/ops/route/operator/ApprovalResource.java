@@ -9,6 +9,8 @@ import io.craton.hsm.auth.approval.ChangeText;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.approvals.ApprovalExecutor.Result;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.approvals.ApprovalService.StoredRequest;
@@ -18,8 +20,6 @@ import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OptionalServices;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Nothing;
-import io.craton.hsm.ops.route.RouteResult;
 import java.util.List;
 import java.util.Optional;
 
@@ -50,8 +50,8 @@ public final class ApprovalResource {
                         AdminOperation.APPROVAL_SHOW,
                         Nothing.class,
                         ApprovalEntry.class,
-                        call -> withVisibleRequest(
-                                call, (approvals, stored) -> RouteResult.of(entry(approvals, stored)))),
+                        call -> OptionalServices.ofApprovals(
+                                node, approvals -> entry(approvals, visible(approvals, call)))),
                 vote(AdminOperation.APPROVAL_APPROVE, ApprovalService::approve),
                 vote(AdminOperation.APPROVAL_DENY, ApprovalService::deny));
     }
@@ -61,14 +61,15 @@ public final class ApprovalResource {
                 operation,
                 Nothing.class,
                 ApprovalEntry.class,
-                call -> withVisibleRequest(
-                        call,
-                        (approvals, stored) ->
-                                operation == AdminOperation.APPROVAL_APPROVE && concerns(stored, call.caller())
-                                        ? RouteResult.refused(
-                                                ProblemKind.NOT_ALLOWED,
-                                                "You cannot approve a change to your own access: it concerns you, your sign-in provider, or a group that you may be in.")
-                                        : cast(approvals, stored, call, vote)));
+                call -> OptionalServices.ofApprovals(node, approvals -> {
+                    StoredRequest stored = visible(approvals, call);
+                    if (operation == AdminOperation.APPROVAL_APPROVE && concerns(stored, call.caller())) {
+                        throw new Refusal(
+                                ProblemKind.NOT_ALLOWED,
+                                "You cannot approve a change to your own access: it concerns you, your sign-in provider, or a group that you may be in.");
+                    }
+                    return cast(approvals, stored, call, vote);
+                }));
     }
 
     private boolean concerns(StoredRequest stored, Operator approver) {
@@ -77,20 +78,20 @@ public final class ApprovalResource {
         return SeparationOfDuties.concerns(duties, stored.request(), approver);
     }
 
-    private RouteResult<Approvals> list(ApiCall<Nothing> call) {
+    private Approvals list(ApiCall<Nothing> call) {
         Operator caller = call.caller();
         return OptionalServices.ofApprovals(node, approvals -> {
             List<StoredRequest> visible = approvals.list().stream()
                     .filter(stored -> hasPermission(caller, stored) || isRequester(caller, stored))
                     .toList();
-            return RouteResult.of(new Approvals(
+            return new Approvals(
                     visible.stream()
                             .map(stored -> entry(approvals, stored, visible))
                             .toList(),
                     visible.stream()
                             .filter(stored -> mayApprove(caller, stored))
                             .map(StoredRequest::id)
-                            .toList()));
+                            .toList());
         });
     }
 
@@ -101,19 +102,12 @@ public final class ApprovalResource {
                 && !concerns(stored, operator);
     }
 
-    @FunctionalInterface
-    private interface Next {
-        RouteResult<ApprovalEntry> of(ApprovalService approvals, StoredRequest stored);
-    }
-
     /** A request that the caller may not see is reported as not found. */
-    private RouteResult<ApprovalEntry> withVisibleRequest(ApiCall<Nothing> call, Next next) {
-        return OptionalServices.ofApprovals(node, approvals -> {
-            Optional<StoredRequest> found = approvals
-                    .find(call.parameter("approval"))
-                    .filter(stored -> hasPermission(call.caller(), stored) || isRequester(call.caller(), stored));
-            return found.isEmpty() ? refused(Fault.UNKNOWN) : next.of(approvals, found.get());
-        });
+    private static StoredRequest visible(ApprovalService approvals, ApiCall<Nothing> call) {
+        return approvals
+                .find(call.parameter("approval"))
+                .filter(stored -> hasPermission(call.caller(), stored) || isRequester(call.caller(), stored))
+                .orElseThrow(() -> refused(Fault.UNKNOWN));
     }
 
     private static boolean isRequester(Operator operator, StoredRequest stored) {
@@ -127,22 +121,17 @@ public final class ApprovalResource {
                 .isPresent();
     }
 
-    private static RouteResult<ApprovalEntry> cast(
+    private static ApprovalEntry cast(
             ApprovalService approvals, StoredRequest stored, ApiCall<Nothing> call, Vote vote) {
         if (!hasPermission(call.caller(), stored)) {
-            return RouteResult.refused(
+            throw new Refusal(
                     ProblemKind.NOT_ALLOWED, "Permission denied: you need the permission for the requested change.");
         }
         if (vote.cast(approvals, stored.id(), call.caller().id()) instanceof ApprovalDecision.Refused(Fault fault)) {
-            return refused(fault);
+            throw refused(fault);
         }
-        return approvals
-                .find(stored.id())
-                .map(voted -> RouteResult.of(
-                        isDue(voted.request())
-                                ? execute(approvals, voted, call.deadlineNanos())
-                                : entry(approvals, voted)))
-                .orElseGet(() -> refused(Fault.UNKNOWN));
+        StoredRequest voted = approvals.find(stored.id()).orElseThrow(() -> refused(Fault.UNKNOWN));
+        return isDue(voted.request()) ? execute(approvals, voted, call.deadlineNanos()) : entry(approvals, voted);
     }
 
     /** Whether the request has all its approvals and should now be executed without the requester. */
@@ -188,20 +177,17 @@ public final class ApprovalResource {
                         .equals(ChangeText.parse(earlier.text()).request());
     }
 
-    static <R> RouteResult<R> refused(Fault fault) {
+    static Refusal refused(Fault fault) {
         return switch (fault) {
             case UNKNOWN ->
                 Parameters.noSuch(
                         "approval request, or you are not allowed to see it: you need a role that allows the change itself");
-            case ENDED ->
-                RouteResult.refused(
-                        ProblemKind.CONFLICT, "The request is closed: it was started or denied, or it has expired.");
-            case OWN_REQUEST -> RouteResult.refused(ProblemKind.NOT_ALLOWED, "You cannot approve your own request.");
-            case NOT_APPROVED ->
-                RouteResult.refused(ProblemKind.CONFLICT, "The request does not have enough approvals.");
-            case DUPLICATE -> RouteResult.refused(ProblemKind.CONFLICT, "The request ID is already in use. Try again.");
+            case ENDED -> Refusal.conflict("The request is closed: it was started or denied, or it has expired.");
+            case OWN_REQUEST -> new Refusal(ProblemKind.NOT_ALLOWED, "You cannot approve your own request.");
+            case NOT_APPROVED -> Refusal.conflict("The request does not have enough approvals.");
+            case DUPLICATE -> Refusal.conflict("The request ID is already in use. Try again.");
             case FULL ->
-                RouteResult.refused(
+                new Refusal(
                         ProblemKind.FULL,
                         "Too many requests are waiting for approval. Requests expire after 24 hours.");
         };

@@ -4,12 +4,13 @@ import io.craton.hsm.auth.approval.ApprovalLimits;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.config.ApiSettings;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.operator.SettingsRoutes.Edit;
-import io.craton.hsm.ops.route.operator.SettingsRoutes.RefusedException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 /** Lists and sets the number of approvals that each change needs. */
 public final class ApprovalRuleResource {
     /** @param approvers 0 removes the rule */
-    record Rule(String operation, Integer approvers) implements Route.OnRecord {}
+    record Rule(String operation, Integer approvers) implements OnRecord {}
 
     /**
      * @param approvers 0 if the change has no rule
@@ -56,7 +57,7 @@ public final class ApprovalRuleResource {
     private static Edit set(OperatorSettings now, Rule rule) {
         AdminOperation operation = AdminOperation.named(rule.operation())
                 .filter(AdminOperation::supportsApproval)
-                .orElseThrow(() -> new RefusedException(
+                .orElseThrow(() -> new Refusal(
                         ProblemKind.NOT_FOUND,
                         "There is no such operation, or it does not support approval." + similar(rule.operation())
                                 + " See 'craton-admin approval rules --all'."));
@@ -67,7 +68,7 @@ public final class ApprovalRuleResource {
         }
         Optional<String> missing = ApiSettings.missingApprovers(now, operation, approvers);
         if (missing.isPresent()) {
-            throw new RefusedException(ProblemKind.CONFLICT, "The rule " + missing.get() + ".");
+            throw Refusal.conflict("The rule " + missing.get() + ".");
         }
         return new Edit(
                 now.withApprovers(operation, approvers),

@@ -3,19 +3,19 @@ package io.craton.hsm.ops.route.operator;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.secret.BreakGlassPassword;
 import io.craton.hsm.crypto.random.ModuleRandom;
+import io.craton.hsm.ops.api.NotCached;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OptionalServices;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Nothing;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.operator.OperatorResource.ActionResult;
 import java.util.List;
 
 /** Rotates and disables the password of the break-glass account. */
 public final class BreakGlassResource {
     /** @param password the cluster keeps only its verifier */
-    record NewPassword(String password) implements Route.NotCached {
+    record NewPassword(String password) implements NotCached {
         @Override
         public String toString() {
             return "(secret)";
@@ -46,16 +46,16 @@ public final class BreakGlassResource {
                         .describedAs(_ -> "Disable the break-glass account and end its sessions"));
     }
 
-    private static RouteResult<NewPassword> rotate(OperatorSignInService signIn) {
+    private static NewPassword rotate(OperatorSignInService signIn) {
         try (BreakGlassPassword password = new BreakGlassPassword(ModuleRandom.secure())) {
             signIn.register().rotateBreakGlass(password.verifier());
-            return RouteResult.of(new NewPassword(password.reveal()));
+            return new NewPassword(password.reveal());
         }
     }
 
-    private static RouteResult<ActionResult> disable(OperatorSignInService signIn) {
+    private static ActionResult disable(OperatorSignInService signIn) {
         boolean changed = signIn.register().disableBreakGlass().changed();
-        return RouteResult.of(new ActionResult(
-                changed, changed ? "Break-glass account disabled." : "The break-glass account is already disabled."));
+        return new ActionResult(
+                changed, changed ? "Break-glass account disabled." : "The break-glass account is already disabled.");
     }
 }

@@ -9,9 +9,9 @@ import io.craton.hsm.auth.settings.AccessRules;
 import io.craton.hsm.auth.settings.Assignee;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.route.ApiCall;
-import io.craton.hsm.ops.route.RouteResult;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -32,16 +32,14 @@ record CertificateDuties(AccessRules rules, CertificateRegistry registry) {
         return rules.mapping(OperatorId.CERTIFICATE).rolesOf(certificate.identity());
     }
 
-    /** Whether the certificate that the caller signed in with has been revoked since. */
-    static boolean isRevoked(CertificateRegistry registry, ApiCall<?> call) {
+    /** Refuses a caller whose certificate has been revoked since they signed in with it. */
+    static void refuseRevoked(CertificateRegistry registry, ApiCall<?> call) {
         OperatorId caller = call.caller().id();
-        return caller.provider().equals(OperatorId.CERTIFICATE)
+        if (caller.provider().equals(OperatorId.CERTIFICATE)
                 && !call.chain().isEmpty()
-                && registry.isRevoked(caller.name(), call.chain().getFirst());
-    }
-
-    static <R> RouteResult<R> revoked() {
-        return RouteResult.refused(ProblemKind.NOT_ALLOWED, "Your certificate has been revoked.");
+                && registry.isRevoked(caller.name(), call.chain().getFirst())) {
+            throw new Refusal(ProblemKind.NOT_ALLOWED, "Your certificate has been revoked.");
+        }
     }
 
     /**

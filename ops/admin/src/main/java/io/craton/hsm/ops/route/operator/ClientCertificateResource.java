@@ -7,14 +7,14 @@ import io.craton.hsm.auth.certificate.CertificateEvent;
 import io.craton.hsm.auth.certificate.EnrolledCertificate;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.operators.ClientCertificateService;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorEntry;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Nothing;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import io.craton.hsm.ops.route.operator.OperatorCertificateResource.CertificateEnrolment;
 import io.craton.hsm.ops.route.operator.OperatorCertificateResource.CertificatesChanged;
@@ -53,18 +53,16 @@ public final class ClientCertificateResource {
                         AdminOperation.CLIENT_CERTIFICATE_LIST,
                         Nothing.class,
                         ClientCertificates.class,
-                        _ -> node.clientCertificates()
-                                .map(service -> RouteResult.of(list(service)))
-                                .orElseGet(ServingNode::unavailable)),
+                        _ -> list(ServingNode.require(node.clientCertificates()))),
                 new Route<>(
                                 AdminOperation.OPERATOR_CERTIFICATE_RENEW,
                                 CertificateEnrolment.class,
                                 CertificatesChanged.class,
                                 this::renew)
-                        .describedBy(call -> OperatorCertificateResource.ifEnabled(
+                        .describedBy(call -> OperatorCertificateResource.withSettings(
                                 node,
-                                service -> renewal(CertificateDuties.of(service), call)
-                                        .then(it -> RouteResult.of(ChangeSummary.of("Renew " + terms(it)))))));
+                                service -> ChangeSummary.of(
+                                        "Renew " + terms(renewal(CertificateDuties.of(service), call))))));
     }
 
     private static ClientCertificates list(ClientCertificateService service) {
@@ -78,16 +76,12 @@ public final class ClientCertificateResource {
                 .toList());
     }
 
-    private RouteResult<CertificatesChanged> renew(ApiCall<CertificateEnrolment> call) {
-        return OperatorCertificateResource.ifEnabled(node, service -> {
+    private CertificatesChanged renew(ApiCall<CertificateEnrolment> call) {
+        return OperatorCertificateResource.withSettings(node, service -> {
             var rules = service.current();
-            return service.certificates().change(registry -> {
-                RouteResult<EnrolledCertificate> checked = renewal(new CertificateDuties(rules, registry), call);
-                return new Change<>(
-                        checked instanceof RouteResult.Value<EnrolledCertificate>(var certificate)
-                                ? List.of(new CertificateEvent.Enrolled(certificate))
-                                : List.of(),
-                        checked.then(it -> RouteResult.of(new CertificatesChanged("Renewed " + terms(it) + "."))));
+            return OperatorCertificateResource.change(service, registry -> {
+                EnrolledCertificate renewed = renewal(new CertificateDuties(rules, registry), call);
+                return new Change<>(List.of(new CertificateEvent.Enrolled(renewed)), "Renewed " + terms(renewed) + ".");
             });
         });
     }
@@ -97,30 +91,26 @@ public final class ClientCertificateResource {
                 + OperatorEntry.time(certificate.notAfterMillis()) + ", with serial number " + certificate.serial();
     }
 
-    private static RouteResult<EnrolledCertificate> renewal(
-            CertificateDuties duties, ApiCall<CertificateEnrolment> call) {
-        return OperatorCertificateResource.parse(call.request(), call).then(certificate -> {
-            if (CertificateDuties.isRevoked(duties.registry(), call)) {
-                return CertificateDuties.revoked();
-            }
-            if (call.chain().isEmpty() || !keepsIdentity(duties, certificate, call)) {
-                return RouteResult.refused(
-                        ProblemKind.NOT_ALLOWED,
-                        "You can only renew the certificate that you signed in with, with the same subject.");
-            }
-            X509Certificate current = call.chain().getFirst();
-            if (duties.registry().find(current).isEmpty()
-                    && !current.getIssuerX500Principal().getName().startsWith(OWN_AUTHORITY)) {
-                return RouteResult.refused(
-                        ProblemKind.NOT_ALLOWED, "Your certificate is from an external CA. Renew it there.");
-            }
-            return hasRoom(duties, certificate)
-                    ? RouteResult.of(certificate.renewing(current, duties.registry()))
-                    : RouteResult.refused(
-                            ProblemKind.FULL,
-                            "This certificate is already enrolled, or there are too many valid ones. Ask a security"
-                                    + " officer to revoke one that is not needed, by its serial number.");
-        });
+    private static EnrolledCertificate renewal(CertificateDuties duties, ApiCall<CertificateEnrolment> call) {
+        EnrolledCertificate certificate = OperatorCertificateResource.parse(call.request(), call);
+        CertificateDuties.refuseRevoked(duties.registry(), call);
+        if (call.chain().isEmpty() || !keepsIdentity(duties, certificate, call)) {
+            throw new Refusal(
+                    ProblemKind.NOT_ALLOWED,
+                    "You can only renew the certificate that you signed in with, with the same subject.");
+        }
+        X509Certificate current = call.chain().getFirst();
+        if (duties.registry().find(current).isEmpty()
+                && !current.getIssuerX500Principal().getName().startsWith(OWN_AUTHORITY)) {
+            throw new Refusal(ProblemKind.NOT_ALLOWED, "Your certificate is from an external CA. Renew it there.");
+        }
+        if (!hasRoom(duties, certificate)) {
+            throw new Refusal(
+                    ProblemKind.FULL,
+                    "This certificate is already enrolled, or there are too many valid ones. Ask a security"
+                            + " officer to revoke one that is not needed, by its serial number.");
+        }
+        return certificate.renewing(current, duties.registry());
     }
 
     private static boolean keepsIdentity(CertificateDuties duties, EnrolledCertificate certificate, ApiCall<?> call) {

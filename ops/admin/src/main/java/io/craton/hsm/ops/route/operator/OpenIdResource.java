@@ -2,19 +2,17 @@ package io.craton.hsm.ops.route.operator;
 
 import io.craton.hsm.auth.Credentials.DeviceCode;
 import io.craton.hsm.auth.SignInRefusal;
-import io.craton.hsm.auth.oidc.OidcDeviceAuthenticator;
 import io.craton.hsm.auth.signin.SourceAddress;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.api.Pin;
-import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OptionalServices;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Done;
 import io.craton.hsm.ops.route.Route.FormEncoded;
-import io.craton.hsm.ops.route.RouteResult;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -54,38 +52,32 @@ public final class OpenIdResource {
                 new Route<>(AdminOperation.SIGN_IN_BACK_CHANNEL_LOGOUT, Logout.class, Done.class, this::logout));
     }
 
-    private RouteResult<Started> start(ApiCall<Start> call) {
+    private Started start(ApiCall<Start> call) {
         return OptionalServices.ofSignIn(node, signIn -> {
             try {
-                return begun(signIn, call)
-                        .<RouteResult<Started>>map(begun -> RouteResult.of(new Started(
-                                begun.code().code(),
-                                begun.userCode(),
-                                begun.address().toString(),
-                                begun.interval().toSeconds(),
-                                begun.lifetime().toSeconds())))
-                        .orElseGet(
-                                () -> RouteResult.refused(
-                                        ProblemKind.CONFLICT,
+                var begun = signIn.beginOnDevice(call.request().provider(), SourceAddress.ofLiteral(call.source()))
+                        .orElseThrow(
+                                () -> Refusal.conflict(
                                         "There is no such OpenID provider, or too many sign-ins are waiting for confirmation."));
+                return new Started(
+                        begun.code().code(),
+                        begun.userCode(),
+                        begun.address().toString(),
+                        begun.interval().toSeconds(),
+                        begun.lifetime().toSeconds());
             } catch (IOException e) {
                 LOG.warn(
                         "request {}: provider {}: {}",
                         call.requestId(),
                         call.request().provider(),
                         e.getMessage());
-                return RouteResult.refused(
+                throw new Refusal(
                         ProblemKind.UNAVAILABLE, "The provider is not responding or does not support device sign-in.");
             }
         });
     }
 
-    private static Optional<OidcDeviceAuthenticator.Beginning> begun(OperatorSignInService signIn, ApiCall<Start> call)
-            throws IOException {
-        return signIn.beginOnDevice(call.request().provider(), SourceAddress.ofLiteral(call.source()));
-    }
-
-    private RouteResult<SignInView> ask(ApiCall<SignInRequest> call) {
+    private SignInView ask(ApiCall<SignInRequest> call) {
         return OptionalServices.ofSignIn(node, signIn -> {
             try (Pin device = call.request().device()) {
                 return SignInView.of(signIn.signIn(
@@ -97,13 +89,14 @@ public final class OpenIdResource {
     }
 
     /** Section 2.8 requires status 400 for a rejected token. */
-    private RouteResult<Done> logout(ApiCall<Logout> call) {
+    private Done logout(ApiCall<Logout> call) {
         return OptionalServices.ofSignIn(node, signIn -> {
             Optional<SignInRefusal> refusal = signIn.endAtProvider(
                     call.parameter("provider"), call.request().logout_token());
-            return refusal.isEmpty()
-                    ? RouteResult.of(Done.DONE)
-                    : RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "The logout token was not accepted.");
+            if (refusal.isPresent()) {
+                throw Refusal.malformed("The logout token was not accepted.");
+            }
+            return Done.DONE;
         });
     }
 }

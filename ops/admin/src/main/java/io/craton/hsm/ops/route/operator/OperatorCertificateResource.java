@@ -13,6 +13,11 @@ import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.Digested;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.ResultOnRecord;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
@@ -21,8 +26,6 @@ import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorEntry;
 import io.craton.hsm.ops.route.OptionalServices;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Nothing;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -33,8 +36,8 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Enrols, revokes and lists the certificates of operators. */
@@ -45,10 +48,10 @@ public final class OperatorCertificateResource {
      * @param name the common name in the certificate
      * @param certificate self-signed, in PEM format, without its private key
      */
-    record CertificateEnrolment(String name, @Route.Digested String certificate) implements Route.OnRecord {}
+    record CertificateEnrolment(String name, @Digested String certificate) implements OnRecord {}
 
     /** @param serial in hexadecimal; without it, all certificates that the operator has now are revoked */
-    record RevocationRequest(String name, @Nullable String serial) implements Route.OnRecord {}
+    record RevocationRequest(String name, @Nullable String serial) implements OnRecord {}
 
     /**
      * @param fingerprint the SHA-256 of the certificate
@@ -72,7 +75,7 @@ public final class OperatorCertificateResource {
     record OperatorCertificates(List<EnrolledEntry> certificates, List<RevocationEntry> revocations) {}
 
     /** @param words the result, for people and for the audit log */
-    record CertificatesChanged(String words) implements Route.ResultOnRecord {}
+    record CertificatesChanged(String words) implements ResultOnRecord {}
 
     private final NodeAccess node;
 
@@ -86,43 +89,34 @@ public final class OperatorCertificateResource {
                         AdminOperation.OPERATOR_CERTIFICATE_LIST,
                         Nothing.class,
                         OperatorCertificates.class,
-                        _ -> node.operatorSettings()
-                                .map(service -> RouteResult.of(list(CertificateDuties.of(service))))
-                                .orElseGet(ServingNode::unavailable)),
+                        _ -> list(CertificateDuties.of(ServingNode.require(node.operatorSettings())))),
                 new Route<>(
                                 AdminOperation.OPERATOR_CERTIFICATE_CREATE,
                                 CertificateEnrolment.class,
                                 CertificatesChanged.class,
-                                call -> ifEnabled(service -> enrol(service, call)))
-                        .describedBy(
-                                call -> ifEnabled(service -> describeEnrolment(CertificateDuties.of(service), call))),
+                                call -> withSettings(node, service -> enrol(service, call)))
+                        .describedBy(call ->
+                                withSettings(node, service -> describeEnrolment(CertificateDuties.of(service), call))),
                 new Route<>(
                                 AdminOperation.OPERATOR_CERTIFICATE_REVOKE,
                                 RevocationRequest.class,
                                 CertificatesChanged.class,
-                                call -> revocation(call).then(this::revoke))
-                        .describedBy(call -> ifEnabled(_ -> revocation(call)
-                                .then(revocation -> RouteResult.of(ChangeSummary.of(
-                                        "Revoke " + subject(revocation) + " and end their sign-ins"))))));
+                                call -> revoke(revocation(call)))
+                        .describedBy(call -> withSettings(
+                                node,
+                                _ -> ChangeSummary.of(
+                                        "Revoke " + subject(revocation(call)) + " and end their sign-ins"))));
     }
 
     interface Work<R> {
-        RouteResult<R> with(OperatorSettingsService service) throws UnavailableException;
+        R with(OperatorSettingsService service) throws UnavailableException;
     }
 
-    private <R> RouteResult<R> ifEnabled(Work<R> work) {
-        return ifEnabled(node, work);
-    }
-
-    static <R> RouteResult<R> ifEnabled(NodeAccess node, Work<R> work) {
-        Optional<OperatorSettingsService> service = node.operatorSettings();
+    static <R> R withSettings(NodeAccess node, Work<R> work) {
         try {
-            if (service.isEmpty()) {
-                return ServingNode.unavailable();
-            }
-            return work.with(service.get());
+            return work.with(ServingNode.require(node.operatorSettings()));
         } catch (UnavailableException | OperatorStateUnavailableException e) {
-            return RouteResult.refused(ProblemKind.UNAVAILABLE, "The request failed: " + e.getMessage() + ".");
+            throw OptionalServices.failed(e);
         }
     }
 
@@ -151,66 +145,57 @@ public final class OperatorCertificateResource {
                 OperatorEntry.time(it.createdMillis()));
     }
 
-    static RouteResult<EnrolledCertificate> parse(CertificateEnrolment request, ApiCall<?> call) {
+    static EnrolledCertificate parse(CertificateEnrolment request, ApiCall<?> call) {
         String pem = request.certificate();
         if (pem.length() > MAX_PEM_CHARS
                 || pem.contains("PRIVATE KEY")
                 || !pem.contains("-----BEGIN CERTIFICATE-----")) {
-            return RouteResult.refused(
-                    ProblemKind.MALFORMED_REQUEST, "Send one certificate in PEM format, without its private key.");
+            throw Refusal.malformed("Send one certificate in PEM format, without its private key.");
         }
         try {
             X509Certificate parsed = (X509Certificate) CertificateFactory.getInstance("X.509")
                     .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
             EnrolledCertificate certificate =
                     EnrolledCertificate.of(parsed, call.caller().id(), System.currentTimeMillis());
-            return certificate.name().equals(request.name())
-                    ? RouteResult.of(certificate)
-                    : RouteResult.refused(
-                            ProblemKind.MALFORMED_REQUEST,
-                            "The certificate is for the operator " + quote(certificate.name()) + ".");
+            if (!certificate.name().equals(request.name())) {
+                throw Refusal.malformed("The certificate is for the operator " + quote(certificate.name()) + ".");
+            }
+            return certificate;
         } catch (CertificateException e) {
-            return RouteResult.refused(
-                    ProblemKind.MALFORMED_REQUEST, "The certificate cannot be enrolled: " + e.getMessage() + ".");
+            throw Refusal.malformed("The certificate cannot be enrolled: " + e.getMessage() + ".");
         }
     }
 
-    private static RouteResult<EnrolledCertificate> check(
-            CertificateDuties duties, ApiCall<CertificateEnrolment> call) {
-        return parse(call.request(), call).then(certificate -> {
-            // Checked again with the registry that is changed, so that no enrolment follows the caller's revocation.
-            if (CertificateDuties.isRevoked(duties.registry(), call)) {
-                return CertificateDuties.revoked();
-            }
-            OperatorId holder = certificate.holder();
-            if (holder.isSamePerson(BreakGlass.ID)) {
-                return RouteResult.refused(ProblemKind.NOT_ALLOWED, "This name is reserved.");
-            }
-            if (holder.isSamePerson(call.caller().id()) && !duties.isRenewal(certificate, call)) {
-                return RouteResult.refused(
-                        ProblemKind.NOT_ALLOWED,
-                        "Under your own name, you can only renew the certificate that you signed in with, with the same"
-                                + " groups. Run 'craton-admin operator certificate renew', or ask another security officer.");
-            }
-            if (duties.rolesOf(certificate).isEmpty()) {
-                return RouteResult.refused(
-                        ProblemKind.CONFLICT,
-                        "The certificate would have no roles. Give it a group that has roles at the provider 'certificate'.");
-            }
-            if (duties.registry().find(certificate.fingerprint()).isPresent()) {
-                return RouteResult.refused(
-                        ProblemKind.CONFLICT, "This certificate is already enrolled, or was revoked.");
-            }
-            return duties.registry().hasRoomToEnrol(certificate.createdMillis())
-                    ? RouteResult.of(
-                            duties.isRenewal(certificate, call)
-                                    ? certificate.renewing(call.chain().getFirst(), duties.registry())
-                                    : certificate)
-                    : RouteResult.refused(
-                            ProblemKind.FULL,
-                            "The cluster can store " + CertificateRegistry.MAX_ENROLLED
-                                    + " valid certificates. Revoke one first.");
-        });
+    private static EnrolledCertificate check(CertificateDuties duties, ApiCall<CertificateEnrolment> call) {
+        EnrolledCertificate certificate = parse(call.request(), call);
+        // Checked again with the registry that is changed, so that no enrolment follows the caller's revocation.
+        CertificateDuties.refuseRevoked(duties.registry(), call);
+        OperatorId holder = certificate.holder();
+        if (holder.isSamePerson(BreakGlass.ID)) {
+            throw new Refusal(ProblemKind.NOT_ALLOWED, "This name is reserved.");
+        }
+        if (holder.isSamePerson(call.caller().id()) && !duties.isRenewal(certificate, call)) {
+            throw new Refusal(
+                    ProblemKind.NOT_ALLOWED,
+                    "Under your own name, you can only renew the certificate that you signed in with, with the same"
+                            + " groups. Run 'craton-admin operator certificate renew', or ask another security officer.");
+        }
+        if (duties.rolesOf(certificate).isEmpty()) {
+            throw Refusal.conflict(
+                    "The certificate would have no roles. Give it a group that has roles at the provider 'certificate'.");
+        }
+        if (duties.registry().find(certificate.fingerprint()).isPresent()) {
+            throw Refusal.conflict("This certificate is already enrolled, or was revoked.");
+        }
+        if (!duties.registry().hasRoomToEnrol(certificate.createdMillis())) {
+            throw new Refusal(
+                    ProblemKind.FULL,
+                    "The cluster can store " + CertificateRegistry.MAX_ENROLLED
+                            + " valid certificates. Revoke one first.");
+        }
+        return duties.isRenewal(certificate, call)
+                ? certificate.renewing(call.chain().getFirst(), duties.registry())
+                : certificate;
     }
 
     private static String terms(CertificateDuties duties, EnrolledCertificate certificate) {
@@ -219,9 +204,8 @@ public final class OperatorCertificateResource {
                 + LocalDate.ofInstant(Instant.ofEpochMilli(certificate.notAfterMillis()), ZoneOffset.UTC);
     }
 
-    private static RouteResult<ChangeSummary> describeEnrolment(
-            CertificateDuties duties, ApiCall<CertificateEnrolment> call) {
-        return check(duties, call).then(certificate -> RouteResult.of(summary(duties, certificate)));
+    private static ChangeSummary describeEnrolment(CertificateDuties duties, ApiCall<CertificateEnrolment> call) {
+        return summary(duties, check(duties, call));
     }
 
     private static ChangeSummary summary(CertificateDuties duties, EnrolledCertificate certificate) {
@@ -235,44 +219,54 @@ public final class OperatorCertificateResource {
                         .toList());
     }
 
-    private RouteResult<CertificatesChanged> enrol(OperatorSettingsService service, ApiCall<CertificateEnrolment> call)
+    private CertificatesChanged enrol(OperatorSettingsService service, ApiCall<CertificateEnrolment> call)
             throws UnavailableException {
-        return service.certificates().change(registry -> {
+        return change(service, registry -> {
             CertificateDuties duties = new CertificateDuties(service.fence(), registry);
-            return change(
-                    check(duties, call).then(certificate -> cleared(duties, certificate, call)),
-                    CertificateEvent.Enrolled::new,
-                    certificate -> "Certificate enrolled for " + terms(duties, certificate) + ", with serial number "
+            EnrolledCertificate certificate = check(duties, call);
+            if (!SeparationOfDuties.isCleared(
+                    AdminOperation.OPERATOR_CERTIFICATE_CREATE,
+                    new Proposal(node, duties, call),
+                    summary(duties, certificate))) {
+                throw Refusal.conflict(Clearance.OVERTAKEN);
+            }
+            return new Change<>(
+                    List.of(new CertificateEvent.Enrolled(certificate)),
+                    "Certificate enrolled for " + terms(duties, certificate) + ", with serial number "
                             + certificate.serial() + ".");
         });
     }
 
-    private RouteResult<EnrolledCertificate> cleared(
-            CertificateDuties duties, EnrolledCertificate certificate, ApiCall<?> call) {
-        return SeparationOfDuties.isCleared(
-                        AdminOperation.OPERATOR_CERTIFICATE_CREATE,
-                        new Proposal(node, duties, call),
-                        summary(duties, certificate))
-                ? RouteResult.of(certificate)
-                : RouteResult.refused(ProblemKind.CONFLICT, Clearance.OVERTAKEN);
+    /**
+     * Changes the registry. The first decision may see an outdated one, so a refusal is held back as a change without
+     * events, which is decided again with the latest registry.
+     *
+     * @param decide returns the events and the words for the caller, or throws a {@link Refusal}
+     */
+    static CertificatesChanged change(
+            OperatorSettingsService service, Function<CertificateRegistry, Change<CertificateEvent, String>> decide)
+            throws UnavailableException {
+        Supplier<String> words = service.certificates().<Supplier<String>>change(registry -> {
+            try {
+                Change<CertificateEvent, String> change = decide.apply(registry);
+                return new Change<>(change.events(), change::answer);
+            } catch (Refusal refusal) {
+                return new Change<>(List.of(), () -> {
+                    throw refusal;
+                });
+            }
+        });
+        return new CertificatesChanged(words.get());
     }
 
-    private static <T> Change<CertificateEvent, RouteResult<CertificatesChanged>> change(
-            RouteResult<T> checked, Function<T, CertificateEvent> event, Function<T, String> words) {
-        return new Change<>(
-                checked instanceof RouteResult.Value<T>(T value) ? List.of(event.apply(value)) : List.of(),
-                checked.then(value -> RouteResult.of(new CertificatesChanged(words.apply(value)))));
-    }
-
-    private static RouteResult<CertificateRevocation> revocation(ApiCall<RevocationRequest> call) {
+    private static CertificateRevocation revocation(ApiCall<RevocationRequest> call) {
         String given = call.request().serial();
         String serial = given == null ? "" : CertificateRevocation.serialOf(given);
         if (!OperatorId.isName(call.request().name()) || (given != null && !CertificateRevocation.isSerial(serial))) {
-            return RouteResult.refused(
-                    ProblemKind.MALFORMED_REQUEST, "The name is invalid, or the serial number is not hexadecimal.");
+            throw Refusal.malformed("The name is invalid, or the serial number is not hexadecimal.");
         }
-        return RouteResult.of(new CertificateRevocation(
-                call.request().name(), serial, call.caller().id(), System.currentTimeMillis()));
+        return new CertificateRevocation(
+                call.request().name(), serial, call.caller().id(), System.currentTimeMillis());
     }
 
     private static String subject(CertificateRevocation revocation) {
@@ -293,30 +287,31 @@ public final class OperatorCertificateResource {
                         + ". If a key was stolen, revoke again without a serial number.";
     }
 
-    private RouteResult<CertificatesChanged> revoke(CertificateRevocation revocation) {
-        RouteResult<CertificatesChanged> revoked = ifEnabled(service -> service.certificates()
-                .change(registry -> change(
-                        registry.hasRoomFor(revocation)
-                                ? RouteResult.of(revocation)
-                                : RouteResult.<CertificateRevocation>refused(
-                                        ProblemKind.FULL,
-                                        "The cluster can store " + CertificateRegistry.MAX_REVOCATIONS
-                                                + " revocations. Revoke an enrolled certificate by its serial number, and others in the list of their CA."),
-                        CertificateEvent.Revoked::new,
-                        _ -> "Revoked " + subject(revocation) + ". This covers "
-                                + ChangeSummary.count(
-                                        registry.enrolled().stream()
-                                                .filter(revocation::covers)
-                                                .count(),
-                                        "enrolled certificate")
-                                + " and any matching certificate of a CA." + remaining(registry, revocation))));
-        // A sign-in is usable only together with a valid certificate, so the revocation holds even if this fails.
-        return revoked.then(result -> {
-            var _ = OptionalServices.ofSignIn(
-                    node,
-                    signIn -> RouteResult.of(
-                            signIn.register().endSessions(new OperatorId(OperatorId.CERTIFICATE, revocation.name()))));
-            return RouteResult.of(result);
-        });
+    private CertificatesChanged revoke(CertificateRevocation revocation) {
+        CertificatesChanged revoked = withSettings(
+                node,
+                service -> change(service, registry -> {
+                    if (!registry.hasRoomFor(revocation)) {
+                        throw new Refusal(
+                                ProblemKind.FULL,
+                                "The cluster can store " + CertificateRegistry.MAX_REVOCATIONS
+                                        + " revocations. Revoke an enrolled certificate by its serial number, and others in the list of their CA.");
+                    }
+                    long covered = registry.enrolled().stream()
+                            .filter(revocation::covers)
+                            .count();
+                    return new Change<>(
+                            List.of(new CertificateEvent.Revoked(revocation)),
+                            "Revoked " + subject(revocation) + ". This covers "
+                                    + ChangeSummary.count(covered, "enrolled certificate")
+                                    + " and any matching certificate of a CA." + remaining(registry, revocation));
+                }));
+        try {
+            OperatorId holder = new OperatorId(OperatorId.CERTIFICATE, revocation.name());
+            var _ = OptionalServices.ofSignIn(node, signIn -> signIn.register().endSessions(holder));
+        } catch (Refusal e) {
+            // A sign-in is usable only together with a valid certificate, so the revocation holds anyway.
+        }
+        return revoked;
     }
 }

@@ -8,13 +8,15 @@ import io.craton.hsm.auth.signin.OperatorRegister.Entry;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.Cursor;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorEntry;
+import io.craton.hsm.ops.route.OptionalServices;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import java.time.Duration;
 import java.util.List;
@@ -42,14 +44,14 @@ public final class OperatorResource {
             List<OperatorEntry> operators, @Nullable String next) {}
 
     /** The affected operator, with provider and name as listed. */
-    record Subject(String provider, String name) implements Route.OnRecord {
+    record Subject(String provider, String name) implements OnRecord {
         String quoted() {
             return ChangeSummary.quote(provider + ":" + name);
         }
     }
 
     /** @param hours how long enrolment is allowed; default 24, at most 168 */
-    record Allowance(String provider, String name, @Nullable Integer hours) implements Route.OnRecord {}
+    record Allowance(String provider, String name, @Nullable Integer hours) implements OnRecord {}
 
     /**
      * @param changed false if there was nothing to change
@@ -102,7 +104,7 @@ public final class OperatorResource {
     }
 
     private Route<Subject, ActionResult> act(
-            AdminOperation operation, BiFunction<OperatorRegister, OperatorId, RouteResult<ActionResult>> act) {
+            AdminOperation operation, BiFunction<OperatorRegister, OperatorId, ActionResult> act) {
         return new Route<>(
                 operation,
                 Subject.class,
@@ -111,74 +113,55 @@ public final class OperatorResource {
                         call, call.request().provider(), call.request().name(), act));
     }
 
-    private static RouteResult<ActionResult> done(Act.Done done, String changed, String unchanged) {
-        return RouteResult.of(new ActionResult(done.changed(), done.changed() ? changed : unchanged));
+    private static ActionResult done(Act.Done done, String changed, String unchanged) {
+        return new ActionResult(done.changed(), done.changed() ? changed : unchanged);
     }
 
-    private RouteResult<ActionResult> allow(ApiCall<Allowance> call) {
+    private ActionResult allow(ApiCall<Allowance> call) {
         Allowance request = call.request();
         int hours = request.hours() == null ? DEFAULT_HOURS : request.hours();
         if (hours < 1 || hours > MAX_HOURS) {
-            return RouteResult.refused(
-                    ProblemKind.MALFORMED_REQUEST, "The number of hours must be between 1 and " + MAX_HOURS + ".");
+            throw Refusal.malformed("The number of hours must be between 1 and " + MAX_HOURS + ".");
         }
         return forOperator(
                 call, request.provider(), request.name(), (register, subject) -> switch (register.allowEnrolment(
                         subject, Duration.ofHours(hours))) {
                     case Act.Allowed(long untilMillis) ->
-                        RouteResult.of(new ActionResult(
-                                true, "The operator may enrol until " + OperatorEntry.time(untilMillis) + "."));
+                        new ActionResult(true, "The operator may enrol until " + OperatorEntry.time(untilMillis) + ".");
                     case Act.Done(boolean changed) ->
                         throw new IllegalStateException("unexpected result of allowing enrolment: " + changed);
                     case Act.Refused refused ->
-                        switch (refused) {
+                        throw switch (refused) {
                             case ENROLLED ->
-                                RouteResult.refused(
-                                        ProblemKind.CONFLICT,
-                                        "The operator already has a second factor. Reset it first.");
-                            case FULL -> RouteResult.refused(ProblemKind.FULL, "Too many enrolments are pending.");
+                                Refusal.conflict("The operator already has a second factor. Reset it first.");
+                            case FULL -> new Refusal(ProblemKind.FULL, "Too many enrolments are pending.");
                         };
                 });
     }
 
-    private RouteResult<ActionResult> forOperator(
-            ApiCall<?> call,
-            String provider,
-            String name,
-            BiFunction<OperatorRegister, OperatorId, RouteResult<ActionResult>> act) {
-        Optional<OperatorId> subject = OperatorId.of(provider, name);
-        if (subject.isEmpty()) {
-            return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "Invalid provider or operator name.");
-        }
-        return withRegister(register -> {
-            RouteResult<ActionResult> answer = act.apply(register, subject.get());
-            if (answer instanceof RouteResult.Value<ActionResult>(ActionResult acted)) {
-                LOG.info(
-                        "request {} of {} about {}: {}",
-                        call.requestId(),
-                        call.caller().id(),
-                        subject.get(),
-                        acted.words());
-            }
-            return answer;
-        });
+    private ActionResult forOperator(
+            ApiCall<?> call, String provider, String name, BiFunction<OperatorRegister, OperatorId, ActionResult> act) {
+        OperatorId subject = OperatorId.of(provider, name)
+                .orElseThrow(() -> Refusal.malformed("Invalid provider or operator name."));
+        ActionResult acted = withRegister(register -> act.apply(register, subject));
+        LOG.info(
+                "request {} of {} about {}: {}", call.requestId(), call.caller().id(), subject, acted.words());
+        return acted;
     }
 
-    private RouteResult<Operators> list(ApiCall<PageRequest> call) {
-        Optional<Optional<OperatorId>> after =
-                Cursor.position(call.request().cursor(), Optional.empty(), OperatorResource::position);
-        Optional<Integer> limit = Cursor.limit(call.request().limit());
-        if (after.isEmpty() || limit.isEmpty()) {
-            return Cursor.refused();
-        }
+    private Operators list(ApiCall<PageRequest> call) {
+        Optional<OperatorId> after = Cursor.<Optional<OperatorId>>position(
+                        call.request().cursor(), Optional.empty(), OperatorResource::position)
+                .orElseThrow(Cursor::invalid);
+        int limit = Cursor.limit(call.request().limit()).orElseThrow(Cursor::invalid);
         return withRegister(register -> {
-            List<Entry> found = register.list(after.get(), limit.get() + 1);
-            List<Entry> page = found.subList(0, Math.min(limit.get(), found.size()));
-            return RouteResult.of(new Operators(
+            List<Entry> found = register.list(after, limit + 1);
+            List<Entry> page = found.subList(0, Math.min(limit, found.size()));
+            return new Operators(
                     page.stream().map(OperatorEntry::of).toList(),
                     page.size() == found.size()
                             ? null
-                            : Cursor.of(page.getLast().id().toString())));
+                            : Cursor.of(page.getLast().id().toString()));
         });
     }
 
@@ -191,11 +174,11 @@ public final class OperatorResource {
         return Optional.of(new OperatorId(part[0], part[1]));
     }
 
-    private <R> RouteResult<R> withRegister(Function<OperatorRegister, RouteResult<R>> next) {
+    private <R> R withRegister(Function<OperatorRegister, R> next) {
         try {
-            return ServingNode.signIn(node, signIn -> next.apply(signIn.register()));
+            return next.apply(ServingNode.signIn(node).register());
         } catch (OperatorStateUnavailableException e) {
-            return RouteResult.refused(ProblemKind.UNAVAILABLE, "The request failed: " + e.getMessage() + ".");
+            throw OptionalServices.failed(e);
         }
     }
 }

@@ -7,10 +7,10 @@ import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.settings.SignInPolicy;
 import io.craton.hsm.auth.signin.OperatorRegister;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OptionalServices;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.application.RegistryResource;
 import io.craton.hsm.ops.route.cluster.KeyProtectionResource;
 import java.util.List;
@@ -49,11 +49,13 @@ record Proposal(NodeAccess node, CertificateDuties duties, ApiCall<?> call) {
     }
 
     private Optional<EnrolledCertificate> enrolled() {
-        return call.request() instanceof OperatorCertificateResource.CertificateEnrolment enrolment
-                        && OperatorCertificateResource.parse(enrolment, call)
-                                instanceof RouteResult.Value<EnrolledCertificate>(var certificate)
-                ? Optional.of(certificate)
-                : Optional.empty();
+        try {
+            return call.request() instanceof OperatorCertificateResource.CertificateEnrolment enrolment
+                    ? Optional.of(OperatorCertificateResource.parse(enrolment, call))
+                    : Optional.empty();
+        } catch (Refusal e) {
+            return Optional.empty();
+        }
     }
 
     private boolean isNewViewer(EnrolledCertificate certificate) {
@@ -63,12 +65,13 @@ record Proposal(NodeAccess node, CertificateDuties duties, ApiCall<?> call) {
     }
 
     private boolean hasNeverSignedIn(OperatorId operator) {
-        return OptionalServices.ofSignIn(node, signIn -> {
-                    OperatorRegister.Entry entry = signIn.register().find(operator);
-                    return RouteResult.of(
-                            !entry.secondFactor() && entry.sessions().isEmpty());
-                })
-                .equals(RouteResult.of(true));
+        try {
+            OperatorRegister.Entry entry =
+                    OptionalServices.ofSignIn(node, signIn -> signIn.register().find(operator));
+            return !entry.secondFactor() && entry.sessions().isEmpty();
+        } catch (Refusal e) {
+            return false;
+        }
     }
 
     boolean concernsAnotherOperator() {
@@ -114,7 +117,10 @@ record Proposal(NodeAccess node, CertificateDuties duties, ApiCall<?> call) {
 
     /** Also true for a new passphrase or new shares, which take the key away from those who hold the current ones. */
     boolean replacesKeyProtection() {
-        return !KeyProtectionResource.ask(node, service -> RouteResult.of(service.isProtected()))
-                .equals(RouteResult.of(false));
+        try {
+            return KeyProtectionResource.ask(node, service -> service.isProtected());
+        } catch (Refusal e) {
+            return true;
+        }
     }
 }

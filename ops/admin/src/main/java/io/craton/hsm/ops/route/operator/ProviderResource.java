@@ -8,7 +8,10 @@ import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.tls.CertificatesPem;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.config.NodeConfiguration.Admin;
 import io.craton.hsm.ops.config.NodeConfiguration.Operators;
@@ -18,14 +21,12 @@ import io.craton.hsm.ops.operators.ProviderClient;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.OptionalServices;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Nothing;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import io.craton.hsm.ops.route.operator.OperatorResource.ActionResult;
 import io.craton.hsm.ops.route.operator.SettingsRoutes.Edit;
-import io.craton.hsm.ops.route.operator.SettingsRoutes.RefusedException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
@@ -55,7 +56,7 @@ public final class ProviderResource {
     /** @param words the result, in one or two sentences */
     record Check(boolean ok, String words) {}
 
-    record Removal(String provider) implements Route.OnRecord {}
+    record Removal(String provider) implements OnRecord {}
 
     private final NodeConfiguration configuration;
     private final NodeAccess node;
@@ -75,8 +76,10 @@ public final class ProviderResource {
                 new Route<>(AdminOperation.PROVIDER_TEST, Nothing.class, Check.class, this::test),
                 new Route<>(
                         AdminOperation.PROVIDER_TEST_SETTINGS, ProviderSettings.class, Check.class, this::testSettings),
-                set.handledBy(
-                        call -> refuseLockOut(call).then(_ -> set.handler().handle(call))),
+                set.handledBy(call -> {
+                    refuseLockOut(call);
+                    return set.handle(call);
+                }),
                 settings.change(
                         AdminOperation.PROVIDER_REMOVE,
                         Removal.class,
@@ -189,23 +192,21 @@ public final class ProviderResource {
     }
 
     /** Operators must not replace the settings of the provider that they depend on with ones that do not work. */
-    private RouteResult<Check> refuseLockOut(ApiCall<ProviderSettings> call) {
+    private void refuseLockOut(ApiCall<ProviderSettings> call) {
         if (!call.caller().id().provider().equals(call.request().provider())) {
-            return RouteResult.of(new Check(true, ""));
+            return;
         }
-        return testSettings(call)
-                .then(check -> check.ok()
-                        ? RouteResult.of(check)
-                        : RouteResult.refused(
-                                ProblemKind.CONFLICT,
-                                "You signed in with this provider, and it does not work with these settings. "
-                                        + check.words()));
+        Check check = testSettings(call);
+        if (!check.ok()) {
+            throw Refusal.conflict(
+                    "You signed in with this provider, and it does not work with these settings. " + check.words());
+        }
     }
 
     private static Edit remove(OperatorSettings now, String name) {
         ProviderDefinition stored = now.provider(name)
-                .orElseThrow(() -> new RefusedException(
-                        ProblemKind.NOT_FOUND, "There is no such LDAP directory or OpenID provider."));
+                .orElseThrow(() ->
+                        new Refusal(ProblemKind.NOT_FOUND, "There is no such LDAP directory or OpenID provider."));
         String assignments = ChangeSummary.count(now.rolesAt(name).size(), "role assignment");
         return new Edit(
                 now.withoutProvider(name),
@@ -215,33 +216,28 @@ public final class ProviderResource {
                 "Provider " + name + " removed with " + assignments + ". Its operators are signed out.");
     }
 
-    private RouteResult<Check> testSettings(ApiCall<ProviderSettings> call) {
+    private Check testSettings(ApiCall<ProviderSettings> call) {
         return settings.with(service -> {
-                    try (ProviderClient client = service.open(
-                            call.request().appliedTo(service.current().settings(), service.secrets()))) {
-                        return client.check();
-                    }
-                })
-                .then(ProviderResource::answer);
+            try (ProviderClient client =
+                    service.open(call.request().appliedTo(service.current().settings(), service.secrets()))) {
+                return answer(client.check());
+            }
+        });
     }
 
-    private RouteResult<Check> test(ApiCall<Nothing> call) {
+    private Check test(ApiCall<Nothing> call) {
         String provider = call.parameter("provider");
         if (provider.equals(CertificateProvider.NAME) && operators().isPresent()) {
             return answer(new CertificateCheck(operators().get(), Clock.systemUTC()).check());
         }
         try {
-            return ServingNode.signIn(
-                    node,
-                    signIn -> signIn.check(provider)
-                            .map(ProviderResource::answer)
-                            .orElseGet(() -> Parameters.noSuch("provider")));
+            return answer(ServingNode.signIn(node).check(provider).orElseThrow(() -> Parameters.noSuch("provider")));
         } catch (OperatorStateUnavailableException e) {
-            return RouteResult.refused(ProblemKind.UNAVAILABLE, "The request failed: " + e.getMessage() + ".");
+            throw OptionalServices.failed(e);
         }
     }
 
-    private static RouteResult<Check> answer(Result result) {
-        return RouteResult.of(new Check(result.works(), result.words()));
+    private static Check answer(Result result) {
+        return new Check(result.works(), result.words());
     }
 }

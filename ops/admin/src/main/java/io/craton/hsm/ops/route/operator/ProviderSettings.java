@@ -7,11 +7,12 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.crypto.memory.SecretMemory;
+import io.craton.hsm.ops.api.Digested;
+import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.config.ApiSettings;
 import io.craton.hsm.ops.operators.ProviderSecrets;
 import io.craton.hsm.ops.route.RequestText;
-import io.craton.hsm.ops.route.Route;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Map;
@@ -53,9 +54,9 @@ record ProviderSettings(
         @Nullable Integer clockSkewSeconds,
         @Nullable Integer keyAgeSeconds,
         @Nullable Integer outageMinutes,
-        @Route.Digested @Nullable String authorities,
+        @Digested @Nullable String authorities,
         @Nullable Pin secret)
-        implements Route.OnRecord {
+        implements OnRecord {
     static final int MAX_SETTING_CHARS = 2_048;
     static final int MAX_SECRET_BYTES = 1_024;
 

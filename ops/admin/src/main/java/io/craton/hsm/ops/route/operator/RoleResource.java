@@ -10,13 +10,14 @@ import io.craton.hsm.auth.settings.ProviderDefinition;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.config.ApiSettings;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.operator.SettingsRoutes.Edit;
-import io.craton.hsm.ops.route.operator.SettingsRoutes.RefusedException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +33,7 @@ public final class RoleResource {
             String provider,
             @Nullable String group,
             @Nullable String name,
-            List<String> roles) implements Route.OnRecord {
+            List<String> roles) implements OnRecord {
         static Assignment of(Assignee assignee, Set<Role> roles) {
             boolean isGroup = assignee.kind() == Assignee.Kind.GROUP;
             return new Assignment(
@@ -105,7 +106,7 @@ public final class RoleResource {
         Assignee assignee = assignee(now, call.request());
         Set<Role> granted = ApiSettings.roles(call.request().roles());
         if (assignee.mayInclude(call.caller())) {
-            throw new RefusedException(
+            throw new Refusal(
                     ProblemKind.NOT_ALLOWED,
                     "You cannot grant roles to yourself or to a group that you may be in. Ask another security officer.");
         }
@@ -138,7 +139,7 @@ public final class RoleResource {
         Set<Role> revoked = ApiSettings.roles(call.request().roles());
         if (!now.rolesOf(assignee).containsAll(revoked)) {
             // Success would suggest that access has ended, although it may come from a group or another spelling.
-            throw new RefusedException(
+            throw new Refusal(
                     ProblemKind.NOT_FOUND,
                     "The " + words(assignee) + " was granted " + words(now.rolesOf(assignee))
                             + ". Roles that an operator has through a group can be revoked only from that group.");
@@ -160,7 +161,7 @@ public final class RoleResource {
 
     private static Assignee assignee(OperatorSettings now, Assignment request) {
         if (!now.hasProvider(request.provider())) {
-            throw new RefusedException(ProblemKind.NOT_FOUND, "There is no such provider, or its roles are fixed.");
+            throw new Refusal(ProblemKind.NOT_FOUND, "There is no such provider, or its roles are fixed.");
         }
         return request.assignee(now);
     }

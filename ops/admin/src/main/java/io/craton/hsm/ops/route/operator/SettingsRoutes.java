@@ -12,15 +12,16 @@ import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.config.ApiSettings;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.Clearance;
 import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.OptionalServices;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Nothing;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import io.craton.hsm.ops.route.operator.OperatorResource.ActionResult;
 import java.util.List;
@@ -34,18 +35,6 @@ import java.util.function.Function;
 
 /** Builds the routes that read and change the operator settings, with the checks that all changes share. */
 final class SettingsRoutes {
-    /** Refuses a change. An {@link IllegalArgumentException} refuses it as malformed. */
-    static final class RefusedException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        private final ProblemKind kind;
-
-        RefusedException(ProblemKind kind, String detail) {
-            super(detail);
-            this.kind = kind;
-        }
-    }
-
     /**
      * @param summary for approvers
      * @param done a sentence for the operator who made the change
@@ -54,7 +43,10 @@ final class SettingsRoutes {
 
     @FunctionalInterface
     interface Editor<Q> {
-        /** Has no side effects, because it also runs to describe the change, and again after a concurrent change. */
+        /**
+         * Has no side effects, because it also runs to describe the change, and again after a concurrent change. An
+         * {@link IllegalArgumentException} refuses the request as malformed.
+         */
         Edit edit(OperatorSettings now, ApiCall<Q> call);
     }
 
@@ -104,7 +96,7 @@ final class SettingsRoutes {
                     new AccessRules(now), service.certificates().fence());
             Edit edit = checked(editor, duties, call);
             if (!SeparationOfDuties.isCleared(operation, new Proposal(node, duties, call), edit.summary())) {
-                throw new RefusedException(ProblemKind.CONFLICT, Clearance.OVERTAKEN);
+                throw Refusal.conflict(Clearance.OVERTAKEN);
             }
             done.set(edit.done());
             return edit.settings();
@@ -120,7 +112,7 @@ final class SettingsRoutes {
         if (grows(now.providers(), next.providers(), OperatorSettings.MAX_PROVIDERS)
                 || grows(now.roles(), next.roles(), OperatorSettings.MAX_ASSIGNMENTS)
                 || !OperatorSettingsCodec.fits(next.next())) {
-            throw new RefusedException(
+            throw new Refusal(
                     ProblemKind.FULL,
                     "The cluster can store " + OperatorSettings.MAX_PROVIDERS + " providers and "
                             + OperatorSettings.MAX_ASSIGNMENTS + " role assignments, in "
@@ -138,8 +130,7 @@ final class SettingsRoutes {
 
     private static void refuseLockOut(OperatorSettings now, OperatorSettings next) {
         if (now.grants(Permission.MANAGE_OPERATORS) && !next.grants(Permission.MANAGE_OPERATORS)) {
-            throw new RefusedException(
-                    ProblemKind.CONFLICT,
+            throw Refusal.conflict(
                     "No security officer would be left. Grant the role to another group or operator first.");
         }
         for (AdminOperation operation : AdminOperation.values()) {
@@ -147,10 +138,8 @@ final class SettingsRoutes {
             if (needed > 0
                     && ApiSettings.missingApprovers(now, operation, needed).isEmpty()
                     && ApiSettings.missingApprovers(next, operation, needed).isPresent()) {
-                throw new RefusedException(
-                        ProblemKind.CONFLICT,
-                        "Too few operators would be left to approve " + operation.id()
-                                + ". Add approvers or change that rule first.");
+                throw Refusal.conflict("Too few operators would be left to approve " + operation.id()
+                        + ". Add approvers or change that rule first.");
             }
         }
     }
@@ -159,39 +148,35 @@ final class SettingsRoutes {
      * Checks a caller against the latest settings and revocations. A node that was down or cut off may have admitted them under older
      * ones, and must not make their change as soon as it has a majority again.
      */
-    static RouteResult<Operator> confirmed(NodeAccess node, ApiCall<?> call, Permission permission) {
-        Operator caller = call.caller();
+    static void confirm(NodeAccess node, ApiCall<?> call, Permission permission) {
         if (WITHOUT_MAJORITY.contains(permission)) {
-            return RouteResult.of(caller);
+            return;
         }
         try {
             Optional<OperatorSettingsService> service = node.operatorSettings();
             Optional<AccessRules> rules = service.map(OperatorSettingsService::latest);
-            if (rules.filter(it -> it.revision() > 0).isPresent()
-                    && CertificateDuties.isRevoked(
-                            service.orElseThrow().certificates().latest(), call)) {
-                return CertificateDuties.revoked();
+            if (rules.filter(it -> it.revision() > 0).isPresent()) {
+                CertificateDuties.refuseRevoked(
+                        service.orElseThrow().certificates().latest(), call);
             }
-            return rules.map(it -> it.revised(caller))
-                    .orElse(Optional.of(caller))
-                    .filter(operator -> operator.may(permission))
-                    .map(RouteResult::of)
-                    .orElseGet(() -> RouteResult.refused(ProblemKind.NOT_ALLOWED, PermissionTable.denial(permission)));
+            Optional<Operator> caller =
+                    rules.map(it -> it.revised(call.caller())).orElse(Optional.of(call.caller()));
+            if (caller.filter(operator -> operator.may(permission)).isEmpty()) {
+                throw new Refusal(ProblemKind.NOT_ALLOWED, PermissionTable.denial(permission));
+            }
         } catch (OperatorStateUnavailableException | AgreedState.UnavailableException e) {
-            return RouteResult.refused(ProblemKind.UNAVAILABLE, "Nothing was changed: " + e.getMessage() + ".");
+            throw new Refusal(ProblemKind.UNAVAILABLE, "Nothing was changed: " + e.getMessage() + ".");
         }
     }
 
-    /** Calls the settings service, and turns its refusals into results. */
-    <R> RouteResult<R> with(Function<OperatorSettingsService, R> next) {
+    /** Calls the settings service, and turns its exceptions into refusals. */
+    <R> R with(Function<OperatorSettingsService, R> next) {
         try {
-            return node.operatorSettings().map(next).map(RouteResult::of).orElseGet(ServingNode::unavailable);
-        } catch (RefusedException e) {
-            return RouteResult.refused(e.kind, String.valueOf(e.getMessage()));
+            return next.apply(ServingNode.require(node.operatorSettings()));
         } catch (IllegalArgumentException e) {
-            return RouteResult.refused(ProblemKind.MALFORMED_REQUEST, "Invalid settings: " + e.getMessage() + ".");
+            throw Refusal.malformed("Invalid settings: " + e.getMessage() + ".");
         } catch (OperatorStateUnavailableException e) {
-            return RouteResult.refused(ProblemKind.UNAVAILABLE, "The request failed: " + e.getMessage() + ".");
+            throw OptionalServices.failed(e);
         }
     }
 

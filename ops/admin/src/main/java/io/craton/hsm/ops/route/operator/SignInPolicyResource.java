@@ -4,14 +4,14 @@ import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.settings.SignInPolicy;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.config.ApiSettings;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.operator.SettingsRoutes.Edit;
-import io.craton.hsm.ops.route.operator.SettingsRoutes.RefusedException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,7 @@ public final class SignInPolicyResource {
             @Nullable Integer absoluteMinutes,
             @Nullable List<String> secondFactorRoles,
             @Nullable String certificateSecondFactor)
-            implements Route.OnRecord {}
+            implements OnRecord {}
 
     private final NodeAccess node;
     private final SettingsRoutes settings;
@@ -98,8 +98,7 @@ public final class SignInPolicyResource {
                         .filter(entry -> entry.secondFactor()
                                 || entry.mayEnrolUntilMillis().isPresent())
                         .isEmpty()) {
-            throw new RefusedException(
-                    ProblemKind.CONFLICT,
+            throw Refusal.conflict(
                     "You would need a one-time code, but you have no second factor and may not enrol one."
                             + " Allow your enrolment first.");
         }

@@ -5,14 +5,13 @@ import io.craton.hsm.auth.Credentials.NameAndPassword;
 import io.craton.hsm.auth.SessionToken;
 import io.craton.hsm.auth.signin.SourceAddress;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OptionalServices;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Done;
-import io.craton.hsm.ops.route.Route.Nothing;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.operator.SignInView.OperatorView;
 import java.util.Arrays;
 import java.util.List;
@@ -55,9 +54,7 @@ public final class SignInResource {
                         Nothing.class,
                         ProvidersView.class,
                         _ -> OptionalServices.ofSignIn(
-                                node,
-                                signIn -> RouteResult.of(
-                                        new ProvidersView(signIn.providers(), signIn.openIdProviders())))),
+                                node, signIn -> new ProvidersView(signIn.providers(), signIn.openIdProviders()))),
                 new Route<>(AdminOperation.SIGN_IN_PASSWORD, PasswordRequest.class, SignInView.class, this::signIn),
                 new Route<>(
                         AdminOperation.SIGN_IN_CERTIFICATE, Nothing.class, SignInView.class, this::signInByCertificate),
@@ -67,11 +64,11 @@ public final class SignInResource {
                         AdminOperation.SIGN_IN_SHOW,
                         Nothing.class,
                         OperatorView.class,
-                        call -> RouteResult.of(OperatorView.of(call.caller()))),
+                        call -> OperatorView.of(call.caller())),
                 new Route<>(AdminOperation.SIGN_IN_END, Token.class, Done.class, this::signOut));
     }
 
-    private RouteResult<SignInView> signIn(ApiCall<PasswordRequest> call) {
+    private SignInView signIn(ApiCall<PasswordRequest> call) {
         PasswordRequest entered = call.request();
         return OptionalServices.ofSignIn(node, signIn -> {
             try (Pin password = entered.password();
@@ -81,36 +78,35 @@ public final class SignInResource {
         });
     }
 
-    private RouteResult<SignInView> finish(ApiCall<Code> call) {
+    private SignInView finish(ApiCall<Code> call) {
         return OptionalServices.ofSignIn(node, signIn -> {
             char[] code = call.request().code().copy();
-            try (Pin entered = call.request().code();
+            try (Pin _ = call.request().code();
                     Pin pending = call.request().pending()) {
-                return token(pending)
-                        .map(token -> SignInView.of(signIn.finish(token, code, SourceAddress.ofLiteral(call.source()))))
-                        .orElseGet(SignInView::refused);
+                SessionToken token = token(pending).orElseThrow(SignInView::refused);
+                return SignInView.of(signIn.finish(token, code, SourceAddress.ofLiteral(call.source())));
             } finally {
                 Arrays.fill(code, '\0');
             }
         });
     }
 
-    private RouteResult<EnrolmentView> enrol(ApiCall<Pending> call) {
+    private EnrolmentView enrol(ApiCall<Pending> call) {
         return OptionalServices.ofSignIn(node, signIn -> {
             try (Pin pending = call.request().pending()) {
                 return token(pending)
                         .flatMap(signIn::enrol)
-                        .map(enrolment -> RouteResult.of(new EnrolmentView(enrolment.uri(), enrolment.svg())))
-                        .orElseGet(SignInView::refused);
+                        .map(enrolment -> new EnrolmentView(enrolment.uri(), enrolment.svg()))
+                        .orElseThrow(SignInView::refused);
             }
         });
     }
 
-    private RouteResult<Done> signOut(ApiCall<Token> call) {
+    private Done signOut(ApiCall<Token> call) {
         return OptionalServices.ofSignIn(node, signIn -> {
             try (Pin token = call.request().token()) {
                 token(token).ifPresent(signIn::signOut);
-                return RouteResult.of(Done.DONE);
+                return Done.DONE;
             }
         });
     }
@@ -119,12 +115,13 @@ public final class SignInResource {
         return SessionToken.parse(text.text());
     }
 
-    private RouteResult<SignInView> signInByCertificate(ApiCall<Nothing> call) {
-        return OptionalServices.ofSignIn(
-                node,
-                signIn -> call.chain().isEmpty()
-                        ? SignInView.refused()
-                        : SignInView.of(signIn.signIn(
-                                new ClientCertificate(call.chain()), SourceAddress.ofLiteral(call.source()))));
+    private SignInView signInByCertificate(ApiCall<Nothing> call) {
+        return OptionalServices.ofSignIn(node, signIn -> {
+            if (call.chain().isEmpty()) {
+                throw SignInView.refused();
+            }
+            return SignInView.of(
+                    signIn.signIn(new ClientCertificate(call.chain()), SourceAddress.ofLiteral(call.source())));
+        });
     }
 }

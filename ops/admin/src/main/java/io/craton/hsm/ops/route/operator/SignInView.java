@@ -6,7 +6,7 @@ import io.craton.hsm.auth.SessionToken;
 import io.craton.hsm.auth.SignIn;
 import io.craton.hsm.auth.SignInRefusal;
 import io.craton.hsm.core.fault.ProblemKind;
-import io.craton.hsm.ops.route.RouteResult;
+import io.craton.hsm.core.fault.Refusal;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -32,19 +32,19 @@ record SignInView(
     }
 
     /** Closes the token in {@code result}; this response is the only place where it appears. */
-    static RouteResult<SignInView> of(SignIn result) {
+    static SignInView of(SignIn result) {
         return switch (result) {
             case SignIn.Accepted(Operator operator, SessionToken token) -> {
                 try (token) {
-                    yield RouteResult.of(new SignInView("signed-in", token.text(), null, OperatorView.of(operator)));
+                    yield new SignInView("signed-in", token.text(), null, OperatorView.of(operator));
                 }
             }
             case SignIn.SecondFactorNeeded(SessionToken pending) -> nextStep("code-needed", pending);
             case SignIn.EnrolmentNeeded(SessionToken pending) -> nextStep("enrolment-needed", pending);
             case SignIn.Refused(SignInRefusal refusal) ->
                 switch (refusal.reason()) {
-                    case PENDING -> RouteResult.of(new SignInView("waiting", null, null, null));
-                    case ASKED_TOO_OFTEN -> RouteResult.of(new SignInView("slow-down", null, null, null));
+                    case PENDING -> new SignInView("waiting", null, null, null);
+                    case ASKED_TOO_OFTEN -> new SignInView("slow-down", null, null, null);
                     case WRONG_CREDENTIALS,
                             UNKNOWN_NAME,
                             MALFORMED,
@@ -55,19 +55,19 @@ record SignInView(
                             NO_ROLE,
                             LOCKED_OUT,
                             NO_SECOND_FACTOR,
-                            PROVIDER_UNAVAILABLE -> RouteResult.refused(ProblemKind.NOT_SIGNED_IN, refusal.message());
+                            PROVIDER_UNAVAILABLE -> throw new Refusal(ProblemKind.NOT_SIGNED_IN, refusal.message());
                 };
         };
     }
 
-    private static RouteResult<SignInView> nextStep(String state, SessionToken pending) {
+    private static SignInView nextStep(String state, SessionToken pending) {
         try (pending) {
-            return RouteResult.of(new SignInView(state, null, pending.text(), null));
+            return new SignInView(state, null, pending.text(), null);
         }
     }
 
     /** The response is the same for every reason, so that it reveals nothing. */
-    static <R> RouteResult<R> refused() {
-        return RouteResult.refused(ProblemKind.NOT_SIGNED_IN, SignInRefusal.MESSAGE);
+    static Refusal refused() {
+        return new Refusal(ProblemKind.NOT_SIGNED_IN, SignInRefusal.MESSAGE);
     }
 }

@@ -1,35 +1,31 @@
 package io.craton.hsm.ops.route.token;
 
-import static io.craton.hsm.ops.route.token.SlotResource.inSlot;
-
-import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.FaultText;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
+import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Problem;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Done;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.BiFunction;
 
 /** Recovers tokens whose PINs are locked or lost. */
 public final class RecoveryResource {
     /** @param pin {@code user} or {@code security-officer} */
-    public record UnlockRequest(String pin) implements Route.OnRecord {}
+    public record UnlockRequest(String pin) implements OnRecord {}
 
     /** @param serial the token's serial number, as a confirmation */
-    public record BlankRequest(String serial) implements Route.OnRecord {}
+    public record BlankRequest(String serial) implements OnRecord {}
 
     private final NodeAccess access;
 
@@ -39,21 +35,13 @@ public final class RecoveryResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(
-                                AdminOperation.PIN_UNLOCK,
-                                UnlockRequest.class,
-                                Done.class,
-                                call -> inSlot(call, slot -> unlock(slot, call)))
+                new Route<>(AdminOperation.PIN_UNLOCK, UnlockRequest.class, Done.class, this::unlock)
                         .describedBy(call -> TokenWords.describe(
                                 access,
                                 call,
                                 token -> "Unlock the " + (call.request().pin().equals("user") ? "user" : "SO")
                                         + " PIN of " + token.name())),
-                new Route<>(
-                                AdminOperation.TOKEN_DESTROY,
-                                BlankRequest.class,
-                                Done.class,
-                                call -> inSlot(call, slot -> blank(slot, call)))
+                new Route<>(AdminOperation.TOKEN_DESTROY, BlankRequest.class, Done.class, this::blank)
                         .describedBy(call -> TokenWords.describe(
                                 access,
                                 call,
@@ -63,67 +51,57 @@ public final class RecoveryResource {
                                                 token.token().grants().named()))));
     }
 
-    private RouteResult<Done> unlock(SlotId slot, ApiCall<UnlockRequest> call) {
-        Optional<Role> role = role(call.request().pin());
-        return role.isEmpty()
-                ? RouteResult.refused(
-                        ProblemKind.MALFORMED_REQUEST, "The field 'pin' must be 'user' or 'security-officer'.")
-                : change(call, (admin, by) -> admin.unlockPin(slot, role.get(), by, call.deadlineNanos()));
-    }
-
-    private static Optional<Role> role(String pin) {
-        return switch (pin) {
-            case "user" -> Optional.of(Role.USER);
-            case "security-officer" -> Optional.of(Role.SECURITY_OFFICER);
-            default -> Optional.empty();
+    private Done unlock(ApiCall<UnlockRequest> call) {
+        SlotId slot = Parameters.slot(call);
+        Role role = switch (call.request().pin()) {
+            case "user" -> Role.USER;
+            case "security-officer" -> Role.SECURITY_OFFICER;
+            default -> throw Refusal.malformed("The field 'pin' must be 'user' or 'security-officer'.");
         };
+        require(ServingNode.admin(access).unlockPin(slot, role, request(access, call), call.deadlineNanos()));
+        return Done.DONE;
     }
 
-    private RouteResult<Done> blank(SlotId slot, ApiCall<BlankRequest> call) {
+    private Done blank(ApiCall<BlankRequest> call) {
+        SlotId slot = Parameters.slot(call);
         String serial = call.request().serial();
-        return new SlotReader(access).token(slot, call).then(token -> {
-            if (!token.initialized()) {
-                return RouteResult.of(Done.DONE);
-            }
-            if (!serial.equals(token.serial()) || token.sessions() > 0) {
-                return refused(serial.equals(token.serial()) ? Fault.SESSION_EXISTS : Fault.ARGUMENTS_BAD);
-            }
-            new SlotReader(access).expect(slot, call, now -> !serial.equals(now.serial()));
-            // The grants go first: after a crash in between, they must not remain for the next token.
-            return new TokenApplications(access)
-                    .withdraw(slot, call)
-                    .then(_ -> destroy(slot, serial, token.grants(), call));
-        });
+        SlotView.Token token = new SlotReader(access).token(slot, call);
+        if (!token.initialized()) {
+            return Done.DONE;
+        }
+        if (!serial.equals(token.serial()) || token.sessions() > 0) {
+            throw refused(serial.equals(token.serial()) ? Fault.SESSION_EXISTS : Fault.ARGUMENTS_BAD);
+        }
+        new SlotReader(access).expect(slot, call, now -> !serial.equals(now.serial()));
+        // The grants go first: after a crash in between, they must not remain for the next token.
+        new TokenApplications(access).withdraw(slot, call);
+        try {
+            require(ServingNode.admin(access).blankToken(slot, serial, request(access, call), call.deadlineNanos()));
+            return Done.DONE;
+        } catch (Refusal e) {
+            throw token.grants().named().isEmpty()
+                    ? e
+                    : new Refusal(
+                            e.kind(),
+                            e.fault().orElse(null),
+                            Problem.of(e).detail() + " The grants for this slot have already been removed.");
+        }
     }
 
-    private RouteResult<Done> destroy(SlotId slot, String serial, SlotGrants withdrawn, ApiCall<?> call) {
-        RouteResult<Done> result =
-                change(call, (admin, by) -> admin.blankToken(slot, serial, by, call.deadlineNanos()));
-        return result instanceof RouteResult.Refused<Done>(Problem problem)
-                        && !withdrawn.named().isEmpty()
-                ? new RouteResult.Refused<>(new Problem(
-                        problem.type(),
-                        problem.title(),
-                        problem.status(),
-                        problem.detail() + " The grants for this slot have already been removed.",
-                        null,
-                        problem.fault()))
-                : result;
+    /** A new request ID of the caller. */
+    static RequestId request(NodeAccess node, ApiCall<?> call) {
+        return new OperatorApplication(ServingNode.hsm(node), call.caller().id()).request();
     }
 
-    public static <R> RouteResult<R> refused(Fault fault) {
-        return new RouteResult.Refused<>(Problem.of(fault, detail(fault)));
+    /** Throws the fault of a change to a whole token. */
+    public static void require(Outcome<Outcome.Unit> outcome) {
+        if (outcome instanceof Outcome.Refused<Outcome.Unit>(Fault fault)) {
+            throw refused(fault);
+        }
     }
 
-    private RouteResult<Done> change(
-            ApiCall<?> call, BiFunction<AdminService, RequestId, Outcome<Outcome.Unit>> change) {
-        return ServingNode.hsm(
-                access,
-                hsm -> ServingNode.admin(access, admin -> switch (change.apply(
-                        admin, new OperatorApplication(hsm, call.caller().id()).request())) {
-                    case Outcome.Done<Outcome.Unit> _ -> RouteResult.of(Done.DONE);
-                    case Outcome.Refused<Outcome.Unit>(Fault fault) -> refused(fault);
-                }));
+    public static Refusal refused(Fault fault) {
+        return Refusal.of(fault, detail(fault));
     }
 
     private static String detail(Fault fault) {

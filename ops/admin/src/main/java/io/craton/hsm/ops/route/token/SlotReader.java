@@ -3,10 +3,10 @@ package io.craton.hsm.ops.route.token;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.view.TokenSlots;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import io.craton.hsm.ops.route.UnknownOutcome;
 import java.util.Comparator;
@@ -31,19 +31,18 @@ public final class SlotReader {
         this.applications = new TokenApplications(node);
     }
 
-    RouteResult<SlotView> one(SlotId slot, ApiCall<?> call) {
-        return ServingNode.admin(
-                node, admin -> RouteResult.of(read(admin, slot, call, call.deadlineNanos()), view -> view));
+    SlotView one(SlotId slot, ApiCall<?> call) {
+        return Refusal.valueOf(read(ServingNode.admin(node), slot, call, call.deadlineNanos()));
     }
 
     /** The token in the slot, which may not be initialised. */
-    public RouteResult<SlotView.Token> token(SlotId slot, ApiCall<?> call) {
-        return one(slot, call).then(view -> RouteResult.of(Objects.requireNonNull(view.token())));
+    public SlotView.Token token(SlotId slot, ApiCall<?> call) {
+        return Objects.requireNonNull(one(slot, call).token());
     }
 
     /** Says how to tell from the token whether the change that the call is about to send was made. */
     void expect(SlotId slot, ApiCall<?> call, Predicate<SlotView.Token> isMade) {
-        UnknownOutcome.checkBy(call, later -> token(slot, later).then(token -> RouteResult.of(isMade.test(token))));
+        UnknownOutcome.checkBy(call, later -> isMade.test(token(slot, later)));
     }
 
     /** As {@link #expect}, for a change that puts a new token into the slot. */
@@ -55,12 +54,9 @@ public final class SlotReader {
      * The slots with tokens and the first empty slot, in order. Queries them in parallel, so that unresponsive leaders
      * cost only one timeout.
      */
-    public RouteResult<List<SlotView>> all(ApiCall<?> call) {
-        return ServingNode.admin(
-                node, admin -> ServingNode.hsm(node, hsm -> RouteResult.of(all(admin, hsm.slots(), call))));
-    }
-
-    private List<SlotView> all(AdminService admin, int slots, ApiCall<?> call) {
+    public List<SlotView> all(ApiCall<?> call) {
+        AdminService admin = ServingNode.admin(node);
+        int slots = ServingNode.hsm(node).slots();
         TokenSlots used = admin.tokenSlots(deadline(call));
         long deadline = deadline(call);
         Stream<SlotId> firstEmpty = used.others(slots).limit(used.isComplete() ? 1 : 0);

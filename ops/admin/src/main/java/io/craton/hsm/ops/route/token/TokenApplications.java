@@ -6,14 +6,13 @@ import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
-import io.craton.hsm.ops.route.Route.Done;
-import io.craton.hsm.ops.route.RouteResult;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -40,7 +39,7 @@ record TokenApplications(NodeAccess node) {
     }
 
     /** Removes the slot from all grants that name it. Grants in configuration files stay until the cluster is upgraded. */
-    RouteResult<Done> withdraw(SlotId slot, ApiCall<?> call) {
+    void withdraw(SlotId slot, ApiCall<?> call) {
         try {
             if (node.applications().orElse(null) instanceof ApplicationService service
                     && service.read().isImported()
@@ -48,11 +47,10 @@ record TokenApplications(NodeAccess node) {
                                     new ApplicationCommand.WithdrawSlot(slot),
                                     call.caller().id().toString())
                             instanceof ApplicationService.Result.Refused(var refusal)) {
-                return RouteResult.refused(ProblemKind.CONFLICT, refusal.message());
+                throw Refusal.conflict(refusal.message());
             }
-            return RouteResult.of(Done.DONE);
         } catch (UnavailableException e) {
-            return RouteResult.refused(
+            throw new Refusal(
                     ProblemKind.UNAVAILABLE,
                     "The token was not deleted, because its grants could not be removed: " + e.getMessage() + ".");
         }

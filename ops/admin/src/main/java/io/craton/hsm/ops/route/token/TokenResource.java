@@ -1,25 +1,24 @@
 package io.craton.hsm.ops.route.token;
 
 import static io.craton.hsm.ops.route.ChangeSummary.quote;
-import static io.craton.hsm.ops.route.token.SlotResource.inSlot;
 
 import io.craton.hsm.actors.admin.NewToken;
 import io.craton.hsm.actors.admin.TokenManager;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenLimits;
+import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.ResultOnRecord;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
-import io.craton.hsm.ops.route.OperatorApplication;
-import io.craton.hsm.ops.route.Problem;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import java.util.List;
 import java.util.Objects;
@@ -42,18 +41,18 @@ public final class TokenResource {
             Pin soPin,
             Pin userPin,
             @Nullable Integer slot,
-            @Nullable Integer minPinLength) implements Route.OnRecord {}
+            @Nullable Integer minPinLength) implements OnRecord {}
 
     /** @param serial the token's serial number, as a confirmation */
-    record ForceInitRequest(String serial, Pin soPin, Pin userPin) implements Route.OnRecord {}
+    record ForceInitRequest(String serial, Pin soPin, Pin userPin) implements OnRecord {}
 
-    record RenameRequest(String label) implements Route.OnRecord {}
+    record RenameRequest(String label) implements OnRecord {}
 
     /** @param minPinLength in bytes */
-    record PinPolicyRequest(Integer minPinLength) implements Route.OnRecord {}
+    record PinPolicyRequest(Integer minPinLength) implements OnRecord {}
 
     /** @param words the result, for people */
-    record TokenChanged(int slot, String label, String words) implements Route.ResultOnRecord {}
+    record TokenChanged(int slot, String label, String words) implements ResultOnRecord {}
 
     private final NodeAccess node;
     private final SlotReader slots;
@@ -92,7 +91,7 @@ public final class TokenResource {
                 route(
                         AdminOperation.PIN_SET_POLICY,
                         PinPolicyRequest.class,
-                        call -> validLength(call.request().minPinLength()).then(_ -> existing(call)),
+                        this::withValidPolicy,
                         this::setPolicy,
                         (token, request) -> "Change the minimum PIN length of " + token.name() + " to "
                                 + request.minPinLength() + " bytes"));
@@ -101,18 +100,15 @@ public final class TokenResource {
     private <Q extends Record> Route<Q, TokenChanged> route(
             AdminOperation operation,
             Class<Q> request,
-            Function<ApiCall<Q>, RouteResult<TokenWords>> target,
-            BiFunction<TokenWords, ApiCall<Q>, RouteResult<TokenChanged>> change,
+            Function<ApiCall<Q>, TokenWords> target,
+            BiFunction<TokenWords, ApiCall<Q>, TokenChanged> change,
             BiFunction<TokenWords, Q, String> words) {
-        Function<ApiCall<Q>, RouteResult<TokenWords>> checked =
-                call -> ServingNode.admin(node, _ -> target.apply(call));
-        return new Route<>(
-                        operation,
-                        request,
-                        TokenChanged.class,
-                        call -> checked.apply(call).then(token -> change.apply(token, call)))
-                .describedBy(call ->
-                        checked.apply(call).then(token -> token.summary(_ -> words.apply(token, call.request()))));
+        Function<ApiCall<Q>, TokenWords> checked = call -> {
+            var _ = ServingNode.admin(node);
+            return target.apply(call);
+        };
+        return new Route<>(operation, request, TokenChanged.class, call -> change.apply(checked.apply(call), call))
+                .describedBy(call -> checked.apply(call).summary(token -> words.apply(token, call.request())));
     }
 
     public static List<String> permitted(TokenWords token) {
@@ -122,159 +118,128 @@ public final class TokenResource {
                 .toList();
     }
 
-    private static RouteResult<Integer> validLength(int bytes) {
-        return bytes >= TokenLimits.MIN_PIN_BYTES && bytes <= TokenLimits.MAX_MIN_PIN_BYTES
-                ? RouteResult.of(bytes)
-                : RouteResult.refused(
-                        ProblemKind.MALFORMED_REQUEST,
-                        "The minimum PIN length must be between " + TokenLimits.MIN_PIN_BYTES + " and "
-                                + TokenLimits.MAX_MIN_PIN_BYTES + ".");
+    private static void checkLength(int bytes) {
+        if (bytes < TokenLimits.MIN_PIN_BYTES || bytes > TokenLimits.MAX_MIN_PIN_BYTES) {
+            throw Refusal.malformed("The minimum PIN length must be between " + TokenLimits.MIN_PIN_BYTES + " and "
+                    + TokenLimits.MAX_MIN_PIN_BYTES + ".");
+        }
     }
 
-    private RouteResult<TokenWords> emptySlot(ApiCall<CreateRequest> call) {
+    private TokenWords emptySlot(ApiCall<CreateRequest> call) {
         CreateRequest request = call.request();
+        checkLength(Objects.requireNonNullElse(request.minPinLength(), TokenLimits.MIN_PIN_BYTES));
+        List<SlotView> all = slots.all(call);
+        TokenLabels.checkAll(request.label(), -1, all);
         Integer wanted = request.slot();
-        return validLength(Objects.requireNonNullElse(request.minPinLength(), TokenLimits.MIN_PIN_BYTES))
-                .then(_ -> slots.all(call))
-                .then(all -> TokenLabels.checkAll(request.label(), -1, all))
-                .then(all -> wanted == null ? firstEmpty(all) : empty(wanted, call));
+        return wanted == null ? firstEmpty(all) : empty(wanted, call);
     }
 
-    private static RouteResult<TokenWords> firstEmpty(List<SlotView> all) {
+    private static TokenWords firstEmpty(List<SlotView> all) {
         return all.stream()
                 .map(slot -> new TokenWords(slot.slot(), Objects.requireNonNull(slot.token())))
                 .filter(slot -> !slot.token().initialized())
                 .findFirst()
-                .map(RouteResult::of)
-                .orElseGet(() -> RouteResult.refused(
-                        ProblemKind.CONFLICT,
-                        "All " + all.size() + " slots have a token. "
-                                + (all.size() < SlotId.MAX_SLOTS
-                                        ? "Remove the setting cluster.slots on every node to get more."
-                                        : "Let applications share a token through grants, or use another cluster.")));
+                .orElseThrow(() -> Refusal.conflict("All " + all.size() + " slots have a token. "
+                        + (all.size() < SlotId.MAX_SLOTS
+                                ? "Remove the setting cluster.slots on every node to get more."
+                                : "Let applications share a token through grants, or use another cluster.")));
     }
 
-    private RouteResult<TokenWords> empty(int slot, ApiCall<?> call) {
-        RouteResult<TokenWords> taken = RouteResult.refused(
-                ProblemKind.CONFLICT, "Slot " + slot + " already has a token. Leave out the slot to use a free one.");
-        return ServingNode.hsm(
-                node,
-                hsm -> slot < 0 || slot >= hsm.slots()
-                        ? RouteResult.refused(
-                                ProblemKind.CONFLICT,
-                                "There is no slot " + slot + ". Slots are numbered from 0 to " + (hsm.slots() - 1)
-                                        + ".")
-                        : slots.token(new SlotId(slot), call)
-                                .then(token ->
-                                        token.initialized() ? taken : RouteResult.of(new TokenWords(slot, token))));
+    private TokenWords empty(int slot, ApiCall<?> call) {
+        int count = ServingNode.hsm(node).slots();
+        if (slot < 0 || slot >= count) {
+            throw Refusal.conflict("There is no slot " + slot + ". Slots are numbered from 0 to " + (count - 1) + ".");
+        }
+        TokenWords found = TokenWords.of(node, new SlotId(slot), call);
+        if (found.token().initialized()) {
+            throw Refusal.conflict("Slot " + slot + " already has a token. Leave out the slot to use a free one.");
+        }
+        return found;
     }
 
-    private RouteResult<TokenWords> existing(ApiCall<?> call) {
-        return inSlot(
-                call,
-                slot -> slots.token(slot, call)
-                        .then(token -> token.initialized()
-                                ? RouteResult.of(new TokenWords(slot.value(), token))
-                                : new RouteResult.Refused<>(Problem.of(
-                                        Fault.TOKEN_NOT_INITIALIZED, "Slot " + slot.value() + " has no token."))));
+    private TokenWords confirmed(ApiCall<ForceInitRequest> call) {
+        TokenWords token = TokenWords.existing(node, call);
+        if (!token.serial().equals(call.request().serial())) {
+            throw RecoveryResource.refused(Fault.ARGUMENTS_BAD);
+        }
+        return token;
     }
 
-    private RouteResult<TokenWords> confirmed(ApiCall<ForceInitRequest> call) {
-        return existing(call)
-                .then(token -> token.serial().equals(call.request().serial())
-                        ? RouteResult.of(token)
-                        : RecoveryResource.refused(Fault.ARGUMENTS_BAD));
+    private TokenWords renamable(ApiCall<RenameRequest> call) {
+        TokenWords token = TokenWords.existing(node, call);
+        TokenLabels.checkAll(call.request().label(), token.slot(), slots.all(call));
+        return token;
     }
 
-    private RouteResult<TokenWords> renamable(ApiCall<RenameRequest> call) {
-        return existing(call)
-                .then(token -> slots.all(call)
-                        .then(all -> TokenLabels.checkAll(call.request().label(), token.slot(), all))
-                        .then(_ -> RouteResult.of(token)));
+    private TokenWords withValidPolicy(ApiCall<PinPolicyRequest> call) {
+        checkLength(call.request().minPinLength());
+        return TokenWords.existing(node, call);
     }
 
-    private RouteResult<TokenChanged> create(TokenWords slot, ApiCall<CreateRequest> call) {
+    private TokenChanged create(TokenWords slot, ApiCall<CreateRequest> call) {
         CreateRequest request = call.request();
         int minimum = Objects.requireNonNullElse(request.minPinLength(), 0);
-        return initialise(slot, call, request.label(), minimum, request.soPin(), request.userPin())
-                .then(_ -> RouteResult.of(new TokenChanged(
-                        slot.slot(),
-                        request.label(),
-                        "Token " + quote(request.label()) + " created in slot " + slot.slot()
-                                + TokenWords.clause("existing grants give access to", permitted(slot)) + ".")));
+        initialise(slot, call, request.label(), minimum, request.soPin(), request.userPin());
+        return new TokenChanged(
+                slot.slot(),
+                request.label(),
+                "Token " + quote(request.label()) + " created in slot " + slot.slot()
+                        + TokenWords.clause("existing grants give access to", permitted(slot)) + ".");
     }
 
-    private RouteResult<TokenChanged> forceInit(TokenWords token, ApiCall<ForceInitRequest> call) {
+    private TokenChanged forceInit(TokenWords token, ApiCall<ForceInitRequest> call) {
+        ForceInitRequest request = call.request();
         int minimum = Math.max(TokenLimits.MIN_PIN_BYTES, token.token().minPinLength());
-        return initialise(
-                        token,
-                        call,
-                        token.label(),
-                        minimum,
-                        call.request().soPin(),
-                        call.request().userPin())
-                .then(_ -> RouteResult.of(new TokenChanged(
-                        token.slot(),
-                        token.label(),
-                        "The " + token.name() + " is empty and has the new PINs"
-                                + TokenWords.clause("access remains for", permitted(token)) + ".")));
+        initialise(token, call, token.label(), minimum, request.soPin(), request.userPin());
+        return new TokenChanged(
+                token.slot(),
+                token.label(),
+                "The " + token.name() + " is empty and has the new PINs"
+                        + TokenWords.clause("access remains for", permitted(token)) + ".");
     }
 
-    private RouteResult<Outcome.Unit> initialise(
-            TokenWords slot, ApiCall<?> call, String label, int minPinBytes, Pin soPin, Pin userPin) {
+    private void initialise(TokenWords slot, ApiCall<?> call, String label, int minPinBytes, Pin soPin, Pin userPin) {
         slots.expectNewToken(slot.id(), call, slot.serial(), label);
-        return ServingNode.hsm(node, hsm -> {
-            try (NewToken token = new NewToken(
-                    slot.serial(), label, minPinBytes, soPin.into(hsm.secrets()), userPin.into(hsm.secrets()))) {
-                return change(
-                        call,
-                        Math.max(minPinBytes, slot.token().minPinLength()),
-                        (tokens, by) -> tokens.create(slot.id(), token, by, call.deadlineNanos()));
-            }
-        });
+        HsmService hsm = ServingNode.hsm(node);
+        try (NewToken token = new NewToken(
+                slot.serial(), label, minPinBytes, soPin.into(hsm.secrets()), userPin.into(hsm.secrets()))) {
+            require(
+                    tokens().create(slot.id(), token, RecoveryResource.request(node, call), call.deadlineNanos()),
+                    Math.max(minPinBytes, slot.token().minPinLength()));
+        }
     }
 
-    private RouteResult<TokenChanged> rename(TokenWords token, ApiCall<RenameRequest> call) {
+    private TokenChanged rename(TokenWords token, ApiCall<RenameRequest> call) {
         String label = call.request().label();
         slots.expect(token.id(), call, now -> label.equals(now.label()));
-        return configure(token, call, label, 0)
-                .then(_ -> RouteResult.of(new TokenChanged(
-                        token.slot(), label, "The " + token.name() + " is now called " + quote(label) + ".")));
+        configure(token, call, label, 0);
+        return new TokenChanged(token.slot(), label, "The " + token.name() + " is now called " + quote(label) + ".");
     }
 
-    private RouteResult<TokenChanged> setPolicy(TokenWords token, ApiCall<PinPolicyRequest> call) {
+    private TokenChanged setPolicy(TokenWords token, ApiCall<PinPolicyRequest> call) {
         int bytes = call.request().minPinLength();
-        return configure(token, call, "", bytes)
-                .then(_ -> RouteResult.of(new TokenChanged(
-                        token.slot(),
-                        token.label(),
-                        "New PINs of " + token.name() + " need at least " + bytes
-                                + " bytes. The current PINs stay valid.")));
+        configure(token, call, "", bytes);
+        return new TokenChanged(
+                token.slot(),
+                token.label(),
+                "New PINs of " + token.name() + " need at least " + bytes + " bytes. The current PINs stay valid.");
     }
 
-    private RouteResult<Outcome.Unit> configure(TokenWords token, ApiCall<?> call, String label, int minPinBytes) {
-        return change(
-                call,
-                minPinBytes,
-                (tokens, by) -> tokens.configure(
-                        token.id(),
-                        new TokenCommand.ConfigureToken(token.serial(), label, minPinBytes, by),
-                        call.deadlineNanos()));
+    private void configure(TokenWords token, ApiCall<?> call, String label, int minPinBytes) {
+        RequestId by = RecoveryResource.request(node, call);
+        var command = new TokenCommand.ConfigureToken(token.serial(), label, minPinBytes, by);
+        require(tokens().configure(token.id(), command, call.deadlineNanos()), minPinBytes);
     }
 
-    private RouteResult<Outcome.Unit> change(
-            ApiCall<?> call, int minPinBytes, BiFunction<TokenManager, RequestId, Outcome<Outcome.Unit>> change) {
-        return ServingNode.hsm(
-                node,
-                hsm -> ServingNode.admin(node, admin -> {
-                    RequestId by = new OperatorApplication(hsm, call.caller().id()).request();
-                    return switch (change.apply(admin.tokenManager(), by)) {
-                        case Outcome.Done<Outcome.Unit>(var done) -> RouteResult.of(done);
-                        case Outcome.Refused<Outcome.Unit>(Fault fault)
-                        when fault == Fault.PIN_LEN_RANGE ->
-                            new RouteResult.Refused<>(SlotResource.wrongLength(minPinBytes));
-                        case Outcome.Refused<Outcome.Unit>(Fault fault) -> RecoveryResource.refused(fault);
-                    };
-                }));
+    private TokenManager tokens() {
+        return ServingNode.admin(node).tokenManager();
+    }
+
+    private static void require(Outcome<Outcome.Unit> outcome, int minPinBytes) {
+        if (outcome instanceof Outcome.Refused<Outcome.Unit>(Fault fault)) {
+            throw fault == Fault.PIN_LEN_RANGE
+                    ? SlotResource.wrongLength(minPinBytes)
+                    : RecoveryResource.refused(fault);
+        }
     }
 }

@@ -3,13 +3,13 @@ package io.craton.hsm.ops.route.token;
 import static io.craton.hsm.ops.route.ChangeSummary.count;
 import static io.craton.hsm.ops.route.ChangeSummary.quote;
 
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Parameters;
-import io.craton.hsm.ops.route.RouteResult;
-import io.craton.hsm.ops.route.TokenSessions;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -20,27 +20,31 @@ public record TokenWords(int slot, SlotView.Token token) {
     /** Keeps a description within the size limit of a request. */
     private static final int MAX_NAMES = 5;
 
+    /** The token, or the empty slot, of a route with the path variable {@code slot}. */
+    public static TokenWords of(NodeAccess node, ApiCall<?> call) {
+        return of(node, Parameters.slot(call), call);
+    }
+
+    public static TokenWords of(NodeAccess node, SlotId slot, ApiCall<?> call) {
+        return new TokenWords(slot.value(), new SlotReader(node).token(slot, call));
+    }
+
+    /** As {@link #of(NodeAccess, ApiCall)}, but refuses an empty slot. */
+    static TokenWords existing(NodeAccess node, ApiCall<?> call) {
+        TokenWords found = of(node, call);
+        if (!found.token.initialized()) {
+            throw Refusal.of(Fault.TOKEN_NOT_INITIALIZED, "Slot " + found.slot + " has no token.");
+        }
+        return found;
+    }
+
     /** For a route with the path variable {@code slot}. */
-    public static RouteResult<ChangeSummary> describe(
-            NodeAccess node, ApiCall<?> call, Function<TokenWords, String> words) {
-        return SlotResource.inSlot(call, slot -> describe(node, slot, call, words));
+    public static ChangeSummary describe(NodeAccess node, ApiCall<?> call, Function<TokenWords, String> words) {
+        return of(node, call).summary(words);
     }
 
-    /** For a route with the path variable {@code token-session}. */
-    public static RouteResult<ChangeSummary> describe(
-            NodeAccess node, TokenSessions sessions, ApiCall<?> call, Function<TokenWords, String> words) {
-        return sessions.find(call.parameter("token-session"), call.caller().id())
-                .map(session -> describe(node, session.handle().slot(), call, words))
-                .orElseGet(() -> Parameters.noSuch("token session on this node, or it belongs to another operator"));
-    }
-
-    public static RouteResult<ChangeSummary> describe(
-            NodeAccess node, SlotId slot, ApiCall<?> call, Function<TokenWords, String> words) {
-        return new SlotReader(node).token(slot, call).then(token -> new TokenWords(slot.value(), token).summary(words));
-    }
-
-    public RouteResult<ChangeSummary> summary(Function<TokenWords, String> words) {
-        return RouteResult.of(ChangeSummary.of(words.apply(this)).basedOn(serial()));
+    public ChangeSummary summary(Function<TokenWords, String> words) {
+        return ChangeSummary.of(words.apply(this)).basedOn(serial());
     }
 
     public SlotId id() {

@@ -15,7 +15,6 @@ import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.RequestId;
-import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.UnattendedChange;
@@ -29,12 +28,9 @@ import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
-import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.ServingNode;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 
 /** Makes tokens unattended or attended, and manages the PINs that applications have for them. */
@@ -76,11 +72,11 @@ public final class UnattendedResource {
     }
 
     /** The approval is not valid for a later application of the same name. */
-    private RouteResult<ChangeSummary> describe(ApiCall<?> call, String verb, String name, String effect) {
+    private ChangeSummary describe(ApiCall<?> call, String verb, String name, String effect) {
         TokenWords token = unattendedToken(call);
-        return RouteResult.of(ChangeSummary.of(verb + " " + pinOf(name, token) + ": " + effect)
+        return ChangeSummary.of(verb + " " + pinOf(name, token) + ": " + effect)
                 .basedOn(token.serial())
-                .basedOn(owner(name)));
+                .basedOn(owner(name));
     }
 
     private static String pinOf(String application, TokenWords token) {
@@ -156,7 +152,7 @@ public final class UnattendedResource {
     }
 
     private void restrict(ApiCall<?> call, TokenWords token, UnattendedChange.Restriction change) {
-        RequestId by = new OperatorApplication(hsm(), call.caller().id()).request();
+        RequestId by = RecoveryResource.request(node, call);
         require(tokens().restrict(token.id(), change, by, call.deadlineNanos()), token);
     }
 
@@ -165,11 +161,7 @@ public final class UnattendedResource {
             Fault fault = refused.fault();
             throw switch (fault) {
                 case PIN_INCORRECT -> Refusal.of(fault, "The user PIN is incorrect.");
-                case PIN_LEN_RANGE ->
-                    Refusal.of(
-                            fault,
-                            SlotResource.wrongLength(token.token().minPinLength())
-                                    .detail());
+                case PIN_LEN_RANGE -> SlotResource.wrongLength(token.token().minPinLength());
                 case ACTION_PROHIBITED ->
                     Refusal.of(fault, "Another request has just changed the token in this slot. Try again.");
                 case DEVICE_MEMORY ->
@@ -183,13 +175,7 @@ public final class UnattendedResource {
     }
 
     private TokenWords token(ApiCall<?> call) {
-        SlotId slot = Parameters.slot(call.parameter("slot"))
-                .orElseThrow(() -> new Refusal(ProblemKind.NOT_FOUND, "There is no such slot."));
-        SlotView.Token token = new SlotReader(node).token(slot, call).orThrow();
-        if (!token.initialized()) {
-            throw Refusal.of(Fault.TOKEN_NOT_INITIALIZED, "Slot " + slot.value() + " has no token.");
-        }
-        return new TokenWords(slot.value(), token);
+        return TokenWords.existing(node, call);
     }
 
     private TokenWords unattendedToken(ApiCall<?> call) {
@@ -204,7 +190,7 @@ public final class UnattendedResource {
     private OwnerId owner(String name) {
         RegisteredApplication application;
         try {
-            application = serving(node.applications())
+            application = ServingNode.require(node.applications())
                     .read()
                     .find(name)
                     .filter(found -> !found.revoked())
@@ -221,14 +207,10 @@ public final class UnattendedResource {
     }
 
     private HsmService hsm() {
-        return serving(node.hsm());
+        return ServingNode.hsm(node);
     }
 
     private TokenManager tokens() {
-        return serving(node.admin()).tokenManager();
-    }
-
-    private static <T> T serving(Optional<T> service) {
-        return service.orElseGet(() -> ServingNode.<T>unavailable().orThrow());
+        return ServingNode.admin(node).tokenManager();
     }
 }

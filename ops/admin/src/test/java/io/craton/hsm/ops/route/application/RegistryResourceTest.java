@@ -27,13 +27,14 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.token.UnattendedApi;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.OperatorApplication;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Nothing;
 import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.application.RegistryResource.ApplicationChanged;
 import io.craton.hsm.ops.route.application.RegistryResource.GrantRequest;
@@ -123,7 +124,7 @@ class RegistryResourceTest {
                 .isTrue();
         Fixture.value(
                 fixture.call(recovery, "POST", path, new RecoveryResource.BlankRequest(serial), "slot", "1"),
-                Route.Done.class);
+                Done.class);
 
         assertThat(first.read().find("payer").orElseThrow().policy().grants())
                 .containsExactly(Grant.parse("slot=0 keys=all allow=use"));

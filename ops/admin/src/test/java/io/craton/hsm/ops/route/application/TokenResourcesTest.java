@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.key.Deletion;
 import io.craton.hsm.ops.api.key.GenerateRequest;
@@ -18,8 +20,6 @@ import io.craton.hsm.ops.api.key.ObjectView;
 import io.craton.hsm.ops.route.Cursor;
 import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Done;
-import io.craton.hsm.ops.route.Route.Nothing;
 import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.TokenSessions;
 import io.craton.hsm.ops.route.application.ApplicationResource.Applications;

@@ -5,10 +5,10 @@ import static io.craton.hsm.ops.route.Fixture.reason;
 import static io.craton.hsm.ops.route.Fixture.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Done;
-import io.craton.hsm.ops.route.Route.Nothing;
 import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.cluster.NodeResource.DrainRequest;
 import io.craton.hsm.ops.route.cluster.NodeResource.LeaderRequest;

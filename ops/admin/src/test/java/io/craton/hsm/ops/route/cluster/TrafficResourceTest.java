@@ -1,9 +1,10 @@
 package io.craton.hsm.ops.route.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.admin.TrafficHistory;
-import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.cluster.TrafficResource.TrafficQuery;
 import io.craton.hsm.ops.route.cluster.TrafficResource.TrafficView;
 import java.time.Instant;
@@ -16,7 +17,7 @@ class TrafficResourceTest {
 
     @Test
     void endsARangeWithTheStepThatIsInProgress() {
-        TrafficView view = ((RouteResult.Value<TrafficView>) resource.show(new TrafficQuery(6))).value();
+        TrafficView view = resource.show(new TrafficQuery(6));
 
         assertThat(view.stepSeconds()).isEqualTo(360);
         assertThat(view.steps()).hasSize(TrafficResource.STEPS);
@@ -26,8 +27,8 @@ class TrafficResourceTest {
 
     @Test
     void rejectsRangesThatTheNodeDoesNotKeep() {
-        assertThat(resource.show(new TrafficQuery(24))).isInstanceOf(RouteResult.Value.class);
-        assertThat(resource.show(new TrafficQuery(25))).isInstanceOf(RouteResult.Refused.class);
-        assertThat(resource.show(new TrafficQuery(0))).isInstanceOf(RouteResult.Refused.class);
+        assertThat(resource.show(new TrafficQuery(24)).steps()).hasSize(TrafficResource.STEPS);
+        assertThatThrownBy(() -> resource.show(new TrafficQuery(25))).isInstanceOf(Refusal.class);
+        assertThatThrownBy(() -> resource.show(new TrafficQuery(0))).isInstanceOf(Refusal.class);
     }
 }

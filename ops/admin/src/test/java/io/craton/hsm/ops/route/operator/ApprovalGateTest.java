@@ -14,8 +14,11 @@ import io.craton.hsm.auth.approval.InMemoryApprovalState;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.MemoryTrail;
@@ -25,8 +28,6 @@ import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.OperatorApplication;
 import io.craton.hsm.ops.route.OptionalServices;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Done;
-import io.craton.hsm.ops.route.Route.Nothing;
 import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.TokenSession;
 import java.time.Clock;
@@ -55,21 +56,21 @@ class ApprovalGateTest {
     private final ApprovalGate gate = new ApprovalGate(
             Map.of(AdminOperation.TOKEN_INIT, 2, AdminOperation.OBJECT_DESTROY, 2), fixture, fixture.sessions);
     private final List<String> done = new ArrayList<>();
-    private RouteResult<Done> next = RouteResult.of(Done.DONE);
+    private Optional<Refusal> refusal = Optional.empty();
     private int keys = 41;
 
     private final Route<Init, Done> init =
             gate.before(new Route<>(AdminOperation.TOKEN_INIT, Init.class, Done.class, call -> {
                         done.add(call.parameter("slot") + call.request().label());
                         call.request().soPin().close();
-                        return next;
+                        return answer();
                     })
                     .describedAs(call -> "Initialise " + call.request().label() + ": destroys " + keys + " keys"));
 
     private final Route<Nothing, Done> destroy =
             gate.before(new Route<>(AdminOperation.OBJECT_DESTROY, Nothing.class, Done.class, call -> {
                 done.add(call.parameter("token-session"));
-                return next;
+                return answer();
             }));
 
     @BeforeEach
@@ -83,15 +84,21 @@ class ApprovalGateTest {
         fixture.close();
     }
 
+    private Done answer() {
+        if (refusal.isPresent()) {
+            throw refusal.get();
+        }
+        return Done.DONE;
+    }
+
     private static Operator operator(String name, Role... roles) {
         return new Operator(new OperatorId("certificate", name), Set.of(roles), SecondFactorUse.NOT_REQUIRED);
     }
 
     private static <Q extends Record, R> RouteResult<R> call(
             Route<Q, R> route, Operator operator, Q request, Map<String, String> parameters) {
-        return route.handler()
-                .handle(new ApiCall<>(
-                        "0123", "192.0.2.1", List.of(), Optional.of(operator), parameters, request, Long.MAX_VALUE));
+        return route.handle(new ApiCall<>(
+                "0123", "192.0.2.1", List.of(), Optional.of(operator), parameters, request, Long.MAX_VALUE));
     }
 
     private RouteResult<Done> init(Operator operator, String label, String pin) {
@@ -138,9 +145,16 @@ class ApprovalGateTest {
 
     @Test
     void reportsWhyTheStateOfApprovalsIsUnavailable() {
-        RouteResult<Done> answer = OptionalServices.ofApprovals(fixture, _ -> {
-            throw new OperatorStateUnavailableException("the journal rejected the change", new IllegalStateException());
-        });
+        Route<Nothing, Done> route = new Route<>(
+                AdminOperation.APPROVAL_LIST,
+                Nothing.class,
+                Done.class,
+                _ -> OptionalServices.ofApprovals(fixture, _ -> {
+                    throw new OperatorStateUnavailableException(
+                            "the journal rejected the change", new IllegalStateException());
+                }));
+
+        RouteResult<Done> answer = call(route, ANNE, new Nothing(), Map.of());
 
         assertRefused(answer, 503, null);
         assertThat(reason(answer)).isEqualTo("Approvals are unavailable: the journal rejected the change.");
@@ -211,10 +225,10 @@ class ApprovalGateTest {
         String id = pending(init(ANNE, "x", "1234"));
         approve(BOB, id);
         approve(CAROL, id);
-        next = RouteResult.refused(ProblemKind.CONFLICT, "Sessions are open.");
+        refusal = Optional.of(Refusal.conflict("Sessions are open."));
         assertThat(reason(((RouteResult.Approved<Done>) init(ANNE, "x", "1234")).answer()))
                 .isEqualTo("Sessions are open.");
-        next = RouteResult.refused(ProblemKind.UNAVAILABLE, "No answer.");
+        refusal = Optional.of(new Refusal(ProblemKind.UNAVAILABLE, "No answer."));
         assertThat(reason(((RouteResult.Approved<Done>) init(ANNE, "x", "1234")).answer()))
                 .isEqualTo("No answer.");
 

@@ -30,6 +30,9 @@ import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.approvals.ApprovalExecutor;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.audit.MemoryTrail;
@@ -44,7 +47,6 @@ import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.LocalOperators;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.Route.Nothing;
 import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.TokenSessions;
 import java.nio.file.Path;
@@ -73,7 +75,7 @@ class ApprovedExecutionTest {
 
     private static List<X509Certificate> certificate;
 
-    record Drain(Boolean draining) implements Route.OnRecord {}
+    record Drain(Boolean draining) implements OnRecord {}
 
     record Drained(String on) {}
 
@@ -462,12 +464,12 @@ class ApprovedExecutionTest {
                     .before(new Route<>(AdminOperation.NODE_DRAIN, Drain.class, Drained.class, call -> {
                                 executed.add(
                                         name + ": " + call.caller().id().name() + " drains " + call.parameter("node"));
-                                return duringExecution
-                                        .get()
-                                        .map(kind -> RouteResult.<Drained>refused(kind, "Quorum would be lost."))
-                                        .orElseGet(() -> RouteResult.of(new Drained(name)));
+                                duringExecution.get().ifPresent(kind -> {
+                                    throw new Refusal(kind, "Quorum would be lost.");
+                                });
+                                return new Drained(name);
                             })
-                            .describedBy(_ -> RouteResult.of(summary)));
+                            .describedBy(_ -> summary));
         }
 
         RouteResult<?> drain(Operator operator, String node) {
@@ -507,15 +509,14 @@ class ApprovedExecutionTest {
                 Record request,
                 Map<String, String> parameters,
                 long deadlineNanos) {
-            return route.handler()
-                    .handle(new ApiCall<>(
-                            "%016x".formatted(++requests),
-                            SOURCE,
-                            certificate,
-                            Optional.of(operator),
-                            parameters,
-                            route.request().cast(request),
-                            deadlineNanos));
+            return route.handle(new ApiCall<>(
+                    "%016x".formatted(++requests),
+                    SOURCE,
+                    certificate,
+                    Optional.of(operator),
+                    parameters,
+                    route.request().cast(request),
+                    deadlineNanos));
         }
 
         @Override

@@ -21,13 +21,13 @@ import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.tls.TestAuthority;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.http.RouteCaller.Caller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.operators.MemorySettings;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.FakeNode;
-import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.SettingsNode;
 import io.craton.hsm.ops.route.application.RegistryResource;
 import java.io.IOException;
@@ -282,7 +282,7 @@ class OperatorSettingsTest {
         assertThat(needed("application.grant", AdminOperation.APPLICATION_SET, limit))
                 .isZero();
 
-        Record any = new Route.Nothing();
+        Record any = new Nothing();
         assertThat(needed("token.init", AdminOperation.TOKEN_DESTROY, any)).isEqualTo(2);
         assertThat(needed("token.force-init", AdminOperation.TOKEN_DESTROY, any))
                 .isEqualTo(2);
@@ -307,7 +307,7 @@ class OperatorSettingsTest {
 
     @Test
     void noRuleForKeysIsAvoidedWithATokenBackup() {
-        Record any = new Route.Nothing();
+        Record any = new Nothing();
         assertThat(List.of(
                         "key.activate",
                         "key-limit.set",
