@@ -60,7 +60,7 @@ tls:
 # gateway.applications: imported once; afterwards, use "craton-admin application". The default admits every
 # certificate of the applications' CA to the slots that it lists. With [], only registered applications connect.
 applications:
-  - {name: "*", slots: all}
+  - {name: "*", slots: all, allow: [use, create, destroy]}
 
 # admin.operators.roles: the roles of each group of operators. They are imported only when the
 # cluster first starts. Afterwards, use `craton-admin operator grant` and `revoke`.

@@ -54,10 +54,9 @@ public final class AdmissionControl {
         this.refused = refused;
     }
 
-    /** Always admits these applications, for a gateway without a cluster. */
-    public static AdmissionControl fixed(List<Application> applications) {
-        return new AdmissionControl(
-                new AllowList(Application.imported(applications, new Author("", 0))), () -> true, () -> {}, _ -> {});
+    /** Always uses this list, for a gateway without a cluster. */
+    public static AdmissionControl fixed(AllowList list) {
+        return new AdmissionControl(list, () -> true, () -> {}, _ -> {});
     }
 
     /** Puts a list into effect. When this returns, no process that it refuses gets another reply. */

@@ -1,5 +1,8 @@
 package io.craton.hsm.auth.application;
 
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.access.Rates;
+import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
@@ -14,49 +17,62 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An entry of {@code gateway.applications} in the configuration file, and the slots that it may see.
+ * An entry of {@code gateway.applications} in the configuration file. It has no access beyond what it states.
  *
- * @param name the common name of its certificate, or {@link #ANY}
+ * @param name the common name of its certificate, {@link #ANY} or {@link #ANY_LOCAL_USER}
  * @param users the local users whose processes belong to this application, by name or numeric ID
  * @param groups the names of the local groups whose processes and members belong to this application
+ * @param rights what it may do with every key in its slots
  */
-public record Application(String name, Set<String> users, Set<String> groups, SlotSet slots) {
+public record Application(String name, Set<String> users, Set<String> groups, SlotSet slots, Set<Right> rights) {
     /** Matches every certificate that no other entry names. */
     public static final String ANY = "*";
+
+    /** Matches the processes of root, the node's user and its group that no other entry names. */
+    public static final String ANY_LOCAL_USER = new Credential.AnyLocalUser().text();
+
+    /** The rights of an entry that lists none. They suffice for programs that generate and use their own keys. */
+    public static final Set<Right> DEFAULT_RIGHTS = Set.copyOf(Right.parse("use,create,destroy"));
 
     public Application {
         users = Set.copyOf(users);
         groups = Set.copyOf(groups);
-        if (name.isEmpty() || (name.equals(ANY) && !(users.isEmpty() && groups.isEmpty()))) {
-            throw new IllegalArgumentException("an application needs a name, and \"*\" cannot have users or groups");
+        rights = Set.copyOf(rights);
+        if (name.isEmpty() || (isWildcard(name) && !(users.isEmpty() && groups.isEmpty()))) {
+            throw new IllegalArgumentException("an application needs a name, and a wildcard cannot have users or groups");
         }
     }
 
-    /**
-     * The registry entries that admit the same clients as {@code configured}. Unless it names users or groups, they include
-     * an entry for any local user.
-     */
+    public static boolean isWildcard(String name) {
+        return name.equals(ANY) || name.equals(ANY_LOCAL_USER);
+    }
+
+    /** The registry entries that admit the same clients as {@code configured}. */
     public static List<RegisteredApplication> imported(List<Application> configured, Author author) {
         Set<String> names = configured.stream().map(Application::name).collect(Collectors.toSet());
         Set<Credential> taken = new HashSet<>();
         List<RegisteredApplication> entries = new ArrayList<>();
         for (Application it : configured) {
-            // A user or group that is listed twice has always belonged to its first entry.
+            // A user or group that is listed twice belongs to its first entry.
             List<Credential> credentials = it.credentials().filter(taken::add).toList();
             String name = it.name.equals(ANY) ? unused(credentials.getFirst().text(), names) : it.name;
-            entries.add(entry(name, credentials, it.slots, author));
-        }
-        if (configured.stream().allMatch(it -> it.users.isEmpty() && it.groups.isEmpty())) {
-            Credential anyUser = new Credential.AnyLocalUser();
-            entries.add(entry(unused(anyUser.text(), names), List.of(anyUser), SlotSet.ALL, author));
+            entries.add(entry(name, credentials, it.policy(), author));
         }
         return entries;
     }
 
+    private AccessPolicy policy() {
+        return slots.isEmpty() || rights.isEmpty()
+                ? AccessPolicy.NONE
+                : new AccessPolicy(List.of(new Grant(slots, List.of(), rights)), Rates.UNLIMITED);
+    }
+
     private Stream<Credential> credentials() {
-        Credential certificate = name.equals(ANY) ? new Credential.AnyCertificate() : new Credential.CommonName(name);
+        if (isWildcard(name)) {
+            return Stream.of(name.equals(ANY) ? new Credential.AnyCertificate() : new Credential.AnyLocalUser());
+        }
         return Stream.concat(
-                Stream.of(certificate),
+                Stream.of(new Credential.CommonName(name)),
                 Stream.concat(
                         users.stream().sorted().map(Credential.UnixUser::new),
                         groups.stream().sorted().map(Credential.UnixGroup::new)));
@@ -67,14 +83,14 @@ public record Application(String name, Set<String> users, Set<String> groups, Sl
     }
 
     private static RegisteredApplication entry(
-            String name, List<Credential> credentials, SlotSet slots, Author author) {
+            String name, List<Credential> credentials, AccessPolicy policy, Author author) {
         return new RegisteredApplication(
                 name,
                 RegisteredApplication.IMPORTED,
                 "",
                 credentials,
                 List.of(),
-                AccessPolicy.unrestricted(slots),
+                policy,
                 ResourceLimits.DEFAULT,
                 false,
                 author);

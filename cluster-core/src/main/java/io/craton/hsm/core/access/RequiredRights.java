@@ -1,5 +1,12 @@
 package io.craton.hsm.core.access;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.Objects;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.Map;
 import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
@@ -14,23 +21,44 @@ import java.util.Set;
  * that operation too, so that no right is a way around another (docs/concepts/access.md).
  */
 public final class RequiredRights {
+    /** Most uses need one right, and must not allocate a set for it. */
+    private static final Map<Right, Set<Right>> SINGLE =
+            new EnumMap<>(Stream.of(Right.values()).collect(Collectors.toMap(right -> right, Set::of)));
+
+    /** Without padding, all operations with the private key are the same function. */
+    private static final Set<Right> RAW_RSA = Collections.unmodifiableSet(EnumSet.of(Right.DECRYPT, Right.SIGN));
+
     private RequiredRights() {}
 
     /** For the key of an operation. With {@link Operation#DIGEST}, for a key whose value is digested. */
     public static Set<Right> toUse(
             Attributes key, Operation operation, Mechanism mechanism, MechanismParameters parameters) {
-        Set<Right> rights = EnumSet.of(Right.of(operation));
-        mechanism.alsoDoes(operation, parameters).ifPresent(other -> rights.add(Right.of(other)));
+        Set<Right> rights = only(Right.of(operation));
+        Optional<Operation> other = mechanism.alsoDoes(operation, parameters);
+        if (other.isPresent()) {
+            rights = union(rights, only(Right.of(other.get())));
+        }
         if (mechanism == Mechanism.RSA_X_509 && (rights.contains(Right.SIGN) || rights.contains(Right.UNWRAP))) {
-            // Without padding, all operations with the private key are the same function.
-            rights.addAll(Set.of(Right.SIGN, Right.DECRYPT));
+            rights = union(RAW_RSA, rights);
         }
         if (operation == Operation.DIGEST) {
-            rights.addAll(toExpose(key));
-        } else if (operation == Operation.DERIVE) {
-            rights.addAll(toDeriveFrom(key, mechanism));
+            return union(rights, toExpose(key));
         }
-        return rights;
+        return operation == Operation.DERIVE ? union(rights, toDeriveFrom(key, mechanism)) : rights;
+    }
+
+    private static Set<Right> only(Right right) {
+        return Objects.requireNonNull(SINGLE.get(right));
+    }
+
+    /** Makes a new set only if {@code more} adds a right. */
+    private static Set<Right> union(Set<Right> rights, Set<Right> more) {
+        if (rights.containsAll(more)) {
+            return rights;
+        }
+        Set<Right> all = EnumSet.copyOf(rights);
+        all.addAll(more);
+        return all;
     }
 
     private static Set<Right> toDeriveFrom(Attributes key, Mechanism mechanism) {
@@ -46,9 +74,7 @@ public final class RequiredRights {
 
     /** For a key that the parameters of a derivation name as further input. */
     public static Set<Right> toDeriveWith(Attributes key, Mechanism mechanism) {
-        Set<Right> rights = EnumSet.of(Right.DERIVE);
-        rights.addAll(mechanism.algorithm().containsBaseKey() ? toCopy(key) : toExpose(key));
-        return rights;
+        return union(only(Right.DERIVE), mechanism.algorithm().containsBaseKey() ? toCopy(key) : toExpose(key));
     }
 
     /** The key rules keep digests and derivations from revealing a key only if its value cannot be read. */

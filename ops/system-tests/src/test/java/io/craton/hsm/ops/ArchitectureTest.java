@@ -315,7 +315,7 @@ class ArchitectureTest {
                 .check(classes);
     }
 
-    /** Whoever has the bytes of sealed material and a sealer could read the key without its custodian. */
+    /** With a sealer, the bytes of sealed material would reveal a key without its custodian. */
     @Test
     void keepsSealedMaterialOpaque() {
         noClasses()
@@ -384,7 +384,8 @@ class ArchitectureTest {
                                 access -> access.getTarget()
                                         .getFullName()
                                         .matches(
-                                                ".*\\.(Principal\\.operator\\(.*|Principal\\$Operator\\.<init>.*|AccessPolicy\\.UNRESTRICTED)")))
+                                                ".*\\.(Principal\\.operator\\(.*|Principal\\$Operator\\.<init>.*|AccessPolicy\\.UNRESTRICTED"
+ + "|AccessPolicy\\.unrestricted\\(.*|Grant\\.everything\\(.*)")))
                 .check(classes);
         noClasses()
                 .that(resideInAnyPackage(ROOT + "gateway..", ROOT + "auth..", ROOT + "ops.console.."))

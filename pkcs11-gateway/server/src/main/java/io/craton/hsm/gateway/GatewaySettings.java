@@ -1,5 +1,6 @@
 package io.craton.hsm.gateway;
 
+import io.craton.hsm.auth.application.AllowList;
 import io.craton.hsm.auth.application.AdmissionControl;
 import io.craton.hsm.auth.application.ApplicationLimits;
 import io.craton.hsm.gateway.wire.Wire;
@@ -49,7 +50,7 @@ public record GatewaySettings(
         requirePositive(goneGrace, "grace period for disconnected applications");
     }
 
-    /** The defaults, for {@code socket} of {@code node}. */
+    /** The defaults, for {@code socket} of {@code node}. They admit nobody. */
     public static GatewaySettings of(Path socket, String node) {
         return new GatewaySettings(
                 socket,
@@ -60,7 +61,7 @@ public record GatewaySettings(
                 Duration.ofSeconds(10),
                 Duration.ofMillis(500),
                 Optional.empty(),
-                AdmissionControl.fixed(List.of()),
+                AdmissionControl.fixed(new AllowList(List.of())),
                 ApplicationLimits.DEFAULT,
                 false);
     }

@@ -37,14 +37,14 @@ import org.slf4j.LoggerFactory;
 @Timeout(120)
 class GatewayAdmissionTest {
     private static final String ME = "user:" + System.getProperty("user.name");
-    private static final Registered WEB = Registered.imported().create("web", ME);
+    private static final Registered WEB = Registered.withLocalUsers().create("web", ME);
     private static final Registered GRANTED = WEB.grant("web", "slot=0 keys=all");
     private static final Request OPEN = new Request.OpenSession(0, false);
 
     private final AtomicBoolean needsNoConfirmation = new AtomicBoolean(true);
     private final List<String> refused = Collections.synchronizedList(new ArrayList<>());
     private final AdmissionControl admission =
-            new AdmissionControl(Registered.imported().list(), needsNoConfirmation::get, () -> {}, refused::add);
+            new AdmissionControl(Registered.withLocalUsers().list(), needsNoConfirmation::get, () -> {}, refused::add);
     private RunningGateway gateway;
 
     @BeforeEach
@@ -151,7 +151,7 @@ class GatewayAdmissionTest {
     void aProcessOfTheWildcardKeepsItsSessionsUntilAnApplicationNamesItsUser() throws IOException {
         try (GatewayClient client = gateway.client()) {
             long session = client.get(OPEN, Reply.OpenSession.class).session();
-            admission.replace(Registered.imported()
+            admission.replace(Registered.withLocalUsers()
                     .create("other", "user:nobody-of-this-name")
                     .list());
             assertThat(client.code(new Request.SessionInfo(session))).isEqualTo(Ckr.OK);

@@ -79,7 +79,7 @@ class GatewayLifeIT {
         assertThat(socket).exists();
 
         try (GatewayServer server = GatewayServer.start(
-                        GatewaySettings.of(socket, "n1"), InMemoryNode.blank().service());
+                        Registered.openGateway(socket), InMemoryNode.blank().service());
                 GatewayClient client = GatewayClient.open(socket)) {
             assertThat(client.code(new Request.Ping())).isEqualTo(Ckr.OK);
             assertThat(server.metrics().connectionsOpen()).isOne();
@@ -112,7 +112,7 @@ class GatewayLifeIT {
 
     private static void assertRefused(Path socket, String reason) {
         assertThatThrownBy(() -> GatewayServer.start(
-                        GatewaySettings.of(socket, "n1"), InMemoryNode.blank().service()))
+                        Registered.openGateway(socket), InMemoryNode.blank().service()))
                 .isInstanceOf(GatewayStartException.class)
                 .hasMessage("gateway socket " + socket + ": " + reason);
     }
@@ -122,7 +122,7 @@ class GatewayLifeIT {
             throws IOException, GatewayStartException {
         Path socket = directory.resolve("s");
         GatewayServer server = GatewayServer.start(
-                GatewaySettings.of(socket, "n1"), InMemoryNode.blank().service());
+                Registered.openGateway(socket), InMemoryNode.blank().service());
         Files.delete(socket);
         try (ServerSocketChannel other = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             other.bind(UnixDomainSocketAddress.of(socket));

@@ -18,7 +18,7 @@ class GatewayServiceTest {
 
     private final InterceptedHsm hsm = InterceptedHsm.withDemoToken();
     private final GatewayService service =
-            new GatewayService(hsm, GatewaySettings.of(Path.of("unused"), "n1"), new GatewayDirectory(List::of));
+            new GatewayService(hsm, Registered.openGateway(Path.of("unused")), new GatewayDirectory(List::of));
 
     @Test
     void passesOnTheErrorOfAHealthyNode() {

@@ -52,8 +52,8 @@ class GatewayTlsTest {
     private static final Duration PATIENCE = Duration.ofMillis(300);
 
     private static final Application WEB =
-            new Application("web", Set.of(System.getProperty("user.name", "")), Set.of(), SlotSet.of(List.of(0)));
-    private static final Application MAIL = new Application("mail", Set.of(), Set.of(), SlotSet.of(List.of(1)));
+            Registered.entry("web", Set.of(System.getProperty("user.name", "")), Set.of(), SlotSet.of(List.of(0)));
+    private static final Application MAIL = Registered.entry("mail", Set.of(), Set.of(), SlotSet.of(List.of(1)));
 
     @TempDir
     private static Path folder;
@@ -84,7 +84,7 @@ class GatewayTlsTest {
                         applications.certificate(), node.certificate(), node.privateKey(), revocationLists)),
                 connections);
         return RunningGateway.start(settings -> settings.withNetwork(Optional.of(network))
-                .withAdmission(AdmissionControl.fixed(List.of(allowed)))
+                .withAdmission(AdmissionControl.fixed(Registered.withLocalUsers(allowed).list()))
                 .withTimeouts(greeting, Duration.ofSeconds(5), Duration.ofMillis(200)));
     }
 
@@ -196,7 +196,7 @@ class GatewayTlsTest {
 
     @Test
     void acceptsAnyCertificateOfItsAuthorityIfConfigured() throws IOException, GatewayStartException {
-        Application any = new Application(Application.ANY, Set.of(), Set.of(), SlotSet.ALL);
+        Application any = Registered.entry(Application.ANY, Set.of(), Set.of(), SlotSet.ALL);
         try (RunningGateway gateway = gateway(MAIL, any);
                 GatewayClient client =
                         connect(gateway, applications.issue("web")).enter(Identity.NONE)) {
@@ -207,7 +207,7 @@ class GatewayTlsTest {
 
     @Test
     void showsOnlyTheSlotsThatACertificateWasIssuedFor() throws IOException, GatewayStartException {
-        Application any = new Application(Application.ANY, Set.of(), Set.of(), SlotSet.ALL);
+        Application any = Registered.entry(Application.ANY, Set.of(), Set.of(), SlotSet.ALL);
         try (RunningGateway gateway = gateway(any, MAIL)) {
             assertThat(slots(gateway, applications.issueIn("web", "slot-1", "sales")))
                     .containsExactly(1L);
@@ -282,7 +282,7 @@ class GatewayTlsTest {
 
     @Test
     void refusesLocalUsersWhoAreNotListed() throws IOException, GatewayStartException {
-        Application other = new Application("web", Set.of("nobody-of-this-name"), Set.of(), SlotSet.ALL);
+        Application other = Registered.entry("web", Set.of("nobody-of-this-name"), Set.of(), SlotSet.ALL);
         try (RunningGateway gateway = gateway(other);
                 GatewayClient client = GatewayClient.connect(gateway.socket)) {
             assertThat(client.greet(Identity.NONE).header().code()).isEqualTo(Ckr.ACTION_PROHIBITED);
@@ -302,7 +302,7 @@ class GatewayTlsTest {
 
     @Test
     void limitsTheConnectionsOfUnlistedUsersSeparately() throws IOException, GatewayStartException {
-        Application other = new Application("web", Set.of("nobody-of-this-name"), Set.of(), SlotSet.ALL);
+        Application other = Registered.entry("web", Set.of("nobody-of-this-name"), Set.of(), SlotSet.ALL);
         List<GatewayClient> silent = new ArrayList<>();
         try (RunningGateway gateway = gateway(other)) {
             for (int i = 0; i <= GatewayServer.MAX_UNLISTED_CONNECTIONS; i++) {

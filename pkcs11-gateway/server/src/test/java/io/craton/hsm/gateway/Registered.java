@@ -1,5 +1,11 @@
 package io.craton.hsm.gateway;
 
+import io.craton.hsm.auth.application.AdmissionControl;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.id.SlotSet;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.Set;
 import io.craton.hsm.auth.application.AllowList;
 import io.craton.hsm.auth.application.Application;
 import io.craton.hsm.core.access.Grant;
@@ -20,6 +26,25 @@ public record Registered(ApplicationRegistry registry) {
     public static Registered imported(Application... configured) {
         return new Registered(ApplicationRegistry.BLANK.after(new ApplicationEvent.Imported(
                 Application.imported(List.of(configured), AUTHOR), ApplicationRegistry.BLANK.fileDigest())));
+    }
+
+    /** An entry of the configuration file with all rights. */
+    public static Application entry(String name, Set<String> users, Set<String> groups, SlotSet slots) {
+        return new Application(name, users, groups, slots, EnumSet.allOf(Right.class));
+    }
+
+    /** These entries, and one for any local user unless they name users or groups. */
+    public static Registered withLocalUsers(Application... configured) {
+        boolean namesNone = Stream.of(configured).allMatch(it -> it.users().isEmpty() && it.groups().isEmpty());
+        Application local = entry(Application.ANY_LOCAL_USER, Set.of(), Set.of(), SlotSet.ALL);
+        return imported(Stream.concat(Stream.of(configured), Stream.of(local).filter(_ -> namesNone))
+                .toArray(Application[]::new));
+    }
+
+    /** The settings of a gateway on which local users may do everything. */
+    public static GatewaySettings openGateway(Path socket) {
+        return GatewaySettings.of(socket, "n1")
+                .withAdmission(AdmissionControl.fixed(withLocalUsers().list()));
     }
 
     public Registered create(String name, String... credentials) {

@@ -33,7 +33,7 @@ final class RunningGateway implements AutoCloseable {
         Path socket = Files.createTempDirectory("gateway").resolve("pkcs11.sock");
         InterceptedHsm hsm = InterceptedHsm.withDemoToken();
         return new RunningGateway(
-                hsm, socket, GatewayServer.start(changes.apply(GatewaySettings.of(socket, "n1")), hsm, gateways));
+                hsm, socket, GatewayServer.start(changes.apply(Registered.openGateway(socket)), hsm, gateways));
     }
 
     GatewayClient client() throws IOException {

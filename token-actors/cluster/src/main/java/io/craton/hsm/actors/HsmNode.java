@@ -1,5 +1,6 @@
 package io.craton.hsm.actors;
 
+import io.craton.hsm.crypto.custody.KeyCustodian;
 import io.craton.hsm.actors.access.ApplicationTraffic;
 import io.craton.hsm.actors.access.GuardedHsm;
 import io.craton.hsm.actors.admin.ClusterAdmin;
@@ -46,6 +47,7 @@ public final class HsmNode implements AutoCloseable {
     private final EndedSessions endedSessions;
     private final LoginSecretService loginSecrets;
     private final Edge edge;
+    private final KeyCustodian custodian;
     private final ClusterClock time;
     private final GuardedHsm service;
 
@@ -56,6 +58,7 @@ public final class HsmNode implements AutoCloseable {
             EndedSessions endedSessions,
             LoginSecretService loginSecrets,
             Edge edge,
+            KeyCustodian custodian,
             ClusterClock time,
             GuardedHsm service) {
         this.consensus = consensus;
@@ -64,6 +67,7 @@ public final class HsmNode implements AutoCloseable {
         this.endedSessions = endedSessions;
         this.loginSecrets = loginSecrets;
         this.edge = edge;
+        this.custodian = custodian;
         this.time = time;
         this.service = service;
     }
@@ -120,12 +124,13 @@ public final class HsmNode implements AutoCloseable {
                 RouterLimits.DEFAULT);
         TokenClient tokens = new TokenClient(consensus, shards.router(), directory);
         loginSecrets.start(tokens);
+        KeyCustodian custodian = new SoftwareCustodian(crypto);
         Edge edge = Edge.start(
                 system,
                 consensus,
                 tokens,
                 crypto,
-                new SoftwareCustodian(crypto),
+                custodian,
                 clusterKey,
                 dispatcher,
                 memory,
@@ -140,6 +145,7 @@ public final class HsmNode implements AutoCloseable {
                 endedSessions,
                 loginSecrets,
                 edge,
+                custodian,
                 time,
                 new GuardedHsm(edge.service(), system));
     }
@@ -156,6 +162,11 @@ public final class HsmNode implements AutoCloseable {
     /** Reads and writes whole tokens, for their backups. */
     public WholeTokens wholeTokens() {
         return new WholeTokens(edge.tokens(), consensus, loginSecrets);
+    }
+
+    /** The custodian of this node's key material. */
+    public KeyCustodian custodian() {
+        return custodian;
     }
 
     /** Erases the login secrets that no token needs, without waiting for the next interval. Blocks. */

@@ -25,6 +25,7 @@ public final class EffectiveSettings {
     private static final Set<String> SHOWN_KEYS = Set.of(
             "name",
             "slots",
+            "allow",
             "users",
             "group",
             "groups",

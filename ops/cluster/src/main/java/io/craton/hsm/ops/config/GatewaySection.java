@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.config;
 
+import java.util.EnumSet;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.actors.message.MinorityPolicy;
 import io.craton.hsm.auth.application.Application;
 import io.craton.hsm.auth.application.ApplicationLimits;
@@ -116,16 +118,29 @@ final class GatewaySection {
             Set<String> users = names(entry, "users");
             Set<String> groups = names(entry, "groups");
             SlotSet visibleSlots = slots(entry, slots);
+            Set<Right> rights = entry.has("allow") ? rights(entry) : Application.DEFAULT_RIGHTS;
             entry.refuseUnknownKeys();
             if (!name.isEmpty() && !names.add(name)) {
                 entry.refuse("name", "the application is listed twice");
-            } else if (name.equals(Application.ANY) && !(users.isEmpty() && groups.isEmpty())) {
+            } else if (Application.isWildcard(name) && !(users.isEmpty() && groups.isEmpty())) {
                 entry.refuse("name", "users and groups require a named application, not the wildcard");
             } else if (!name.isEmpty()) {
-                applications.add(new Application(name, users, groups, visibleSlots));
+                applications.add(new Application(name, users, groups, visibleSlots, rights));
             }
         }
         return applications;
+    }
+
+    private static Set<Right> rights(Section section) {
+        Set<Right> rights = EnumSet.noneOf(Right.class);
+        for (String word : section.strings("allow", "a list of operations")) {
+            try {
+                rights.addAll(Right.parse(word));
+            } catch (IllegalArgumentException e) {
+                section.refuse("allow", String.valueOf(e.getMessage()));
+            }
+        }
+        return rights;
     }
 
     private static Set<String> names(Section section, String key) {

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.auth.application.Application;
 import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.ops.config.NodeConfiguration.Gateway;
@@ -74,12 +75,12 @@ class GatewaySectionTest {
     void readsWhoSeesWhat() throws ConfigurationException {
         files.with(
                 "gateway.applications",
-                "[{name = web, users = [www-data], slots = [0, 2]}, {name = mail, groups = [mail], slots = all}]");
+                "[{name = web, users = [www-data], slots = [0, 2]}, {name = mail, groups = [mail], slots = all, allow = [sign, export]}]");
 
         assertThat(files.load().gateway().applications())
                 .containsExactly(
-                        new Application("web", Set.of("www-data"), Set.of(), SlotSet.of(List.of(0, 2))),
-                        new Application("mail", Set.of(), Set.of("mail"), SlotSet.ALL));
+                        new Application("web", Set.of("www-data"), Set.of(), SlotSet.of(List.of(0, 2)), Right.parse("use,create,destroy")),
+                        new Application("mail", Set.of(), Set.of("mail"), SlotSet.ALL, Set.of(Right.SIGN, Right.EXPORT)));
     }
 
     @Test
@@ -98,6 +99,9 @@ class GatewaySectionTest {
                 files.with("gateway.applications", "[{name = web, slots = some}]"),
                 "slots: expected all, or a list of slots");
         assertProblem(files.with("gateway.applications", "[{name = web}]"), "slots: missing");
+        assertProblem(
+                files.with("gateway.applications", "[{name = web, slots = all, allow = [all]}]"),
+                "allow: unknown operation \"all\"");
     }
 
     @Test

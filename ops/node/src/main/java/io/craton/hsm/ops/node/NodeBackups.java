@@ -19,9 +19,9 @@ final class NodeBackups {
 
     static TokenBackups ofTokens(NodeConfiguration configuration, NodeFoundation foundation, ServingParts parts) {
         return new TokenBackups(
-                parts.wholeTokens(),
+                parts.node().wholeTokens(),
                 foundation.crypto(),
-                new SoftwareCustodian(foundation.crypto()),
+                parts.node().custodian(),
                 foundation.clusterKey(),
                 configuration.cluster().name(),
                 ProgramVersion.number(),

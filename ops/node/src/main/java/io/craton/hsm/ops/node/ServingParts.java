@@ -362,8 +362,8 @@ final class ServingParts implements AutoCloseable {
         return applications;
     }
 
-    WholeTokens wholeTokens() {
-        return node.wholeTokens();
+    HsmNode node() {
+        return node;
     }
 
     NodeMemory memory() {

@@ -42,6 +42,10 @@ final class ChaosCluster implements AutoCloseable {
     private static final String IN_PLACE =
             "node.data-directory = data\ngateway.socket = gateway.sock\nstatus.socket = status.sock\n";
 
+    /** The clients also read keys and change their states. */
+    private static final String ALL_RIGHTS = "gateway.applications = [ { name = any-local-user, slots = all,"
+            + " allow = [ use, export, create, destroy, lifecycle, so ] } ]\n";
+
     private static final int SHOWN_LOG_LINES = 6;
 
     /** The directory for node logs and client output. */
@@ -104,7 +108,7 @@ final class ChaosCluster implements AutoCloseable {
                     Files.createDirectories(home(node).resolve("data/raft")).resolve("founding"));
             Files.writeString(
                     home(node).resolve("node.conf"),
-                    IN_PLACE + "limits { start-seconds = " + SERVING.toSeconds() + " }\ncrypto.pin-iterations = "
+                    IN_PLACE + ALL_RIGHTS + "limits { start-seconds = " + SERVING.toSeconds() + " }\ncrypto.pin-iterations = "
                             + PinWrap.MIN_ITERATIONS + "\n",
                     StandardOpenOption.APPEND);
         }

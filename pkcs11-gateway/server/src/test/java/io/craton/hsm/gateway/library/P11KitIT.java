@@ -3,6 +3,7 @@ package io.craton.hsm.gateway.library;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.craton.hsm.gateway.Registered;
 import io.craton.hsm.gateway.GatewayServer;
 import io.craton.hsm.gateway.GatewaySettings;
 import io.craton.hsm.gateway.InterceptedHsm;
@@ -44,7 +45,7 @@ final class P11KitIT {
     @Test
     void showsTheTokenToProgramsWithoutAnyVariable() throws Exception {
         try (GatewayServer _ = GatewayServer.start(
-                GatewaySettings.of(home.resolve("gateway"), "n1"), InterceptedHsm.withDemoToken())) {
+                Registered.openGateway(home.resolve("gateway")), InterceptedHsm.withDemoToken())) {
             assertThat(asUser("p11-kit", "list-modules")).contains("craton-hsm: " + home, "token: demo");
             assertThat(asUser("p11tool", "--list-tokens")).contains("token=demo");
         }

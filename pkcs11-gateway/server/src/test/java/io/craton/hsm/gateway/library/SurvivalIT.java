@@ -3,6 +3,7 @@ package io.craton.hsm.gateway.library;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.craton.hsm.gateway.Registered;
 import io.craton.hsm.gateway.GatewayServer;
 import io.craton.hsm.gateway.GatewaySettings;
 import io.craton.hsm.gateway.GatewayStartException;
@@ -52,7 +53,7 @@ final class SurvivalIT {
     }
 
     private GatewayServer start() throws GatewayStartException {
-        GatewaySettings settings = GatewaySettings.of(directory.resolve("gateway"), "n1");
+        GatewaySettings settings = Registered.openGateway(directory.resolve("gateway"));
         Duration patience = Duration.ofSeconds(10);
         return GatewayServer.start(settings.withTimeouts(patience, patience, patience), hsm);
     }

@@ -11,6 +11,7 @@ import io.craton.hsm.auth.application.Application;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.Credential;
@@ -48,6 +49,7 @@ import io.craton.hsm.ops.route.token.UnattendedResource;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -93,7 +95,7 @@ class RegistryResourceTest {
                 node.system(),
                 node.consensus(),
                 node.states(),
-                List.of(new Application(configured, Set.of("www"), Set.of(), SlotSet.of(List.of(0)))),
+                List.of(new Application(configured, Set.of("www"), Set.of(), SlotSet.of(List.of(0)), EnumSet.allOf(Right.class))),
                 listener -> {
                     LISTENERS.add(listener);
                     return () -> LISTENERS.remove(listener);

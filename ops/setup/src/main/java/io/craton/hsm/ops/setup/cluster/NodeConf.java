@@ -49,8 +49,11 @@ public final class NodeConf {
             """;
 
     private static final String DEMO_ADMIN = """
-            # Imported at the first start: every certificate of the applications' CA can access the slots that it lists.
-            gateway.applications = [ { name = "*", slots = all } ]
+            # Imported at the first start: local users and every certificate of the applications' CA may do everything.
+            gateway.applications = [
+              { name = "*", slots = all, allow = [ use, export, create, destroy, lifecycle, so ] }
+              { name = any-local-user, slots = all, allow = [ use, export, create, destroy, lifecycle, so ] }
+            ]
             admin {
               port = %s
               operators {
@@ -70,6 +73,8 @@ public final class NodeConf {
             """;
 
     private static final String ADMIN = """
+            # Imported only when the cluster first starts. Afterwards, use `craton-admin application`.
+            gateway.applications = [ { name = any-local-user, slots = all, allow = [ use, create, destroy ] } ]
             admin {
               host = %s
               port = %s

@@ -127,10 +127,6 @@ public final class GrantChecks {
     /** Like {@link TokenSearch#find}, without the objects that the application may not see. */
     public Outcome<List<ObjectHandle>> find(
             Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
-        if (call.principal() instanceof Principal.Operator) {
-            // Operators also find the certificates of deactivated versions, which cached searches lack.
-            return search.findGranted(call, session, wanted, after, limit);
-        }
         if (call.access().policy().seesAllObjects(slot(session))) {
             return search.find(call, session, wanted, after, limit);
         }

@@ -36,7 +36,14 @@ public final class TokenSearch {
 
     /** The positions of at most {@code limit} matches after {@code after}; see {@link FoundObjects}. */
     Outcome<List<ObjectHandle>> find(Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
-        return inPages(after, limit, (last, size) -> page(call, session, wanted, last, size));
+        return findsRetired(call)
+                ? findGranted(call, session, wanted, after, limit)
+                : inPages(after, limit, (last, size) -> page(call, session, wanted, last, size));
+    }
+
+    /** Operators also find the certificates of deactivated versions, which cached results lack. */
+    private static boolean findsRetired(Call call) {
+        return call.principal() instanceof Principal.Operator;
     }
 
     /** Like {@link #find}, without the objects that the caller's grants hide. Always asks the leader. */
@@ -54,7 +61,7 @@ public final class TokenSearch {
                                 new TokenMessage.FindObjects(
                                         call.application(), session.handle(), wanted, last, size, replyTo),
                                 grants,
-                                call.principal() instanceof Principal.Operator)));
+                                findsRetired(call))));
     }
 
     private static Outcome<List<ObjectHandle>> inPages(
