@@ -1,8 +1,6 @@
 package io.craton.hsm.auth.application;
 
-import io.craton.hsm.core.application.RegisteredApplication.Author;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;

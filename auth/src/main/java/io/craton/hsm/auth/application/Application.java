@@ -1,9 +1,9 @@
 package io.craton.hsm.auth.application;
 
-import io.craton.hsm.core.access.Right;
-import io.craton.hsm.core.access.Rates;
-import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.access.Rates;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.RegisteredApplication.Author;
@@ -39,7 +39,8 @@ public record Application(String name, Set<String> users, Set<String> groups, Sl
         groups = Set.copyOf(groups);
         rights = Set.copyOf(rights);
         if (name.isEmpty() || (isWildcard(name) && !(users.isEmpty() && groups.isEmpty()))) {
-            throw new IllegalArgumentException("an application needs a name, and a wildcard cannot have users or groups");
+            throw new IllegalArgumentException(
+                    "an application needs a name, and a wildcard cannot have users or groups");
         }
     }
 

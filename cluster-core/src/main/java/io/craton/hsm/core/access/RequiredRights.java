@@ -1,20 +1,17 @@
 package io.craton.hsm.core.access;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.Objects;
-import java.util.Collections;
-import java.util.EnumMap;
-import java.util.Map;
 import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import java.util.Collections;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The rights that a call needs on a token key. A call that gives the result of another operation needs the right for
@@ -22,8 +19,8 @@ import java.util.Set;
  */
 public final class RequiredRights {
     /** Most uses need one right, and must not allocate a set for it. */
-    private static final Map<Right, Set<Right>> SINGLE =
-            new EnumMap<>(Stream.of(Right.values()).collect(Collectors.toMap(right -> right, Set::of)));
+    private static final List<Set<Right>> SINGLE =
+            Stream.of(Right.values()).map(right -> Set.of(right)).toList();
 
     /** Without padding, all operations with the private key are the same function. */
     private static final Set<Right> RAW_RSA = Collections.unmodifiableSet(EnumSet.of(Right.DECRYPT, Right.SIGN));
@@ -47,8 +44,9 @@ public final class RequiredRights {
         return operation == Operation.DERIVE ? union(rights, toDeriveFrom(key, mechanism)) : rights;
     }
 
+    @SuppressWarnings("EnumOrdinal") // The list is in the order of the constants.
     private static Set<Right> only(Right right) {
-        return Objects.requireNonNull(SINGLE.get(right));
+        return SINGLE.get(right.ordinal());
     }
 
     /** Makes a new set only if {@code more} adds a right. */

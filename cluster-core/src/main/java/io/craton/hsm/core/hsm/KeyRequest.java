@@ -9,6 +9,8 @@ import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.ObjectPage;
+import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.limit.LimitStatus;
@@ -40,6 +42,9 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
      * @param after {@link FoundObjects#START}, or where the previous page has ended
      */
     record ListPage(KeyScope scope, String labelPart, ObjectHandle after, int limit) implements KeyRequest<KeyPage> {}
+
+    /** Lists single objects, whichever key they belong to. */
+    record ListObjects(KeyScope scope, ObjectQuery query) implements KeyRequest<ObjectPage> {}
 
     /** Also answered for a destroyed key. It contains nothing that the PIN protects. */
     record ReadState(KeyScope scope, ObjectHandle key) implements KeyRequest<KeyStatus> {}

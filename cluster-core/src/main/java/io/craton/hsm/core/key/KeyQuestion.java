@@ -13,6 +13,8 @@ public sealed interface KeyQuestion {
     /** @param labelPart text that a label must contain, ignoring case, or a whole ID in hexadecimal; empty for all keys */
     record ListPage(String labelPart, ObjectHandle after, int limit) implements KeyQuestion {}
 
+    record ListObjects(ObjectQuery query) implements KeyQuestion {}
+
     /** Also answered for a destroyed key. */
     record ReadState(ObjectHandle key) implements KeyQuestion {}
 
@@ -32,6 +34,8 @@ public sealed interface KeyQuestion {
     record Found(Key key) implements Answer {}
 
     record Listed(KeyPage page) implements Answer {}
+
+    record ObjectsListed(ObjectPage page) implements Answer {}
 
     record StateRead(KeyStatus status) implements Answer {}
 

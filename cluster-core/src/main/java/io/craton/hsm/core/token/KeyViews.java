@@ -12,6 +12,8 @@ import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.ObjectPage;
+import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.key.VersionRecord;
@@ -86,6 +88,7 @@ public final class KeyViews {
         return switch (query) {
             case KeyQuestion.Find it -> find(it.selector());
             case KeyQuestion.ListPage it -> new KeyQuestion.Listed(page(it));
+            case KeyQuestion.ListObjects it -> new KeyQuestion.ObjectsListed(objects(it.query()));
             case KeyQuestion.ReadState it -> status(it.key());
             case KeyQuestion.PlanSuccessor it -> plan(it);
             case KeyQuestion.ListDue _ -> new KeyQuestion.DueListed(due());
@@ -244,6 +247,45 @@ public final class KeyViews {
         return new KeyPage(token(), List.copyOf(found), reached, !rest.hasNext());
     }
 
+    private ObjectPage objects(ObjectQuery query) {
+        String text = query.labelPart().toLowerCase(Locale.ROOT);
+        Iterator<ObjectHandle> rest = keys.candidates(query.wanted(), query.after());
+        List<Part> found = new ArrayList<>();
+        ObjectHandle reached = query.after();
+        long bytes = 0;
+        for (int looked = 0;
+                rest.hasNext()
+                        && looked < MAX_SCANNED
+                        && found.size() < Math.max(1, query.limit())
+                        && bytes < MAX_PAGE_BYTES;
+                looked++) {
+            reached = rest.next();
+            Optional<Part> object = Optional.of(reached)
+                    .filter(access::sees)
+                    .flatMap(keys::part)
+                    .filter(it -> it.attributes().matches(query.wanted()) && hasInLabel(it, text))
+                    .map(this::brief);
+            object.ifPresent(found::add);
+            bytes += object.map(it -> bytesOf(it.attributes())).orElse(0L);
+        }
+        return new ObjectPage(List.copyOf(found), reached, !rest.hasNext());
+    }
+
+    private Part brief(Part object) {
+        Attributes.Builder shown = Attributes.builder();
+        shorten(keys.effective(object), SHORT_VALUE_BYTES, shown);
+        for (AttributeType name : List.of(AttributeType.LABEL, AttributeType.ID)) {
+            object.attributes().bytes(name).ifPresent(it -> shown.put(name, it));
+        }
+        return new Part(object.handle(), shown.build());
+    }
+
+    private static boolean hasInLabel(Part part, String lowerCase) {
+        return new String(part.label().toByteArray(), StandardCharsets.UTF_8)
+                .toLowerCase(Locale.ROOT)
+                .contains(lowerCase);
+    }
+
     private Optional<Key> listed(ObjectHandle oldest) {
         return whole(
                 keys.inStage(oldest, Key.Stage.CURRENT).map(VersionRecord::key).orElse(oldest));
@@ -263,10 +305,7 @@ public final class KeyViews {
                         .flatMap(version -> keys.partsOf(version.key()).stream())
                         .filter(access::sees)
                         .flatMap(handle -> keys.part(handle).stream())
-                        .anyMatch(part -> part.bytes(AttributeType.ID).toHex().equals(text)
-                                || new String(part.label().toByteArray(), StandardCharsets.UTF_8)
-                                        .toLowerCase(Locale.ROOT)
-                                        .contains(text));
+                        .anyMatch(part -> part.bytes(AttributeType.ID).toHex().equals(text) || hasInLabel(part, text));
     }
 
     private static long bytesOf(Key key) {

@@ -15,6 +15,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.VersionLabels;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -38,6 +39,19 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
                 : reader.candidates(type, value)
                         .flatMap(handle -> part(handle).stream())
                         .filter(part -> part.bytes(type).equals(value));
+    }
+
+    /** Includes the objects after a handle that have these attributes, oldest first. A label or ID avoids a scan. */
+    Iterator<ObjectHandle> candidates(Attributes wanted, ObjectHandle after) {
+        for (AttributeType type : List.of(AttributeType.LABEL, AttributeType.ID)) {
+            Octets value = wanted.bytes(type).orElse(Octets.EMPTY);
+            if (!value.isEmpty()) {
+                return reader.candidates(type, value)
+                        .filter(it -> it.compareTo(after) > 0)
+                        .iterator();
+            }
+        }
+        return state.objects().navigableKeySet().tailSet(after, false).iterator();
     }
 
     /** The readable objects of a class that state this public key; none for an empty value. */

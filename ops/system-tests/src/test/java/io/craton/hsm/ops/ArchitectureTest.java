@@ -378,14 +378,13 @@ class ArchitectureTest {
         noClasses()
                 .that(not(nameMatching(".*\\.(ApiCall|Principal(\\$.*)?|AccessPolicy)")))
                 .should()
-                .accessTargetWhere(
-                        describe(
-                                "an operator or an unrestricted policy is made",
-                                access -> access.getTarget()
-                                        .getFullName()
-                                        .matches(
-                                                ".*\\.(Principal\\.operator\\(.*|Principal\\$Operator\\.<init>.*|AccessPolicy\\.UNRESTRICTED"
- + "|AccessPolicy\\.unrestricted\\(.*|Grant\\.everything\\(.*)")))
+                .accessTargetWhere(describe(
+                        "an operator or an unrestricted policy is made",
+                        access -> access.getTarget()
+                                .getFullName()
+                                .matches(
+                                        ".*\\.(Principal\\.operator\\(.*|Principal\\$Operator\\.<init>.*|AccessPolicy\\.UNRESTRICTED"
+                                                + "|AccessPolicy\\.unrestricted\\(.*|Grant\\.everything\\(.*)")))
                 .check(classes);
         noClasses()
                 .that(resideInAnyPackage(ROOT + "gateway..", ROOT + "auth..", ROOT + "ops.console.."))

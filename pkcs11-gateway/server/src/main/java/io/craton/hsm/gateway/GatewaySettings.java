@@ -1,7 +1,7 @@
 package io.craton.hsm.gateway;
 
-import io.craton.hsm.auth.application.AllowList;
 import io.craton.hsm.auth.application.AdmissionControl;
+import io.craton.hsm.auth.application.AllowList;
 import io.craton.hsm.auth.application.ApplicationLimits;
 import io.craton.hsm.gateway.wire.Wire;
 import java.nio.file.Path;

@@ -84,7 +84,8 @@ class GatewayTlsTest {
                         applications.certificate(), node.certificate(), node.privateKey(), revocationLists)),
                 connections);
         return RunningGateway.start(settings -> settings.withNetwork(Optional.of(network))
-                .withAdmission(AdmissionControl.fixed(Registered.withLocalUsers(allowed).list()))
+                .withAdmission(AdmissionControl.fixed(
+                        Registered.withLocalUsers(allowed).list()))
                 .withTimeouts(greeting, Duration.ofSeconds(5), Duration.ofMillis(200)));
     }
 

@@ -1,14 +1,10 @@
 package io.craton.hsm.gateway;
 
 import io.craton.hsm.auth.application.AdmissionControl;
-import io.craton.hsm.core.access.Right;
-import io.craton.hsm.core.id.SlotSet;
-import java.nio.file.Path;
-import java.util.EnumSet;
-import java.util.Set;
 import io.craton.hsm.auth.application.AllowList;
 import io.craton.hsm.auth.application.Application;
 import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.ApplicationCommand.Settings;
 import io.craton.hsm.core.application.ApplicationEvent;
@@ -16,7 +12,11 @@ import io.craton.hsm.core.application.ApplicationMachine;
 import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication.Author;
+import io.craton.hsm.core.id.SlotSet;
+import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Builds a registry as an operator would. Immutable. */
@@ -35,7 +35,8 @@ public record Registered(ApplicationRegistry registry) {
 
     /** These entries, and one for any local user unless they name users or groups. */
     public static Registered withLocalUsers(Application... configured) {
-        boolean namesNone = Stream.of(configured).allMatch(it -> it.users().isEmpty() && it.groups().isEmpty());
+        boolean namesNone = Stream.of(configured)
+                .allMatch(it -> it.users().isEmpty() && it.groups().isEmpty());
         Application local = entry(Application.ANY_LOCAL_USER, Set.of(), Set.of(), SlotSet.ALL);
         return imported(Stream.concat(Stream.of(configured), Stream.of(local).filter(_ -> namesNone))
                 .toArray(Application[]::new));

@@ -1,6 +1,5 @@
 package io.craton.hsm.actors;
 
-import io.craton.hsm.crypto.custody.KeyCustodian;
 import io.craton.hsm.actors.access.ApplicationTraffic;
 import io.craton.hsm.actors.access.GuardedHsm;
 import io.craton.hsm.actors.admin.ClusterAdmin;
@@ -28,6 +27,7 @@ import io.craton.hsm.actors.view.OperationUse;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.crypto.custody.KeyCustodian;
 import io.craton.hsm.crypto.custody.SoftwareCustodian;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.LoginSecrets;

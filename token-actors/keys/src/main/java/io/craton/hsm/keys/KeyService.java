@@ -19,6 +19,8 @@ import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.ObjectPage;
+import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.object.AttributeType;
@@ -179,6 +181,19 @@ public final class KeyService {
                 .flatMap(part -> part.attributes().asMap().values().stream())
                 .mapToLong(value -> value instanceof AttributeValue.Bytes(Octets it) ? it.length() : Long.BYTES)
                 .sum();
+    }
+
+    /** Lists single objects. The page is full unless it is the last. */
+    public ObjectPage objects(ObjectQuery query) {
+        List<Key.Part> found = new ArrayList<>();
+        ObjectPage page = new ObjectPage(List.of(), query.after(), false);
+        while (!page.isLast() && found.size() < query.limit()) {
+            page = token.ask(new KeyRequest.ListObjects(
+                    token.scope(),
+                    new ObjectQuery(query.wanted(), query.labelPart(), page.reached(), query.limit() - found.size())));
+            found.addAll(page.objects());
+        }
+        return new ObjectPage(found, page.reached(), page.isLast());
     }
 
     /** An object with all its public attributes, of which a {@link Key} has only the short ones. */

@@ -13,8 +13,6 @@ import io.craton.hsm.actors.admin.NodeDescription.Role;
 import io.craton.hsm.actors.admin.TokenManager;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.actors.view.ApplicationView;
-import io.craton.hsm.actors.view.ObjectQuery;
-import io.craton.hsm.actors.view.ObjectSummary;
 import io.craton.hsm.actors.view.Page;
 import io.craton.hsm.actors.view.SessionEntry;
 import io.craton.hsm.actors.view.TokenDescription;
@@ -228,11 +226,5 @@ public final class FakeAdmin implements AdminService {
 
     private boolean isLeaderless(SlotId slot) {
         return !allSlotsAnswer && slot.equals(LEADERLESS);
-    }
-
-    @Override
-    public Outcome<Page<ObjectSummary>> objects(
-            ApplicationId application, SessionHandle session, ObjectQuery query, long deadlineNanos) {
-        return real.objects(application, session, query, deadlineNanos);
     }
 }

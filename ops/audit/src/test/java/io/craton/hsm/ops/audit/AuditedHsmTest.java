@@ -33,6 +33,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Hash;
@@ -88,6 +89,7 @@ class AuditedHsmTest {
             HsmRequest.CancelOperation.class,
             KeyRequest.Find.class,
             KeyRequest.ListPage.class,
+            KeyRequest.ListObjects.class,
             KeyRequest.ReadState.class,
             KeyRequest.ReadLimits.class,
             KeyRequest.ListDue.class);
@@ -197,6 +199,7 @@ class AuditedHsmTest {
                 Map.entry(KeyScope.class, KeyScope.of(SESSION)),
                 Map.entry(KeySelector.class, new KeySelector.Named("web")),
                 Map.entry(KeyChange.class, new KeyChange.Destroy(true)),
+                Map.entry(ObjectQuery.class, new ObjectQuery(Attributes.NONE, "", KEY, 1)),
                 Map.entry(Staging.class, Staging.NEVER),
                 Map.entry(Optional.class, Optional.of(true)),
                 Map.entry(Mechanism.class, Mechanism.ECDSA),

@@ -1,10 +1,9 @@
 package io.craton.hsm.ops.config;
 
-import java.util.EnumSet;
-import io.craton.hsm.core.access.Right;
 import io.craton.hsm.actors.message.MinorityPolicy;
 import io.craton.hsm.auth.application.Application;
 import io.craton.hsm.auth.application.ApplicationLimits;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.token.TokenLimits;
@@ -13,6 +12,7 @@ import io.craton.hsm.ops.config.NodeConfiguration.Network;
 import io.craton.hsm.ops.config.NodeConfiguration.Tls;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -3,8 +3,8 @@ package io.craton.hsm.ops.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.craton.hsm.core.access.Right;
 import io.craton.hsm.auth.application.Application;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.ops.config.NodeConfiguration.Gateway;
 import io.craton.hsm.ops.config.NodeConfiguration.Network;
@@ -79,8 +79,14 @@ class GatewaySectionTest {
 
         assertThat(files.load().gateway().applications())
                 .containsExactly(
-                        new Application("web", Set.of("www-data"), Set.of(), SlotSet.of(List.of(0, 2)), Right.parse("use,create,destroy")),
-                        new Application("mail", Set.of(), Set.of("mail"), SlotSet.ALL, Set.of(Right.SIGN, Right.EXPORT)));
+                        new Application(
+                                "web",
+                                Set.of("www-data"),
+                                Set.of(),
+                                SlotSet.of(List.of(0, 2)),
+                                Right.parse("use,create,destroy")),
+                        new Application(
+                                "mail", Set.of(), Set.of("mail"), SlotSet.ALL, Set.of(Right.SIGN, Right.EXPORT)));
     }
 
     @Test

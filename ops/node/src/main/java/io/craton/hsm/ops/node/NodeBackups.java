@@ -1,7 +1,6 @@
 package io.craton.hsm.ops.node;
 
 import io.craton.hsm.core.time.ClusterTime;
-import io.craton.hsm.crypto.custody.SoftwareCustodian;
 import io.craton.hsm.ops.backup.BackupScheduler;
 import io.craton.hsm.ops.backup.Backups;
 import io.craton.hsm.ops.backup.TokenBackups;

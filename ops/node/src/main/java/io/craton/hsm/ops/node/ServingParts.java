@@ -17,7 +17,6 @@ import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.system.NodeSystemException;
 import io.craton.hsm.actors.system.NodeSystemSettings;
 import io.craton.hsm.actors.system.Roster;
-import io.craton.hsm.actors.token.WholeTokens;
 import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.actors.view.OperationUse;
 import io.craton.hsm.auth.certificate.UsedCertificates;

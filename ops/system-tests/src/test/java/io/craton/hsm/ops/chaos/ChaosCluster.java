@@ -108,8 +108,8 @@ final class ChaosCluster implements AutoCloseable {
                     Files.createDirectories(home(node).resolve("data/raft")).resolve("founding"));
             Files.writeString(
                     home(node).resolve("node.conf"),
-                    IN_PLACE + ALL_RIGHTS + "limits { start-seconds = " + SERVING.toSeconds() + " }\ncrypto.pin-iterations = "
-                            + PinWrap.MIN_ITERATIONS + "\n",
+                    IN_PLACE + ALL_RIGHTS + "limits { start-seconds = " + SERVING.toSeconds()
+                            + " }\ncrypto.pin-iterations = " + PinWrap.MIN_ITERATIONS + "\n",
                     StandardOpenOption.APPEND);
         }
         all().forEach(this::startNode);

@@ -2,14 +2,14 @@ package io.craton.hsm.auth.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
-import io.craton.hsm.gateway.GatewaySettings;
-import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.id.SlotSet;
+import io.craton.hsm.gateway.GatewaySettings;
 import io.craton.hsm.gateway.Registered;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -50,7 +50,10 @@ class AllowListTest {
     @Test
     void aFileGivesOnlyTheAccessThatItStates() {
         assertThat(name(Registered.imported(ANY), ALICE)).isEqualTo(REFUSED);
-        assertThat(GatewaySettings.of(Path.of("unused"), "n1").admission().list().admit(ALICE))
+        assertThat(GatewaySettings.of(Path.of("unused"), "n1")
+                        .admission()
+                        .list()
+                        .admit(ALICE))
                 .isInstanceOf(AllowList.Rejection.class);
 
         Registered stated = Registered.imported(

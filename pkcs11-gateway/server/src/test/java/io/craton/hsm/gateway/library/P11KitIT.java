@@ -3,10 +3,9 @@ package io.craton.hsm.gateway.library;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.craton.hsm.gateway.Registered;
 import io.craton.hsm.gateway.GatewayServer;
-import io.craton.hsm.gateway.GatewaySettings;
 import io.craton.hsm.gateway.InterceptedHsm;
+import io.craton.hsm.gateway.Registered;
 import io.craton.hsm.gateway.library.NativeTests.Outcome;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,8 +43,8 @@ final class P11KitIT {
 
     @Test
     void showsTheTokenToProgramsWithoutAnyVariable() throws Exception {
-        try (GatewayServer _ = GatewayServer.start(
-                Registered.openGateway(home.resolve("gateway")), InterceptedHsm.withDemoToken())) {
+        try (GatewayServer _ =
+                GatewayServer.start(Registered.openGateway(home.resolve("gateway")), InterceptedHsm.withDemoToken())) {
             assertThat(asUser("p11-kit", "list-modules")).contains("craton-hsm: " + home, "token: demo");
             assertThat(asUser("p11tool", "--list-tokens")).contains("token=demo");
         }

@@ -3,11 +3,11 @@ package io.craton.hsm.gateway.library;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.craton.hsm.gateway.Registered;
 import io.craton.hsm.gateway.GatewayServer;
 import io.craton.hsm.gateway.GatewaySettings;
 import io.craton.hsm.gateway.GatewayStartException;
 import io.craton.hsm.gateway.InterceptedHsm;
+import io.craton.hsm.gateway.Registered;
 import io.craton.hsm.gateway.library.NativeTests.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;

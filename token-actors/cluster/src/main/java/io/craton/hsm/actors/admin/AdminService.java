@@ -1,8 +1,6 @@
 package io.craton.hsm.actors.admin;
 
 import io.craton.hsm.actors.view.ApplicationView;
-import io.craton.hsm.actors.view.ObjectQuery;
-import io.craton.hsm.actors.view.ObjectSummary;
 import io.craton.hsm.actors.view.Page;
 import io.craton.hsm.actors.view.SessionEntry;
 import io.craton.hsm.actors.view.TokenDescription;
@@ -103,13 +101,4 @@ public interface AdminService {
     Outcome<Outcome.Unit> blankToken(SlotId slot, String serial, RequestId by, long deadlineNanos);
 
     TokenManager tokenManager();
-
-    /**
-     * Returns a page of the token objects that {@code application} sees through {@code session}. Searches until the
-     * page is full or the list ends.
-     *
-     * @return also SESSION_HANDLE_INVALID
-     */
-    Outcome<Page<ObjectSummary>> objects(
-            ApplicationId application, SessionHandle session, ObjectQuery query, long deadlineNanos);
 }

@@ -5,8 +5,6 @@ import io.craton.hsm.actors.seal.NewPinSealer;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.actors.view.ApplicationView;
-import io.craton.hsm.actors.view.ObjectQuery;
-import io.craton.hsm.actors.view.ObjectSummary;
 import io.craton.hsm.actors.view.Page;
 import io.craton.hsm.actors.view.SessionEntry;
 import io.craton.hsm.actors.view.TokenDescription;
@@ -279,12 +277,6 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
     @Override
     public TokenManager tokenManager() {
         return tokens;
-    }
-
-    @Override
-    public Outcome<Page<ObjectSummary>> objects(
-            ApplicationId application, SessionHandle session, ObjectQuery query, long deadlineNanos) {
-        return tokens.objects(application, session, query, deadlineNanos);
     }
 
     @Override

@@ -5,28 +5,20 @@ import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.seal.NewPinSealer;
 import io.craton.hsm.actors.seal.SealContext;
 import io.craton.hsm.actors.token.TokenClient;
-import io.craton.hsm.actors.view.ObjectQuery;
-import io.craton.hsm.actors.view.ObjectSummary;
-import io.craton.hsm.actors.view.Page;
 import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.actors.view.TokenDetails;
 import io.craton.hsm.actors.view.TokenSlots;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.id.ApplicationId;
-import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.RequestId;
-import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.UnattendedChange;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -164,39 +156,6 @@ final class TokenAdminService implements TokenManager {
 
     Outcome<Outcome.Unit> change(SlotId slot, long deadlineNanos, TokenCommand command) {
         return send(slot, deadlineNanos, replyTo -> new TokenMessage.Change(command, replyTo));
-    }
-
-    /** A token scans a limited number of objects per reply, so this repeats until the page is full or the list ends. */
-    Outcome<Page<ObjectSummary>> objects(
-            ApplicationId application, SessionHandle session, ObjectQuery query, long deadlineNanos) {
-        if (!session.isWellFormed() || session.slot().value() >= slots) {
-            return Outcome.refused(Fault.SESSION_HANDLE_INVALID);
-        }
-        List<ObjectSummary> found = new ArrayList<>();
-        ObjectHandle after = query.after();
-        while (true) {
-            ObjectHandle from = after;
-            int missing = query.limit() - found.size();
-            Outcome<TokenReply.Objects> answer = ask(
-                    session.slot(),
-                    deadlineNanos,
-                    replyTo -> new TokenMessage.ListObjects(
-                            application, session, query.wanted(), query.labelPart(), from, missing, replyTo),
-                    TokenReply.Objects.class);
-            switch (answer) {
-                case Outcome.Refused<TokenReply.Objects>(Fault fault) -> {
-                    return Outcome.refused(fault);
-                }
-                case Outcome.Done<TokenReply.Objects>(
-                        TokenReply.Objects(List<ObjectSummary> objects, ObjectHandle reached, boolean isLast)) -> {
-                    found.addAll(objects);
-                    if (isLast || found.size() >= query.limit()) {
-                        return Outcome.done(new Page<>(found, isLast));
-                    }
-                    after = reached;
-                }
-            }
-        }
     }
 
     <R extends TokenReply> Outcome<R> ask(

@@ -272,21 +272,6 @@ public sealed interface TokenMessage extends ClusterMessage {
             implements Administrative {}
 
     /**
-     * Requests at most {@code limit} objects that the session can see, starting after {@code after}.
-     *
-     * @param labelPart text that the label must contain, ignoring case; empty for any label
-     */
-    record ListObjects(
-            ApplicationId application,
-            SessionHandle session,
-            Attributes wanted,
-            String labelPart,
-            ObjectHandle after,
-            int limit,
-            ActorRef<TokenReply> replyTo)
-            implements Administrative {}
-
-    /**
      * Requests the statistics of objects.
      *
      * @param withHistory false to leave out the daily counts and recent users

@@ -2,7 +2,6 @@ package io.craton.hsm.actors.protocol;
 
 import io.craton.hsm.actors.message.ClusterMessage;
 import io.craton.hsm.actors.view.ApplicationView;
-import io.craton.hsm.actors.view.ObjectSummary;
 import io.craton.hsm.actors.view.SessionEntry;
 import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.actors.view.TokenDetails;
@@ -97,14 +96,6 @@ public sealed interface TokenReply extends ClusterMessage {
     record Applications(List<ApplicationView> applications, boolean isLast) implements TokenReply {}
 
     record Sessions(List<SessionEntry> sessions, boolean isLast) implements TokenReply {}
-
-    /**
-     * The objects found so far.
-     *
-     * @param reached the handle after which to continue
-     * @param isLast whether the list ends here; a page may be short or empty without being the last
-     */
-    record Objects(List<ObjectSummary> objects, ObjectHandle reached, boolean isLast) implements TokenReply {}
 
     /** @param left parts of the token's state that are still under a former cluster key */
     record SealedAgain(long left) implements TokenReply {}

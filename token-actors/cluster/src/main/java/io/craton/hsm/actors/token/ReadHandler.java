@@ -82,10 +82,6 @@ final class ReadHandler {
             case TokenMessage.RenewLease it ->
                 whileLeadingForVoter(
                         it.node(), it.replyTo(), now -> it.replyTo().tell(reader.renew(now, it)));
-            case TokenMessage.ListObjects it ->
-                whenGone(
-                        taken -> taken.isShownBySearch(it.application()),
-                        now -> it.replyTo().tell(administration.answer(now, it)));
             case TokenMessage.Administrative it ->
                 whileLeading(now -> it.replyTo().tell(administration.answer(now, it)));
         }

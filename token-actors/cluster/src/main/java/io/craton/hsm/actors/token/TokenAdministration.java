@@ -3,7 +3,6 @@ package io.craton.hsm.actors.token;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.view.ApplicationView;
-import io.craton.hsm.actors.view.ObjectSummary;
 import io.craton.hsm.actors.view.SessionEntry;
 import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.actors.view.TokenDetails;
@@ -11,7 +10,6 @@ import io.craton.hsm.actors.view.TokenDetails.ApplicationPinStatus;
 import io.craton.hsm.actors.view.TokenDetails.OwnerStatus;
 import io.craton.hsm.actors.view.TokenDetails.PinStatus;
 import io.craton.hsm.core.audit.ObjectName;
-import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.OwnerId;
@@ -19,8 +17,6 @@ import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.limit.KeyName;
 import io.craton.hsm.core.limit.LimitWarnings;
-import io.craton.hsm.core.object.AttributeType;
-import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.token.ApplicationState;
 import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.StoredObject;
@@ -28,17 +24,10 @@ import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.TokenState.Identity;
 import io.craton.hsm.core.token.Unattended;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Answers operators' queries about a token. Owned by the token actor, which has confirmed its leadership; not
@@ -47,45 +36,6 @@ import java.util.Set;
 final class TokenAdministration {
     /** Maximum entries per reply, which must fit in one message between nodes. */
     static final int MAX_PAGE = 1_000;
-
-    /** Maximum objects scanned per reply, so that a search with few matches does not block the token. */
-    private static final int MAX_SCANNED = 4_096;
-
-    /**
-     * Maximum bytes of labels, IDs and public keys per reply. With the other attributes, the reply stays below the message limit.
-     */
-    private static final int MAX_TEXT_BYTES = 512 * 1024;
-
-    private static final Set<AttributeType> SHOWN = EnumSet.of(
-            AttributeType.CLASS,
-            AttributeType.PRIVATE,
-            AttributeType.LABEL,
-            AttributeType.ID,
-            AttributeType.KEY_TYPE,
-            AttributeType.SENSITIVE,
-            AttributeType.EXTRACTABLE,
-            AttributeType.ENCRYPT,
-            AttributeType.DECRYPT,
-            AttributeType.WRAP,
-            AttributeType.UNWRAP,
-            AttributeType.SIGN,
-            AttributeType.VERIFY,
-            AttributeType.DERIVE,
-            AttributeType.MODULUS_BITS,
-            AttributeType.VALUE_LEN,
-            AttributeType.LOCAL,
-            AttributeType.ENCAPSULATE,
-            AttributeType.DECAPSULATE,
-            AttributeType.EC_PARAMS,
-            AttributeType.PARAMETER_SET,
-            AttributeType.PUBLIC_KEY_INFO,
-            AttributeType.START_DATE,
-            AttributeType.END_DATE,
-            AttributeType.VENDOR_KEY_STATE,
-            AttributeType.VENDOR_DEACTIVATION_TIME,
-            AttributeType.VENDOR_USAGE_LIMITS,
-            AttributeType.VENDOR_FIPS_APPROVED,
-            AttributeType.DESTROYABLE);
 
     private final ObjectVault vault;
     private final TokenReader reader;
@@ -106,7 +56,6 @@ final class TokenAdministration {
             case TokenMessage.ListSessions it -> sessions(state, it);
             case TokenMessage.ReadStatistics it -> new UsageReader(vault).statistics(state, it);
             case TokenMessage.ReadBusiest it -> new UsageReader(vault).busiest(state, it);
-            case TokenMessage.ListObjects it -> objects(state, it);
         };
     }
 
@@ -219,67 +168,5 @@ final class TokenAdministration {
                 .limit(limit + 1L)
                 .toList();
         return new TokenReply.Sessions(found.subList(0, Math.min(limit, found.size())), found.size() <= limit);
-    }
-
-    private TokenReply objects(TokenState state, TokenMessage.ListObjects it) {
-        if (!state.hasSession(it.application(), it.session())) {
-            return new TokenReply.Refusal(Fault.SESSION_HANDLE_INVALID);
-        }
-        int limit = Math.clamp(it.limit(), 1, MAX_PAGE);
-        String part = it.labelPart().toLowerCase(Locale.ROOT);
-        NavigableSet<ObjectHandle> candidates = vault.candidates(it.wanted(), state)
-                .orElseGet(() -> state.objects().navigableKeySet());
-        Iterator<ObjectHandle> rest = candidates.tailSet(it.after(), false).iterator();
-        List<ObjectSummary> found = new ArrayList<>();
-        ObjectHandle reached = it.after();
-        int text = 0;
-        for (int looked = 0;
-                rest.hasNext() && looked < MAX_SCANNED && found.size() < limit && text < MAX_TEXT_BYTES;
-                looked++) {
-            reached = rest.next();
-            Optional<Attributes> seen = reader.seenBy(it.application(), reached, state)
-                    .filter(attributes -> attributes.matches(it.wanted()) && hasLabel(attributes, part));
-            if (seen.isPresent()) {
-                found.add(new ObjectSummary(
-                        reached,
-                        shown(state.lifecycles()
-                                .states()
-                                .overlayWithOriginals(
-                                        reached, state.lifecycles().limits().shown(reached, seen.get())))));
-                text += length(seen.get(), AttributeType.LABEL)
-                        + length(seen.get(), AttributeType.ID)
-                        + state.lifecycles()
-                                .limits()
-                                .key(reached)
-                                .limits()
-                                .text()
-                                .length()
-                        + length(seen.get(), AttributeType.PUBLIC_KEY_INFO);
-            }
-        }
-        return new TokenReply.Objects(List.copyOf(found), reached, !rest.hasNext());
-    }
-
-    private static int length(Attributes attributes, AttributeType type) {
-        return attributes.bytes(type).map(octets -> octets.length()).orElse(0);
-    }
-
-    private static boolean hasLabel(Attributes attributes, String part) {
-        return part.isEmpty()
-                || attributes
-                        .bytes(AttributeType.LABEL)
-                        .map(label -> new String(label.toByteArray(), StandardCharsets.UTF_8))
-                        .filter(label -> label.toLowerCase(Locale.ROOT).contains(part))
-                        .isPresent();
-    }
-
-    private static Attributes shown(Attributes all) {
-        Attributes.Builder some = Attributes.builder();
-        all.forEach((type, value) -> {
-            if (SHOWN.contains(type)) {
-                some.put(type, value);
-            }
-        });
-        return some.build();
     }
 }

@@ -102,7 +102,7 @@ final class TokenReader {
     }
 
     /** The object's attributes, if there is one and the application may see it. */
-    Optional<Attributes> seenBy(ApplicationId application, ObjectHandle handle, TokenState state) {
+    private Optional<Attributes> seenBy(ApplicationId application, ObjectHandle handle, TokenState state) {
         boolean asUser = isUser(state, application);
         return state.object(handle)
                 .filter(object -> visible(object, asUser))

@@ -21,7 +21,6 @@ import io.craton.hsm.actors.shard.ToSlot;
 import io.craton.hsm.actors.time.ClusterClock;
 import io.craton.hsm.actors.token.LoginSecretService;
 import io.craton.hsm.actors.view.ApplicationView;
-import io.craton.hsm.actors.view.ObjectSummary;
 import io.craton.hsm.actors.view.OperationUse;
 import io.craton.hsm.actors.view.SessionEntry;
 import io.craton.hsm.actors.view.TokenDescription;
@@ -46,6 +45,8 @@ import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.ObjectPage;
+import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.Staging;
@@ -248,7 +249,6 @@ public final class MessageRegistry {
             new Entry(430, TokenMessage.DescribeToken.class),
             new Entry(431, TokenMessage.ListApplications.class),
             new Entry(432, TokenMessage.ListSessions.class),
-            new Entry(433, TokenMessage.ListObjects.class),
             new Entry(434, TokenMessage.InspectToken.class),
             new Entry(435, TokenMessage.CreateToken.class),
             new Entry(440, TokenCommand.EvictApplication.class),
@@ -260,12 +260,10 @@ public final class MessageRegistry {
             new Entry(450, TokenReply.Described.class),
             new Entry(451, TokenReply.Applications.class),
             new Entry(452, TokenReply.Sessions.class),
-            new Entry(453, TokenReply.Objects.class),
             new Entry(454, TokenReply.Inspected.class),
             new Entry(460, TokenDescription.class),
             new Entry(461, ApplicationView.class),
             new Entry(462, SessionEntry.class),
-            new Entry(463, ObjectSummary.class),
             new Entry(464, TokenDetails.class),
             new Entry(465, TokenDetails.PinStatus.class),
             new Entry(466, TokenDetails.OwnerStatus.class),
@@ -375,6 +373,10 @@ public final class MessageRegistry {
             new Entry(702, RotationSchedule.class),
             new Entry(703, ScheduledDeletion.class),
             new Entry(704, KeyPage.class),
+            new Entry(760, KeyQuestion.ListObjects.class),
+            new Entry(761, KeyQuestion.ObjectsListed.class),
+            new Entry(762, ObjectQuery.class),
+            new Entry(763, ObjectPage.class),
             new Entry(705, KeyChangeResult.class),
             new Entry(706, KeyRefusal.class),
             new Entry(707, DueKeys.class),

@@ -8,13 +8,18 @@ import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.DrainAnswer;
 import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.view.ApplicationView;
-import io.craton.hsm.actors.view.ObjectQuery;
-import io.craton.hsm.actors.view.ObjectSummary;
 import io.craton.hsm.actors.view.Page;
 import io.craton.hsm.actors.view.SessionEntry;
 import io.craton.hsm.actors.view.TokenDescription;
+import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.access.Rates;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -22,6 +27,8 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.ObjectPage;
+import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.token.TokenLimits;
 import java.time.Duration;
@@ -141,27 +148,32 @@ class AdministrationTest {
         ObjectHandle after = new ObjectHandle(0);
         boolean isLast = false;
         while (!isLast) {
-            Page<ObjectSummary> page =
-                    done(admin.objects(user.id(), session, new ObjectQuery(Attributes.NONE, "", after, 3), deadline()));
-            page.entries().forEach(object -> seen.add(object.object()));
+            ObjectPage page = done(objects(user, session, "", after));
+            page.objects().forEach(object -> seen.add(object.handle()));
             isLast = page.isLast();
-            after = seen.getLast();
+            after = page.reached();
         }
         assertThat(seen).hasSize(7).doesNotHaveDuplicates().isSorted();
-        assertThat(done(admin.objects(
-                                user.id(),
-                                session,
-                                new ObjectQuery(Attributes.NONE, "no such label", new ObjectHandle(0), 3),
-                                deadline()))
-                        .entries())
+        assertThat(done(objects(user, session, "no such label", FoundObjects.START))
+                        .objects())
                 .isEmpty();
         assertRefused(
-                admin.objects(
-                        new TestApplication(cluster, "n1").id(),
-                        session,
-                        new ObjectQuery(Attributes.NONE, "", new ObjectHandle(0), 3),
-                        deadline()),
+                objects(new TestApplication(cluster, "n1"), session, "", FoundObjects.START),
                 Fault.SESSION_HANDLE_INVALID);
+
+        user.restrict("web", new AccessPolicy(List.of(Grant.parse("slot=all label=other")), Rates.UNLIMITED));
+        assertThat(done(objects(user, session, "", FoundObjects.START)).objects())
+                .as("objects that the grants hide")
+                .isEmpty();
+    }
+
+    private static Outcome<ObjectPage> objects(
+            TestApplication by, SessionHandle session, String labelPart, ObjectHandle after) {
+        return by.at()
+                .ask(
+                        by.call(),
+                        new KeyRequest.ListObjects(
+                                KeyScope.of(session), new ObjectQuery(Attributes.NONE, labelPart, after, 3)));
     }
 
     @Test

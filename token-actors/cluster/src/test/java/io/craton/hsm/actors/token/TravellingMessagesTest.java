@@ -9,7 +9,6 @@ import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.shard.ToSlot;
 import io.craton.hsm.actors.view.ApplicationView;
-import io.craton.hsm.actors.view.ObjectSummary;
 import io.craton.hsm.actors.view.SessionEntry;
 import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.actors.view.TokenDetails;
@@ -33,6 +32,8 @@ import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.ObjectPage;
+import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.Staging;
@@ -213,12 +214,14 @@ class TravellingMessagesTest {
                 new KeyQuestion.Find(new KeySelector.WithId(BLOB)),
                 new KeyQuestion.Find(new KeySelector.WithHandle(OBJECT)),
                 new KeyQuestion.ListPage("we", OBJECT, 5),
+                new KeyQuestion.ListObjects(new ObjectQuery(ATTRIBUTES, "part", OBJECT, 10)),
                 new KeyQuestion.ReadState(OBJECT),
                 new KeyQuestion.PlanSuccessor(OBJECT, Optional.empty(), BLOB),
                 new KeyQuestion.ListDue());
         List<KeyQuestion.Answer> answers = List.of(
                 new KeyQuestion.Found(KEY),
                 new KeyQuestion.Listed(new KeyPage("demo", List.of(KEY), OBJECT, true)),
+                new KeyQuestion.ObjectsListed(new ObjectPage(List.of(new Key.Part(OBJECT, ATTRIBUTES)), OBJECT, false)),
                 new KeyQuestion.StateRead(STATUS),
                 new KeyQuestion.Planned(PLAN),
                 new KeyQuestion.DueListed(new DueKeys(
@@ -339,7 +342,6 @@ class TravellingMessagesTest {
                 new TokenMessage.CreateToken(CAUSE, "00ff", "label", 12, BLOB, BLOB, replyTo),
                 new TokenMessage.ListApplications(Optional.of(APPLICATION), 10, replyTo),
                 new TokenMessage.ListSessions(Optional.empty(), SESSION, 10, replyTo),
-                new TokenMessage.ListObjects(APPLICATION, SESSION, ATTRIBUTES, "part", OBJECT, 10, replyTo),
                 new TokenMessage.AttachApplication(APPLICATION, "n2/0011/1", replyTo),
                 new TokenMessage.GiveBackLease("n2", 4, 1_000_000_007, replyTo),
                 new TokenMessage.ConfirmRevocation("n3", 10, 9));
@@ -405,7 +407,6 @@ class TravellingMessagesTest {
                 new TokenReply.Applications(
                         List.of(new ApplicationView(APPLICATION, Optional.of(Role.USER), List.of("n2"), 3, 2)), true),
                 new TokenReply.Sessions(List.of(new SessionEntry(SESSION, APPLICATION, true)), false),
-                new TokenReply.Objects(List.of(new ObjectSummary(OBJECT, ATTRIBUTES)), OBJECT, false),
                 new TokenReply.Attached(
                         new TokenReply.SessionFacts(true, Optional.of(Role.USER), 4, 21), List.of(SESSION)));
     }

@@ -1,11 +1,10 @@
 package io.craton.hsm.ops.route.key;
 
-import io.craton.hsm.actors.view.ObjectQuery;
-import io.craton.hsm.actors.view.ObjectSummary;
-import io.craton.hsm.actors.view.Page;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.ObjectPage;
+import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.ops.api.key.Deletion;
@@ -16,7 +15,6 @@ import io.craton.hsm.ops.api.key.ObjectSearch;
 import io.craton.hsm.ops.route.Cursor;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.TokenSession;
 import io.craton.hsm.ops.route.key.KeyRoutes.Plan;
 import java.util.List;
 import java.util.Objects;
@@ -34,7 +32,7 @@ final class ObjectResource {
 
     List<Route<?, ?>> routes() {
         return List.of(
-                routes.direct(KeyApi.LIST_OBJECTS, this::search),
+                routes.direct(KeyApi.LIST_OBJECTS, ObjectResource::search),
                 routes.direct(
                         KeyApi.SHOW_OBJECT,
                         call -> KeyRecords.whole(
@@ -47,7 +45,7 @@ final class ObjectResource {
                 .orElseThrow(() -> new Refusal(ProblemKind.NOT_FOUND, "There is no such object."));
     }
 
-    private ObjectList search(KeyCall<ObjectSearch> call) {
+    private static ObjectList search(KeyCall<ObjectSearch> call) {
         ObjectSearch request = call.request();
         ObjectQuery query = new ObjectQuery(
                 TokenObject.filter(request.label(), request.id(), request.objectClass(), request.keyType()),
@@ -58,18 +56,13 @@ final class ObjectResource {
                                 text -> Parameters.object(text).orElseThrow(IllegalArgumentException::new))
                         .orElseThrow(Cursor::invalid),
                 Cursor.limit(request.limit()).orElseThrow(Cursor::invalid));
-        TokenSession session = routes.session(call.api());
-        Page<ObjectSummary> page = Refusal.valueOf(session.use(
-                call.api().principal(),
-                call.api().deadlineNanos(),
-                it -> call.admin().objects(it.application(), session.handle(), query, it.deadlineNanos())));
+        ObjectPage page = call.keys().objects(query);
         return new ObjectList(
-                page.entries().stream()
-                        .map(it -> KeyRecords.brief(new TokenObject(it.object(), it.attributes())))
+                page.objects().stream()
+                        .map(TokenObject::of)
+                        .map(KeyRecords::brief)
                         .toList(),
-                page.isLast() || page.entries().isEmpty()
-                        ? null
-                        : Cursor.of(KeyWords.handle(page.entries().getLast().object())));
+                page.isLast() ? null : Cursor.of(KeyWords.handle(page.reached())));
     }
 
     /** Reads all objects first, so that a mistake in the request destroys none. */

@@ -95,7 +95,8 @@ class RegistryResourceTest {
                 node.system(),
                 node.consensus(),
                 node.states(),
-                List.of(new Application(configured, Set.of("www"), Set.of(), SlotSet.of(List.of(0)), EnumSet.allOf(Right.class))),
+                List.of(new Application(
+                        configured, Set.of("www"), Set.of(), SlotSet.of(List.of(0)), EnumSet.allOf(Right.class))),
                 listener -> {
                     LISTENERS.add(listener);
                     return () -> LISTENERS.remove(listener);

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.token.WholeTokens;
-import io.craton.hsm.actors.view.ObjectQuery;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
@@ -33,6 +32,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyLifecycles;
+import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
@@ -220,10 +220,10 @@ class TokenBackupTest {
                     .put(AttributeType.SIGN, true)
                     .build();
             ObjectQuery query = new ObjectQuery(wanted, "", new ObjectHandle(0), 1);
-            return value(admin.objects(application.application(), session, query, deadline()))
-                    .entries()
+            return value(ask(new KeyRequest.ListObjects(KeyScope.of(session), query)))
+                    .objects()
                     .getFirst()
-                    .object();
+                    .handle();
         }
 
         Outcome<byte[]> sign(String label) {

@@ -20,6 +20,8 @@ import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.ObjectPage;
+import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.key.VersionTerms;
 import io.craton.hsm.core.lifecycle.KeyStatus;
@@ -109,6 +111,7 @@ public final class KeyRequestHandler {
                                         new KeyQuestion.ListPage(it.labelPart(), it.after(), it.limit()),
                                         KeyQuestion.Listed.class)
                                 .map(KeyQuestion.Listed::page);
+            case KeyRequest.ListObjects it -> objects(call, scope, it.query());
             case KeyRequest.ReadState it -> state(call, scope, it.key());
             case KeyRequest.ReadLimits it ->
                 state(call, scope, it.part())
@@ -158,6 +161,13 @@ public final class KeyRequestHandler {
                     .forEach(part -> call.names().note(part.handle(), ObjectName.of(part.attributes())));
         }
         return key;
+    }
+
+    private Outcome<ObjectPage> objects(Call call, KeyScope scope, ObjectQuery query) {
+        return query.length() > MAX_TEXT
+                ? Outcome.refused(Fault.ARGUMENTS_BAD)
+                : ask(call, scope, new KeyQuestion.ListObjects(query), KeyQuestion.ObjectsListed.class)
+                        .map(KeyQuestion.ObjectsListed::page);
     }
 
     private Outcome<KeyStatus> state(Call call, KeyScope scope, ObjectHandle key) {

@@ -387,8 +387,7 @@ public final class SessionService {
                     TokenReply.KeysRead _,
                     TokenReply.Inspected _,
                     TokenReply.Applications _,
-                    TokenReply.Sessions _,
-                    TokenReply.Objects _ -> throw unexpected(reply);
+                    TokenReply.Sessions _ -> throw unexpected(reply);
         };
     }
 
