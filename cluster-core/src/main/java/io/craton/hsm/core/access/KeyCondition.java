@@ -37,6 +37,8 @@ public record KeyCondition(AttributeType type, AttributeValue value, boolean isP
     public static KeyCondition parse(String name, String text) {
         AttributeType type = named(AttributeType.values(), name)
                 .filter(it -> !it.isKeyMaterial())
+                // Operators change tags without the approvals that a grant needs.
+                .filter(it -> it != AttributeType.VENDOR_TAGS)
                 .orElseThrow(() -> notSelectable(name));
         return switch (type.kind()) {
             case BYTES -> bytes(type, text);
@@ -54,7 +56,11 @@ public record KeyCondition(AttributeType type, AttributeValue value, boolean isP
                 ? AttributeValue.of(VersionLabels.nameOf(object))
                 : object.get(type).orElse(null);
         if (isPrefix && value instanceof AttributeValue.Bytes(Octets prefix)) {
-            return actual instanceof AttributeValue.Bytes(Octets bytes) && startsWith(bytes, prefix);
+            // A certificate has the suffix of its version, but no attribute that says so.
+            boolean maybeSuffixed =
+                    type == AttributeType.LABEL && object.objectClass().orElse(null) == ObjectClass.CERTIFICATE;
+            return actual instanceof AttributeValue.Bytes(Octets bytes)
+                    && startsWith(maybeSuffixed ? VersionLabels.stemOf(bytes) : bytes, prefix);
         }
         return value.equals(actual);
     }

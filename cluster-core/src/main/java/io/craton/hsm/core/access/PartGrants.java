@@ -29,6 +29,13 @@ public final class PartGrants {
                 || hasGrantedKey(policy, Right.USE, slot, holders.get());
     }
 
+    /** Whether a search may compare with an object. A search by value would let the application guess data. */
+    public static boolean maySearch(AccessPolicy policy, SlotId slot, Attributes object, Attributes wanted) {
+        return !wanted.has(AttributeType.VALUE)
+                || object.objectClass().orElse(null) != ObjectClass.DATA
+                || policy.permits(Right.EXPORT, slot, object);
+    }
+
     /** Whether one of the rights is granted on one of the keys. */
     public static boolean hasGrantedKey(AccessPolicy policy, Set<Right> rights, SlotId slot, List<Attributes> keys) {
         return keys.stream().anyMatch(key -> policy.permitsOneOf(rights, slot, key));

@@ -93,10 +93,12 @@ public final class RequiredRights {
 
     /**
      * For the key that unwraps or decapsulates {@code received}, in addition to {@link #toUse}. If the new key can be
-     * extracted, unwrapping is decryption.
+     * extracted, or the refusals are a padding oracle, unwrapping is decryption.
      */
     public static Set<Right> toReceive(Attributes received, Mechanism mechanism) {
-        return mechanism.does(Operation.UNWRAP) && received.flag(AttributeType.EXTRACTABLE)
+        return mechanism.does(Operation.UNWRAP)
+                        && (received.flag(AttributeType.EXTRACTABLE)
+                                || !mechanism.algorithm().unwrapsSafely())
                 ? Set.of(Right.DECRYPT)
                 : Set.of();
     }

@@ -10,6 +10,8 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.usage.KeyTotals;
+import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.UserAndTime;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -135,6 +137,15 @@ public record Key(
 
         public List<Part> certificates() {
             return all(ObjectClass.CERTIFICATE);
+        }
+
+        /** Who created the main part; empty if the token does not know. */
+        public Optional<KeyUser> creator() {
+            return totals.created().map(UserAndTime::user);
+        }
+
+        public boolean isOfOperator() {
+            return creator().filter(KeyUser::isOperator).isPresent();
         }
 
         /** The cluster time of the last recorded change of state, or 0. See {@link KeyChange.SetState}. */

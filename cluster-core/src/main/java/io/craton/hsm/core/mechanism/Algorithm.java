@@ -317,6 +317,14 @@ public enum Algorithm {
         return Optional.ofNullable(definition.approvedUse);
     }
 
+    /** Whether an attacker who unwraps modified copies of a wrapped key learns nothing about it. */
+    public boolean unwrapsSafely() {
+        return switch (this) {
+            case AES_KW, AES_KWP, AES_GCM, AES_CCM, RSA_OAEP, RSA_AES_KW -> true;
+            default -> false;
+        };
+    }
+
     /** Whether a derived key contains all or part of its base key, so that one reveals the other. */
     public boolean containsBaseKey() {
         return this == CONCATENATED_KEY || this == XORED_KEY || this == EXTRACTED_KEY;

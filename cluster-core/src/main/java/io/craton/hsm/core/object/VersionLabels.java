@@ -30,9 +30,7 @@ public final class VersionLabels {
         for (; rest > 0 && end > 0 && label.at(end - 1) == '0' + rest % 10; rest /= 10) {
             end--;
         }
-        return rest == 0 && end > 2 && label.at(end - 1) == 'v' && label.at(end - 2) == '.'
-                ? Octets.copyOf(label.toByteArray(), 0, end - 2)
-                : label;
+        return rest == 0 ? before(label, end) : label;
     }
 
     /** The label of an object without its version suffix. Only the token can give an object a version. */
@@ -41,6 +39,22 @@ public final class VersionLabels {
         return object.number(AttributeType.VENDOR_KEY_VERSION)
                 .map(version -> nameOf(label, version))
                 .orElse(label);
+    }
+
+    /** The label without anything that looks like the suffix of a version. */
+    public static Octets stemOf(Octets label) {
+        int end = label.length();
+        while (end > 0 && label.at(end - 1) >= '0' && label.at(end - 1) <= '9') {
+            end--;
+        }
+        return end < label.length() ? before(label, end) : label;
+    }
+
+    /** What precedes the ".v" that ends at {@code end}, or else the whole label. */
+    private static Octets before(Octets label, int end) {
+        return end > 2 && label.at(end - 1) == 'v' && label.at(end - 2) == '.'
+                ? Octets.copyOf(label.toByteArray(), 0, end - 2)
+                : label;
     }
 
     /** Whether the label of an object ends with the suffix of its version. */

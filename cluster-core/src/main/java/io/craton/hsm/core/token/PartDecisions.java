@@ -160,6 +160,9 @@ final class PartDecisions {
                 keys.state().usage().of(handle).totals().created().map(UserAndTime::user);
         // Without the data key, the public key stands for its private key.
         Part main = keys.part(handle).orElse(existing);
+        if (pins(added, main) && !permits(Set.of(Right.DESTROY), main.attributes())) {
+            return false;
+        }
         if (creator.equals(Optional.of(creation.by().user()))) {
             // The key may have been handed over since, and an application's name may have been used again.
             return permits(Set.of(Right.CREATE), main.attributes());
@@ -171,6 +174,13 @@ final class PartDecisions {
                 || creator.filter(KeyUser::isOperator).isPresent()
                 || share(AttributeType.LABEL, added, main);
         return isGenuine && manages(main.attributes());
+    }
+
+    /** Whether a new public key or certificate would keep a key from being destroyed, or its certificate from renewal. */
+    private static boolean pins(Part added, Part main) {
+        return isCompanion(added)
+                && !added.attributes().flag(AttributeType.DESTROYABLE)
+                && main.attributes().flag(AttributeType.DESTROYABLE);
     }
 
     /** An application that may only create objects must not attach them to the keys of others. */

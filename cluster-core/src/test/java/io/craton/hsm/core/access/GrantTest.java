@@ -63,6 +63,7 @@ class GrantTest {
             slot=0 label="a | name=value pairs
             slot=0 id=abc | hexadecimal
             slot=0 value=00 | cannot be selected
+            slot=0 vendor-tags=00 | cannot be selected
             slot=0 lable=web | cannot be selected
             slot=0 sign=yes | true or false
             slot=0 key-type=rot13 | must be one of
@@ -92,6 +93,18 @@ class GrantTest {
             """)
     void selectsObjectsThatMeetEveryCondition(String text, boolean expected) {
         assertThat(Grant.parse(text).selects(SLOT, KEY)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"api.*, api.v2, false", "api.*, api.west, true", "api.*, api.west.v2, true", "api*, api.v2, true"})
+    void doesNotSelectACertificateByTheSuffixOfItsVersion(String condition, String label, boolean expected) {
+        Attributes certificate = Attributes.builder()
+                .put(ObjectClass.CERTIFICATE)
+                .put(AttributeType.LABEL, Octets.wrap(label.getBytes(StandardCharsets.UTF_8)))
+                .build();
+
+        assertThat(Grant.parse("slot=1 label=" + condition).selects(SLOT, certificate))
+                .isEqualTo(expected);
     }
 
     @Test

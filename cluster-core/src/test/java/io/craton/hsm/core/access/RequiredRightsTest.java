@@ -33,6 +33,16 @@ class RequiredRightsTest {
     }
 
     @Test
+    void treatsUnwrappingWithAPaddingOracleAsDecryption() {
+        assertThat(RequiredRights.toReceive(Attributes.NONE, Mechanism.AES_CBC_PAD))
+                .containsExactly(Right.DECRYPT);
+        assertThat(RequiredRights.toReceive(Attributes.NONE, Mechanism.RSA_PKCS))
+                .containsExactly(Right.DECRYPT);
+        assertThat(RequiredRights.toReceive(Attributes.NONE, Mechanism.AES_KEY_WRAP))
+                .isEmpty();
+    }
+
+    @Test
     void treatsGuessingAShortMacAsSigning() {
         assertThat(RequiredRights.toUse(
                         Attributes.NONE,

@@ -97,6 +97,18 @@ final class KeyDecisionsTest {
     }
 
     @Test
+    void addsNoIndestructiblePartToAKeyThatTheApplicationMayNotDestroy() {
+        ObjectHandle key = create(privateKey("www"));
+        actAs("tenant", "label=www allow=sign,create");
+        create(certificate("www").toBuilder()
+                .put(AttributeType.DESTROYABLE, false)
+                .build());
+        actAs("anne", ALL);
+
+        assertThat(change(key, new KeyChange.Destroy(true))).isEqualTo(objects(key));
+    }
+
+    @Test
     void addsNothingToAKeyThatItsCreatorHasLost() {
         actAs("tenant", "label=www allow=use,create");
         ObjectHandle key = create(privateKey("www"));

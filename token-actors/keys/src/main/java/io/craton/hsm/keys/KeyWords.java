@@ -5,6 +5,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.ObjectClass;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -26,6 +27,16 @@ public final class KeyWords {
         return version.id().isEmpty()
                 ? noun + "with handle " + handle(version.handle())
                 : noun + "with ID " + Printable.shortened(version.id().toHex());
+    }
+
+    /** For a change that covers only the selected version: a sentence after a space, or empty. */
+    public static String otherActiveVersions(Key key) {
+        List<String> others = key.versions().stream()
+                .filter(it -> it.state() == KeyState.ACTIVE
+                        && it.number() != key.selectedVersion().number())
+                .map(it -> quote(Printable.shortened(it.label())))
+                .toList();
+        return others.isEmpty() ? "" : " This does not cover its other active versions: " + list(others) + ".";
     }
 
     /** Encloses a name in quotation marks, so that it cannot be mistaken for a part of the sentence. */

@@ -41,15 +41,6 @@ public enum KeyPolicy {
     private static final Set<Algorithm> WRAPPING =
             EnumSet.of(Algorithm.AES_KW, Algorithm.AES_KWP, Algorithm.RSA_OAEP, Algorithm.RSA_AES_KW);
 
-    /** Mechanisms that reveal nothing about a wrapped key to an attacker who unwraps modified copies of it. */
-    private static final Set<Algorithm> UNWRAPPING = EnumSet.of(
-            Algorithm.AES_KW,
-            Algorithm.AES_KWP,
-            Algorithm.AES_GCM,
-            Algorithm.AES_CCM,
-            Algorithm.RSA_OAEP,
-            Algorithm.RSA_AES_KW);
-
     /**
      * Checks a change or a copy of an object. A secret key never gains a use, or it could first wrap and then decrypt. A key that wraps keeps one
      * of its other uses, so that its attributes show whether it ever had any. For the same reason, a trusted wrapping key stays extractable: an
@@ -106,7 +97,7 @@ public enum KeyPolicy {
             return Optional.empty();
         }
         boolean protectsSensitiveKeys = isTrustedOrConfined(unwrappingKey) && !hasOtherUses(unwrappingKey);
-        if (protectsSensitiveKeys && !UNWRAPPING.contains(mechanism.algorithm())) {
+        if (protectsSensitiveKeys && !mechanism.algorithm().unwrapsSafely()) {
             return Optional.of(KeyRule.WEAK_UNWRAP_MECHANISM);
         }
         return KeyUse.isReadable(key) ? Optional.of(KeyRule.UNWRAPPED_KEY_READABLE) : Optional.empty();

@@ -192,13 +192,18 @@ final class TokenReader {
                 state,
                 it.search(),
                 it.showsRetired(),
-                object -> PartGrants.isVisible(
-                        policy,
-                        state.slot(),
-                        object.attributes(),
-                        () -> keys.holdersOf(object.handle()).stream()
-                                .flatMap(key -> seenBy(it.search().application(), key, state).stream())
-                                .toList()));
+                object -> PartGrants.maySearch(
+                                policy,
+                                state.slot(),
+                                object.attributes(),
+                                it.search().wanted())
+                        && PartGrants.isVisible(
+                                policy,
+                                state.slot(),
+                                object.attributes(),
+                                () -> keys.holdersOf(object.handle()).stream()
+                                        .flatMap(key -> seenBy(it.search().application(), key, state).stream())
+                                        .toList()));
     }
 
     private TokenReply find(

@@ -12,6 +12,7 @@ import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.hsm.AttributeAnswer;
+import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.KeyPairHandles;
 import io.craton.hsm.core.hsm.OperationSpec;
@@ -138,6 +139,13 @@ class GrantedRightsTest {
                         .put(AttributeType.VALUE, text("secret"))
                         .build()));
         HsmRequest.GetAttributes read = new HsmRequest.GetAttributes(session, data, List.of(AttributeType.VALUE));
+        HsmRequest.FindObjects guess = new HsmRequest.FindObjects(
+                session,
+                Template.of(app.labelled("@own")
+                        .put(AttributeType.VALUE, text("secret"))
+                        .build()),
+                FoundObjects.START,
+                10);
 
         grantAllBut(Right.EXPORT);
         assertThat(done(app.ask(read))).containsExactly(new AttributeAnswer.Sensitive());
@@ -145,7 +153,9 @@ class GrantedRightsTest {
                         .has(AttributeType.VALUE))
                 .isFalse();
         app.assertDenied(toSession(data), Fault.ACTION_PROHIBITED, Denial.EXPORT_NOT_GRANTED);
+        assertThat(done(app.ask(guess)).handles()).isEmpty();
         app.grant("label=@own allow=export");
+        assertThat(done(app.ask(guess)).handles()).containsExactly(data);
         assertThat(done(app.ask(read))).singleElement().isInstanceOf(AttributeAnswer.Value.class);
     }
 
@@ -172,6 +182,15 @@ class GrantedRightsTest {
             app.assertDenied(
                     change(key, app.labelled("@own-more")), Fault.ACTION_PROHIBITED, Denial.CHANGE_NOT_GRANTED);
         }
+    }
+
+    @Test
+    void cannotTakeTheLabelOfAVersionOfAForeignKey() {
+        app.key("@other");
+        app.grant("label=@other.* allow=use,create");
+
+        app.assertDenied(generate(session, hidden("@other.v2")), Fault.ACTION_PROHIBITED, Denial.NAME_IN_USE);
+        done(app.ask(generate(session, hidden("@other.west.v2"))));
     }
 
     @Test

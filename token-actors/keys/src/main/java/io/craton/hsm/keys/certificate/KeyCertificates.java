@@ -5,10 +5,12 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.TokenObject;
 import java.util.ArrayList;
@@ -55,8 +57,14 @@ public record KeyCertificates(KeyService keys) {
                 .orElse(version.label());
     }
 
-    /** A certificate, followed by its issuers as far as the token has them. Of several, the one that expires last. */
-    public List<ParsedCertificate> chain(ParsedCertificate first) {
+    /**
+     * A certificate of a key, followed by its issuers as far as the token has them. Of several, the one that expires
+     * last. Any application can store a certificate with the name and the public key of a CA, so only those count that
+     * an operator or the creator of the key has stored.
+     */
+    public List<ParsedCertificate> chain(Key key, ParsedCertificate first) {
+        List<Optional<KeyUser>> owners =
+                key.versions().stream().map(Key.Version::creator).toList();
         List<ParsedCertificate> chain = new ArrayList<>(List.of(first));
         while (chain.size() < MAX_CHAIN && !chain.getLast().isIssuedBy(chain.getLast())) {
             ParsedCertificate last = chain.getLast();
@@ -67,6 +75,11 @@ public record KeyCertificates(KeyService keys) {
                             last.attributes().bytes(AttributeType.ISSUER).orElseThrow())
                     .build();
             Optional<ParsedCertificate> issuer = keys.token().search(named).stream()
+                    .filter(object -> {
+                        Key.Version stored = keys.find(new KeySelector.WithHandle(object.handle()))
+                                .selectedVersion();
+                        return stored.isOfOperator() || owners.contains(stored.creator());
+                    })
                     .flatMap(object -> ParsedCertificate.of(object).stream())
                     .filter(it ->
                             chain.stream().noneMatch(known -> known.publicKey().equals(it.publicKey())))

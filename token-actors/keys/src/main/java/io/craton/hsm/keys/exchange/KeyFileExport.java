@@ -58,7 +58,7 @@ public final class KeyFileExport {
         if (hasKey) {
             checkKey(main);
         }
-        List<Octets> certificates = chain(keys, main, key.selectedVersion());
+        List<Octets> certificates = chain(keys, main, key);
         Optional<String> mismatch = KeyFileWriter.mismatch(
                 format, main.attributes().objectClass().filter(_ -> hasKey), certificates.size());
         if (mismatch.isPresent()) {
@@ -68,13 +68,17 @@ public final class KeyFileExport {
     }
 
     /** The newest certificate of the key, and its issuers as far as the token has them. */
-    private static List<Octets> chain(KeyService keys, TokenObject main, Key.Version version) {
+    private static List<Octets> chain(KeyService keys, TokenObject main, Key key) {
         KeyCertificates certificates = new KeyCertificates(keys);
-        List<TokenObject> own = main.is(ObjectClass.CERTIFICATE) ? List.of(main) : certificates.of(version);
+        List<TokenObject> own =
+                main.is(ObjectClass.CERTIFICATE) ? List.of(main) : certificates.of(key.selectedVersion());
+        // A certificate that states no public key belongs to the key by its ID alone.
+        Octets publicKey = main.isKey() ? main.bytes(AttributeType.PUBLIC_KEY_INFO) : Octets.EMPTY;
         return own.reversed().stream()
                 .flatMap(object -> ParsedCertificate.of(object).stream())
+                .filter(it -> publicKey.isEmpty() || it.publicKey().equals(publicKey))
                 .limit(1)
-                .flatMap(first -> certificates.chain(first).stream())
+                .flatMap(first -> certificates.chain(key, first).stream())
                 .map(ParsedCertificate::encoded)
                 .toList();
     }

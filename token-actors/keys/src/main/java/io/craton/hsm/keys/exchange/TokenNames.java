@@ -39,7 +39,7 @@ record TokenNames(KeyService keys) {
         }
         return versions.stream()
                 .filter(it -> hasPrivateKey(it)
-                        || isOfOperator(it)
+                        || it.isOfOperator()
                         || (!label.isEmpty() && it.label().equals(label)))
                 .toList();
     }
@@ -95,12 +95,8 @@ record TokenNames(KeyService keys) {
                 .filter(part -> !key.hasId(part)
                         || (key.known.isEmpty() && !part.label().equals(key.label)))
                 .filter(part -> part.attributes().flag(AttributeType.MODIFIABLE) && !part.isTrusted())
-                .filter(part -> isOfOperator(versionOf(part.handle())))
+                .filter(part -> versionOf(part.handle()).isOfOperator())
                 .toList();
-    }
-
-    private static boolean isOfOperator(Key.Version version) {
-        return version.totals().created().filter(it -> it.user().isOperator()).isPresent();
     }
 
     /** The certificates that a key has, or will adopt. */
@@ -111,12 +107,15 @@ record TokenNames(KeyService keys) {
                 .collect(Collectors.toSet());
     }
 
+    /** The copy of an application does not count: it can have false attributes, and can be destroyed. */
     boolean has(ParsedCertificate certificate) {
-        return !keys.token()
+        return keys
+                .token()
                 .find(Attributes.builder()
                         .put(ObjectClass.CERTIFICATE)
                         .put(AttributeType.VALUE, certificate.encoded())
                         .build())
-                .isEmpty();
+                .stream()
+                .anyMatch(handle -> versionOf(handle).isOfOperator());
     }
 }

@@ -86,7 +86,8 @@ final class KeyLimitResource {
                 part.handle(),
                 () -> {
                     call.keys().limits().apply(part, change);
-                    return new KeyChanged("The usage limits of " + name + " are now: " + after + ".");
+                    return new KeyChanged("The usage limits of " + name + " are now: " + after + "."
+                            + KeyWords.otherActiveVersions(key));
                 });
     }
 

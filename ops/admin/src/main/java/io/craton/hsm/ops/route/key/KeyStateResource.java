@@ -97,6 +97,7 @@ final class KeyStateResource {
         return new StateChanged(
                 to.word(),
                 changed.stream().map(KeyWords::handle).collect(Collectors.joining(",")),
-                name + " is " + to.word() + " on all nodes.");
+                name + " is " + to.word() + " on all nodes."
+                        + (to == KeyState.ACTIVE ? "" : KeyWords.otherActiveVersions(key)));
     }
 }

@@ -220,12 +220,16 @@ final class RotationResource {
         Key.Version newest = versions.getLast();
         Optional<Key.Version> previous = versions.reversed().stream().skip(1).findFirst();
         String grants = losing.isEmpty() ? "" : " " + notGranted(losing);
+        String deletion = after.deletion()
+                .map(it -> " All versions will be destroyed at " + Periods.time(it.dueMillis())
+                        + ", unless you cancel the deletion.")
+                .orElse("");
         String fate = newest.stage() == Key.Stage.STAGED
                 ? " is staged, and applications still use the current version."
                         + previous.map(RotationResource::needs).orElse("") + grants
                         + " When it is ready, complete the rotation (craton-admin key rotation complete)."
                 : " is now current." + previous.map(RotationResource::fate).orElse("") + grants;
-        return result(call, after, "Version " + newest.number() + name + fate + warning);
+        return result(call, after, "Version " + newest.number() + name + fate + deletion + warning);
     }
 
     /** What the successor of this version must get before it can replace it. */

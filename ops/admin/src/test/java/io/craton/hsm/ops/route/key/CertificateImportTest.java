@@ -9,9 +9,13 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Shell;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.ops.route.KeyFixture;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
@@ -108,14 +112,7 @@ class CertificateImportTest {
 
     @Test
     void doesNotNameTheCertificateOfAnApplicationAfterAKey() {
-        ParsedCertificate planted = ParsedCertificate.parse(
-                        Octets.wrap(PemText.read("CERTIFICATE", run("certificate leaf -; cat leaf.pem"))
-                                .orElseThrow()))
-                .orElseThrow();
-        keys.as(
-                "tenant",
-                1,
-                session -> new HsmRequest.CreateObject(session, planted.template("planted", Octets.ofHex("01"))));
+        plant("certificate leaf -; cat leaf.pem");
 
         store(run("cat leaf.key"), "web");
 
@@ -126,18 +123,35 @@ class CertificateImportTest {
 
     @Test
     void importsACertificateOfWhichAnApplicationHasACopy() {
-        ParsedCertificate planted = ParsedCertificate.parse(
-                        Octets.wrap(PemText.read("CERTIFICATE", run("certificate leaf -; cat leaf.pem"))
-                                .orElseThrow()))
-                .orElseThrow();
-        keys.as(
-                "tenant",
-                1,
-                session -> new HsmRequest.CreateObject(session, planted.template("planted", Octets.ofHex("01"))));
+        plant("certificate leaf -; cat leaf.pem");
 
         store(run("cat leaf.key leaf.pem"), "web");
 
         assertHasOneName("web");
+    }
+
+    @Test
+    void exportsNoIssuerThatAnotherApplicationHasStored() {
+        plant("certificate root -; certificate issuing root; cp issuing.pem real.pem; cat real.pem");
+        store(run("certificate leaf issuing; cat leaf.key leaf.pem real.pem root.pem"), "web");
+        plant("certificate evil -; certificate issuing evil -days 9999; cat issuing.pem");
+
+        assertThat(chain("web")).isEqualTo(run("cat leaf.pem real.pem root.pem"));
+    }
+
+    @Test
+    void exportsNoCertificateOfAnotherPublicKey() {
+        store(run("certificate leaf -; cat leaf.key leaf.pem"), "web");
+        Attributes foreign = parse("certificate other -; cat other.pem")
+                .template("web", Octets.ofHex(keys.show("web").at("/key/id").asText()))
+                .attributes()
+                .toBuilder()
+                .put(AttributeType.PUBLIC_KEY_INFO, Octets.EMPTY)
+                .build();
+        keys.as("tenant", 1, session -> new HsmRequest.CreateObject(session, Template.of(foreign)));
+
+        assertThat(serials("web")).hasSize(2);
+        assertThat(chain("web")).isEqualTo(run("cat leaf.pem"));
     }
 
     @Test
@@ -160,12 +174,7 @@ class CertificateImportTest {
                 + " certificate leaf right; cat leaf.key first.pem right.pem leaf.pem last.pem";
         store(run(all), "web");
 
-        JsonNode chain =
-                done(keys.call(AdminOperation.KEY_EXPORT, "web", Map.of("format", "pem", "certificatesOnly", "true")));
-
-        assertThat(Base64.getDecoder().decode(chain.path("file").asText()))
-                .asString()
-                .isEqualTo(run("cat leaf.pem right.pem"));
+        assertThat(chain("web")).isEqualTo(run("cat leaf.pem right.pem"));
     }
 
     @Test
@@ -189,6 +198,24 @@ class CertificateImportTest {
         assertThat(shown.path("objects").findValuesAsText("label")).containsExactly(label, label, label);
         assertThat(shown.path("objects").findValuesAsText("id"))
                 .containsOnly(shown.at("/key/id").asText());
+    }
+
+    private ParsedCertificate parse(String script) {
+        return ParsedCertificate.parse(
+                        Octets.wrap(PemText.read("CERTIFICATE", run(script)).orElseThrow()))
+                .orElseThrow();
+    }
+
+    /** An application stores the certificate that the script prints. */
+    private void plant(String script) {
+        Template planted = parse(script).template("planted", Octets.ofHex("01"));
+        keys.as("tenant", 1, session -> new HsmRequest.CreateObject(session, planted));
+    }
+
+    private String chain(String label) {
+        JsonNode exported =
+                done(keys.call(AdminOperation.KEY_EXPORT, label, Map.of("format", "pem", "certificatesOnly", "true")));
+        return new String(Base64.getDecoder().decode(exported.path("file").asText()), StandardCharsets.US_ASCII);
     }
 
     private List<String> serials(String label) {

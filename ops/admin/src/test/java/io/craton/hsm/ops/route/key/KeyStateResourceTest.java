@@ -41,6 +41,16 @@ class KeyStateResourceTest {
     }
 
     @Test
+    void namesTheVersionsThatASuspensionLeavesActive() {
+        KeyFixture.done(keys.call(AdminOperation.KEY_ROTATE, key, Map.of()));
+
+        assertThat(KeyFixture.done(keys.call(AdminOperation.KEY_SUSPEND, "signing", REASON))
+                        .path("words")
+                        .asText())
+                .endsWith("other active versions: \"signing.v1\".");
+    }
+
+    @Test
     void explainsWhyAChangeIsRefused() {
         KeyFixture.done(keys.call(AdminOperation.KEY_DEACTIVATE, key, REASON));
 

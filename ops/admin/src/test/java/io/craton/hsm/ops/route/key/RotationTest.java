@@ -277,6 +277,18 @@ class RotationTest {
     }
 
     @Test
+    void saysThatAScheduledDeletionAlsoDestroysTheNewVersion() {
+        String key = keys.generate("ec", "old");
+        KeyChange deletion = new KeyChange.ScheduleDeletion(TimeUnit.DAYS.toMillis(1));
+        value(keys.ask(session -> new KeyRequest.Change(KeyScope.of(session), handle(key), deletion)));
+
+        assertThat(KeyFixture.done(keys.call(AdminOperation.KEY_ROTATE, key, Map.of()))
+                        .path("words")
+                        .asText())
+                .contains("All versions will be destroyed at");
+    }
+
+    @Test
     void doesNotRotateWithoutAnAuditRecord() {
         String key = keys.generate("aes", "data");
         KeyFixture.done(keys.call(AdminOperation.KEY_ROTATION_SET, key, Map.of("every", "30d", "first", "0")));

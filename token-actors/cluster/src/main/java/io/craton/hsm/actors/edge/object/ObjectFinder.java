@@ -89,6 +89,8 @@ public final class ObjectFinder {
         return replica.of(call, slot).flatMap(objects -> {
             Stream<ObjectHandle> ofToken = objects.entrySet().stream()
                     .filter(entry -> matches(entry.getValue().attributes(), wanted))
+                    .filter(entry -> PartGrants.maySearch(
+                            call.access().policy(), slot, entry.getValue().attributes(), wanted))
                     .filter(entry -> PartGrants.isVisible(
                             call.access().policy(),
                             slot,

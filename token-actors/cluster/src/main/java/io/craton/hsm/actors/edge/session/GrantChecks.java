@@ -17,6 +17,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.VersionLabels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -126,6 +127,9 @@ public final class GrantChecks {
     /** Like {@link TokenSearch#find}, without the objects that the application may not see. */
     public Outcome<List<ObjectHandle>> find(
             Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
+        if (wanted.has(AttributeType.VALUE) && !call.access().policy().permitsAll(Right.EXPORT, slot(session))) {
+            return search.findGranted(call, session, wanted, after, limit);
+        }
         if (call.access().policy().seesAllObjects(slot(session))) {
             return search.find(call, session, wanted, after, limit);
         }
@@ -222,8 +226,12 @@ public final class GrantChecks {
         for (AttributeType type : NAMES) {
             Optional<Octets> name = after.bytes(type).filter(value -> !value.isEmpty());
             if (name.isPresent() && !name.equals(before.bytes(type))) {
-                Attributes wanted = Attributes.builder().put(type, name.get()).build();
-                outcome = outcome.flatMap(_ -> checkName(call, session, wanted));
+                // The label "web.v2" belongs to a version of the key "web", if there is one.
+                Octets stem = type == AttributeType.LABEL ? VersionLabels.stemOf(name.get()) : name.get();
+                for (Octets value : stem.equals(name.get()) ? List.of(stem) : List.of(name.get(), stem)) {
+                    Attributes wanted = Attributes.builder().put(type, value).build();
+                    outcome = outcome.flatMap(_ -> checkName(call, session, wanted));
+                }
             }
         }
         return outcome;
