@@ -87,7 +87,7 @@
       <tbody>
         @for(JsonNode grant : grants.rows())
           <tr>
-            <th scope="row">${grant.path("words").asText()} <span class="sub">${ApplicationLinks.tokensOf(grant.path("text").asText(), tokens)}</span></th>
+            <th scope="row">${grant.path("words").asText()}</th>
             <td class="do">@if(editable && frame.may(AdminOperation.APPLICATION_UNGRANT))@template.ui.confirm(frame = frame, label = "Remove", about = "this grant", action = path + "/ungrant", fields = Map.of("grant", grant.path("text").asText()), cli = ApplicationLinks.command("ungrant", name, "--grant", grant.path("text").asText()), loss = name + " loses this grant, also in its open sessions: " + grant.path("words").asText() + ".")@endif</td>
           </tr>
         @endfor

@@ -1,16 +1,16 @@
-@import com.fasterxml.jackson.databind.JsonNode
+@import io.craton.hsm.ops.api.inventory.InventoryPage
 @import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.page.Listing
-@import io.craton.hsm.formats.inventory.InventoryReport
 @import java.net.URLEncoder
 @import java.nio.charset.StandardCharsets
 @import java.util.List
+@import java.util.Objects
 @param Frame frame
-@param InventoryReport report
+@param InventoryPage report
 @param String policy
-@param Listing<JsonNode> list
+@param Listing<InventoryPage.InventoryKey> list
 !{String base = "/inventory?" + (policy.isEmpty() ? "" : "policy=" + policy + "&");}
-!{List<JsonNode> broken = report.rules().stream().filter(rule -> report.count(rule) > 0).toList();}
+!{List<InventoryPage.InventoryCheck> broken = report.broken();}
 !{List<String> gaps = report.gaps();}
 @template.layout(frame = frame, lead = "The keys of all tokens, checked against policies.", actions = @`
 <a class="button quiet" href="${base}format=json" download>Download JSON</a>
@@ -29,14 +29,14 @@
 <table class="stack">
 <thead><tr><th scope="col">Finding</th><th scope="col" class="num">Keys</th><th scope="col">Severity</th><th scope="col">Allowed until</th><th scope="col" class="wide-only">Source</th></tr></thead>
 <tbody>
-@for(JsonNode rule : broken)
-!{boolean isViolation = rule.path("severity").asText().equals("violation");}
+@for(InventoryPage.InventoryCheck rule : broken)
+!{boolean isViolation = rule.severity().equals("violation");}
 <tr>
-<th scope="row"><a href="${base}finding=${rule.path("rule").asText()}">${rule.path("rule").asText()}</a><span class="sub">${rule.path("description").asText()}</span></th>
+<th scope="row"><a href="${base}finding=${rule.rule()}">${rule.rule()}</a><span class="sub">${rule.description()}</span></th>
 <td data-label="Keys" class="num">${report.count(rule)}</td>
 <td data-label="Severity">@template.ui.badge(text = isViolation ? "Violation" : "Warning", tone = isViolation ? "bad" : "warn")</td>
-<td data-label="Allowed until">${rule.path("lastDay").asText("no date")}</td>
-<td class="wide-only">${rule.path("source").asText()}</td>
+<td data-label="Allowed until">${Objects.toString(rule.lastDay(), "no date")}</td>
+<td class="wide-only">${rule.source()}</td>
 </tr>
 @endfor
 </tbody>
@@ -56,15 +56,14 @@
 <th scope="col">Findings</th>
 </tr></thead>
 <tbody>
-@for(JsonNode key : list.rows())
-!{String label = key.path("label").asText().isEmpty() ? "Key " + key.path("key").asText() : key.path("label").asText();}
+@for(InventoryPage.InventoryKey key : list.rows())
 <tr>
-<th scope="row">@if(frame.may(Frame.Section.OBJECTS))<a href="/slots/${key.path("slot").asText()}/keys?search=${URLEncoder.encode(key.path("label").asText(), StandardCharsets.UTF_8)}">${label}</a>@else${label}@endif<span class="sub">Token ${key.path("token").asText()}</span></th>
-<td data-label="Algorithm">${key.has("keyType") ? key.path("algorithm").asText() : "needs a login"}</td>
-<td data-label="State">${key.path("state").asText()}</td>
-<td data-label="Age in days" class="num">${key.path("ageDays").asText("unknown")}</td>
-<td class="wide-only">@template.ui.time(frame = frame, at = key.path("lastUsedAt").asText())</td>
-<td data-label="Findings">@if(key.path("findings").isEmpty())${key.has("keyType") ? "none" : "not checked"}@endif@for(JsonNode finding : key.path("findings"))@template.ui.badge(text = finding.asText()) @endfor</td>
+<th scope="row">@if(frame.may(Frame.Section.OBJECTS))<a href="/slots/${key.slot()}/keys?search=${URLEncoder.encode(key.label(), StandardCharsets.UTF_8)}">${key.title()}</a>@else${key.title()}@endif<span class="sub">Token ${key.token()}</span></th>
+<td data-label="Algorithm">${key.keyType() != null ? key.algorithm() : "needs a login"}</td>
+<td data-label="State">${key.state()}</td>
+<td data-label="Age in days" class="num">${Objects.toString(key.ageDays(), "unknown")}</td>
+<td class="wide-only">@template.ui.time(frame = frame, at = Objects.toString(key.lastUsedAt(), ""))</td>
+<td data-label="Findings">@if(key.findings().isEmpty())${key.keyType() != null ? "none" : "not checked"}@endif@for(String finding : key.findings())@template.ui.badge(text = finding) @endfor</td>
 </tr>
 @endfor
 </tbody>

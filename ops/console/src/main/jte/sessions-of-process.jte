@@ -1,11 +1,12 @@
 @import com.fasterxml.jackson.databind.JsonNode
-@import io.craton.hsm.core.admin.AdminOperation
 @import io.craton.hsm.core.Printable
+@import io.craton.hsm.core.admin.AdminOperation
 @import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.page.Query
 @import java.util.Map
 @param Frame frame
 @param String slot
+@param String token
 @param String process
 @param JsonNode sessions
 @template.layout(frame = frame, actions = @`<a class="button quiet" href="${Query.with("/sessions", Map.of(), "slot", slot)}">All processes</a>`, content = @`
@@ -24,7 +25,7 @@
           <td data-label="Access">${session.path("readWrite").asBoolean() ? "read-write" : "read-only"}</td>
           <td class="do">
             @if(frame.may(AdminOperation.SESSION_CLOSE))
-              @template.ui.confirm(frame = frame, label = "Close", about = "session " + handle, action = "/slots/" + slot + "/sessions/" + handle + "/close", loss = "This destroys the session's objects and ends its running operations.", cli = "craton-admin session close --slot " + slot + " " + handle)
+              @template.ui.confirm(frame = frame, label = "Close", about = "session " + handle, action = "/slots/" + slot + "/sessions/" + handle + "/close", loss = "This destroys the session's objects and ends its running operations.", cli = "craton-admin session close" + token + " " + handle)
             @endif
           </td>
         </tr>

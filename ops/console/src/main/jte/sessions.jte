@@ -1,6 +1,6 @@
 @import com.fasterxml.jackson.databind.JsonNode
-@import io.craton.hsm.core.admin.AdminOperation
 @import io.craton.hsm.core.Printable
+@import io.craton.hsm.core.admin.AdminOperation
 @import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.page.Listing
@@ -10,6 +10,7 @@
 @param Frame frame
 @param List<String> tokens
 @param String slot
+@param String token
 @param boolean truncated
 @param Listing<JsonNode> processes
 @template.layout(frame = frame, lead = "The processes that have sessions with a token.", content = @`
@@ -33,7 +34,7 @@
           <td data-label="Process" class="wide-only">@template.ui.code(value = id, what = "process ID", shown = "…" + id.substring(Math.max(0, id.length() - 8)))</td>
           <td class="do">@template.ui.menu(about = name, content = @`
             @if(frame.may(AdminOperation.APPLICATION_EVICT))
-              @template.ui.confirm(frame = frame, label = "Evict", about = name, action = "/slots/" + slot + "/applications/" + id + "/evict", loss = "This closes " + (sessions == 1 ? "the session" : "all " + sessions + " sessions") + " of this process, destroys its session objects and logs it out. It can connect again unless you revoke the application.", cli = "craton-admin session evict --slot " + slot + " " + id)
+              @template.ui.confirm(frame = frame, label = "Evict", about = name, action = "/slots/" + slot + "/applications/" + id + "/evict", loss = "This closes " + (sessions == 1 ? "the session" : "all " + sessions + " sessions") + " of this process, destroys its session objects and logs it out. It can connect again unless you revoke the application.", cli = "craton-admin session evict" + token + " " + id)
             @endif
           `)</td>
         </tr>

@@ -58,7 +58,7 @@
       @template.ui.field(label = "Fingerprint", name = "fingerprint", required = true, hint = "Get it from the operator of the target, in another way than the public key.")
       @template.ui.field(label = "SO PIN", name = "soPin", type = "password", required = true)
     `)
-    @template.ui.confirm(frame = frame, label = "Initialise", about = about, action = path + "/initialise", loss = row.loss() + " The user PIN is removed.", type = row.name(), cli = "craton-admin token create --replace --slot " + row.slot() + " --label LABEL", fields = Map.of("label", row.name()), content = @`
+    @template.ui.confirm(frame = frame, label = "Initialise", about = about, action = path + "/initialise", loss = row.loss() + " The user PIN is removed.", type = row.name(), cli = row.cli("token create --replace") + " --label LABEL", fields = Map.of("label", row.name()), content = @`
       @template.ui.field(label = "SO PIN", name = "soPin", type = "password", required = true)
     `)
     @template.ui.confirm(frame = frame, label = "Initialise without SO PIN", about = "(" + about + ")", action = path + "/force-init", loss = row.loss() + " Both PINs are replaced.", type = row.name(), cli = row.cli("token force-init"), fields = serial, content = @`

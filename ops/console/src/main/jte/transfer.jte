@@ -1,5 +1,6 @@
 @import io.craton.hsm.core.admin.AdminOperation
 @import io.craton.hsm.ops.api.key.Transfers
+@import io.craton.hsm.ops.console.page.CommandLines
 @import io.craton.hsm.ops.console.page.Frame
 @import java.util.List
 @param Frame frame
@@ -7,14 +8,15 @@
 @param boolean loggedIn
 @param Transfers.TransportKeyList found
 !{int shown = 6;}
-@template.layout(frame = frame, lead = "The target generates a transport key, the security officer of the source trusts it, and the source wraps keys for it.", actions = @`
+!{String token = CommandLines.token(found.token(), slot);}
+@template.layout(frame = frame, lead = "Token " + found.token() + ". The target generates a transport key, the security officer of the source trusts it, and the source wraps keys for it.", actions = @`
   <a class="button quiet" href="/slots/${slot}/keys">All keys</a>
   @if(loggedIn && frame.may(AdminOperation.TRANSFER_PREPARE))
-    @template.ui.dialog(frame = frame, label = "Generate transport key", submit = "Generate", action = "/slots/" + slot + "/transfer/prepare", style = found.own().isEmpty() ? "primary" : "quiet", cli = "craton-admin transfer prepare --slot " + slot, content = @`
+    @template.ui.dialog(frame = frame, label = "Generate transport key", submit = "Generate", action = "/slots/" + slot + "/transfer/prepare", style = found.own().isEmpty() ? "primary" : "quiet", cli = "craton-admin transfer prepare" + token, content = @`
       @template.ui.field(label = "Label", name = "label", value = "transport", required = true)
     `)
     @if(!found.own().isEmpty())
-      @template.ui.dialog(frame = frame, label = "Import transfer file", submit = "Import", action = "/slots/" + slot + "/transfer/import", style = "primary", cli = "craton-admin transfer import --slot " + slot + " FILE", content = @`
+      @template.ui.dialog(frame = frame, label = "Import transfer file", submit = "Import", action = "/slots/" + slot + "/transfer/import", style = "primary", cli = "craton-admin transfer import" + token + " FILE", content = @`
         @template.ui.field(label = "Transfer file", name = "transfer", type = "pem", required = true, placeholder = "-----BEGIN CRATON KEY TRANSFER-----")
         @template.ui.field(label = "CA of the source (optional)", name = "authority", type = "pem", hint = "The CA of its attestation key. Without it, the sender is not verified.")
         @template.ui.check(label = "Make the key non-extractable", name = "extractable", value = "false")

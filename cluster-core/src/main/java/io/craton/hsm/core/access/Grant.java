@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntFunction;
 
 /**
  * Permits operations on the token objects of some slots. Grants with the same meaning are equal.
@@ -16,6 +17,8 @@ import java.util.Set;
  */
 public record Grant(SlotSet slots, List<KeyCondition> keys, Set<Right> rights) {
     public static final int MAX_CONDITIONS = 8;
+
+    private static final int MAX_NAMED_TOKENS = 8;
 
     public Grant {
         if (slots.isEmpty() || rights.isEmpty()) {
@@ -53,9 +56,20 @@ public record Grant(SlotSet slots, List<KeyCondition> keys, Set<Right> rights) {
         return GrantText.format(this);
     }
 
-    /** For example {@code Use keys with label "web" in slot 0}. */
-    public String describe() {
-        return GrantText.describe(this);
+    /**
+     * For example {@code Use keys with label "web" in token "payments" (slot 0)}.
+     *
+     * @param tokens names the token in a slot; it is asked for the {@link #namedSlots} only
+     */
+    public String describe(IntFunction<String> tokens) {
+        return GrantText.describe(this, tokens);
+    }
+
+    /** The slots whose tokens the description names. Further slots are only listed, which bounds its length. */
+    public List<Integer> namedSlots() {
+        return slots.isAll()
+                ? List.of()
+                : slots.numbers().stream().limit(MAX_NAMED_TOKENS).toList();
     }
 
     public boolean covers(SlotId slot) {

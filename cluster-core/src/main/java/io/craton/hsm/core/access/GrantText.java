@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -58,7 +59,7 @@ final class GrantText {
         return "slot=" + slots + " " + keys + " allow=" + String.join(",", Right.words(grant.rights()));
     }
 
-    static String describe(Grant grant) {
+    static String describe(Grant grant, IntFunction<String> tokens) {
         List<String> verbs = Right.words(grant.rights()).stream()
                 .filter(word -> !word.equals(Right.SO.text()))
                 .map(word -> VERBS.getOrDefault(word, word))
@@ -72,10 +73,19 @@ final class GrantText {
         if (grant.rights().contains(Right.SO)) {
             parts.add("act as security officer");
         }
-        List<String> slots = slotNumbers(grant);
-        String where = grant.slots().isAll() ? "all slots" : (slots.size() == 1 ? "slot " : "slots ") + listed(slots);
+        String where = grant.slots().isAll() ? "all tokens" : tokens(grant, tokens);
         String words = String.join(" and ", parts) + " in " + where;
         return Character.toUpperCase(words.charAt(0)) + words.substring(1);
+    }
+
+    private static String tokens(Grant grant, IntFunction<String> names) {
+        List<String> tokens =
+                new ArrayList<>(grant.namedSlots().stream().map(names::apply).toList());
+        List<String> others = slotNumbers(grant).stream().skip(tokens.size()).toList();
+        if (!others.isEmpty()) {
+            tokens.add((others.size() == 1 ? "the token in slot " : "the tokens in slots ") + listed(others));
+        }
+        return listed(tokens);
     }
 
     private static Map<String, String> fields(String text) {

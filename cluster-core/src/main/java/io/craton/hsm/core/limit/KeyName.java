@@ -1,6 +1,7 @@
 package io.craton.hsm.core.limit;
 
 import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.id.ObjectHandle;
 
 /**
@@ -20,7 +21,7 @@ public record KeyName(ObjectHandle handle, String label, boolean isPrivate) {
         if (label.isEmpty()) {
             return (isPrivate ? "a private key " : "an unnamed key ") + number;
         }
-        return "key \"" + Printable.of(label) + "\" " + number;
+        return "key " + Wording.quote(label) + " " + number;
     }
 
     /** For logs and replicated state: the same without a private label. */

@@ -1,7 +1,7 @@
 package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.OwnerId;
@@ -109,9 +109,7 @@ public record TokenState(
 
     /** Names the token in a log message, for example {@code token "payments" (slot 1)}. */
     public String name() {
-        return identity()
-                .map(it -> "token \"" + Printable.of(it.label().strip()) + "\" (slot " + slot.value() + ")")
-                .orElseGet(() -> "slot " + slot.value());
+        return Wording.token(identity().map(Identity::label).orElse(""), slot.value());
     }
 
     public Optional<StoredObject> object(ObjectHandle handle) {

@@ -30,23 +30,24 @@ class GrantTest {
     /** The second column is persisted, so existing lines never change. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            slot=0 label=web | slot=0 label=web allow=use | Use keys with label "web" in slot 0
-            allow=create,use label=web-* slot=2,0 | slot=0,2 label=web-* allow=use,create | Use and create keys with label starting with "web-" in slots 0 and 2
-            slot=255 label="a ""b"" ü=" | slot=255 label="a ""b"" ü=" allow=use | Use keys with label "a "b" ü=" in slot 255
-            slot=1 id=0A1B* allow=destroy | slot=1 id=0a1b* allow=destroy | Destroy keys with ID starting with 0a1b in slot 1
-            slot=1 sign=true key-type=ec class=private-key | slot=1 class=private-key key-type=ec sign=true allow=use | Use keys with class private-key, key type ec and sign true in slot 1
-            slot=1 modulus-bits=2048 | slot=1 modulus-bits=2048 allow=use | Use keys with modulus bits 2048 in slot 1
-            slot=1 label=a allow=lifecycle,export,sign | slot=1 label=a allow=sign,export,lifecycle | Sign with, export and manage the lifecycle of keys with label "a" in slot 1
-            slot=1 keys=all allow=encrypt,decrypt,sign,verify,derive,wrap,unwrap | slot=1 keys=all allow=use | Use all keys in slot 1
-            slot=1 keys=all allow=so | slot=1 keys=all allow=so | Act as security officer in slot 1
-            slot=all keys=all allow=so,destroy,create,use | slot=all keys=all allow=use,create,destroy,so | Use, create and destroy all keys and act as security officer in all slots
+            slot=0 label=web | slot=0 label=web allow=use | Use keys with label "web" in T0
+            allow=create,use label=web-* slot=2,0 | slot=0,2 label=web-* allow=use,create | Use and create keys with label starting with "web-" in T0 and T2
+            slot=255 label="a ""b"" ü=" | slot=255 label="a ""b"" ü=" allow=use | Use keys with label "a "b" ü=" in T255
+            slot=1 id=0A1B* allow=destroy | slot=1 id=0a1b* allow=destroy | Destroy keys with ID starting with 0a1b in T1
+            slot=1 sign=true key-type=ec class=private-key | slot=1 class=private-key key-type=ec sign=true allow=use | Use keys with class private-key, key type ec and sign true in T1
+            slot=1 modulus-bits=2048 | slot=1 modulus-bits=2048 allow=use | Use keys with modulus bits 2048 in T1
+            slot=1 label=a allow=lifecycle,export,sign | slot=1 label=a allow=sign,export,lifecycle | Sign with, export and manage the lifecycle of keys with label "a" in T1
+            slot=1 keys=all allow=encrypt,decrypt,sign,verify,derive,wrap,unwrap | slot=1 keys=all allow=use | Use all keys in T1
+            slot=1 keys=all allow=so | slot=1 keys=all allow=so | Act as security officer in T1
+            slot=all keys=all allow=so,destroy,create,use | slot=all keys=all allow=use,create,destroy,so | Use, create and destroy all keys and act as security officer in all tokens
+            slot=0,1,2,3,4,5,6,7,8,9 keys=all | slot=0,1,2,3,4,5,6,7,8,9 keys=all allow=use | Use all keys in T0, T1, T2, T3, T4, T5, T6, T7 and the tokens in slots 8 and 9
             """)
     void hasOneTextAndADescription(String entered, String text, String words) {
         Grant grant = Grant.parse(entered);
 
         assertThat(grant.text()).isEqualTo(text);
         assertThat(Grant.parse(text)).isEqualTo(grant);
-        assertThat(grant.describe()).isEqualTo(words);
+        assertThat(grant.describe(slot -> "T" + slot)).isEqualTo(words);
     }
 
     @ParameterizedTest

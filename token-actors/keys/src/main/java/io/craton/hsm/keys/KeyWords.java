@@ -3,6 +3,7 @@ package io.craton.hsm.keys;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -21,12 +22,7 @@ public final class KeyWords {
         String noun = main.is(ObjectClass.CERTIFICATE)
                 ? "the certificate "
                 : main.isKey() || version.isLocked() ? "the key " : "the object ";
-        if (!version.label().isEmpty()) {
-            return noun + quote(Printable.shortened(version.label()));
-        }
-        return version.id().isEmpty()
-                ? noun + "with handle " + handle(version.handle())
-                : noun + "with ID " + Printable.shortened(version.id().toHex());
+        return noun + Wording.key(version.label(), version.id().toHex(), handle(version.handle()), version.isLocked());
     }
 
     /** For a change that covers only the selected version: a sentence after a space, or empty. */

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.monitor;
 
 import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.limit.KeyName;
 import io.craton.hsm.ops.alerts.Alert;
@@ -41,7 +42,7 @@ record Finding(AlertKind kind, String subject, String detail, boolean isLocal, S
 
     /** For example {@code token "payments" (slot 1)}. */
     static String token(String label, SlotId slot) {
-        return label.isBlank() ? "slot " + slot.value() : "token \"" + label.strip() + "\" (slot " + slot.value() + ")";
+        return Wording.token(label, slot.value());
     }
 
     static Finding local(AlertKind kind, String subject, String detail) {

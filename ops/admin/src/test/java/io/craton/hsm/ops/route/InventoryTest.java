@@ -2,12 +2,15 @@ package io.craton.hsm.ops.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.mechanism.Mechanism;
-import io.craton.hsm.formats.inventory.Cbom;
-import io.craton.hsm.formats.inventory.InventoryReport;
+import io.craton.hsm.ops.api.inventory.Cbom;
+import io.craton.hsm.ops.api.inventory.InventoryPage;
+import io.craton.hsm.ops.api.inventory.InventoryPage.InventoryKey;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.assertj.core.groups.Tuple;
 import org.junit.jupiter.api.AfterEach;
@@ -27,14 +30,10 @@ class InventoryTest {
         keys.generate("aes", "secret");
         keys.generate("ed25519", "edwards");
 
-        InventoryReport report = report(Map.of("limit", "1"));
+        InventoryPage report = report(Map.of("limit", "1"));
 
         assertThat(report.keys())
-                .extracting(
-                        key -> key.path("label").asText(),
-                        key -> key.path("kind").asText(),
-                        key -> key.path("algorithm").asText(),
-                        key -> key.path("uses").asInt())
+                .extracting(InventoryKey::label, InventoryKey::kind, InventoryKey::algorithm, key -> (int) key.uses())
                 .containsExactly(
                         Tuple.tuple("pair", "key-pair", "EC P-256", 2),
                         Tuple.tuple("secret", "secret-key", "AES 256", 0),
@@ -47,9 +46,14 @@ class InventoryTest {
         keys.generate("aes", "hidden");
         keys.logOut();
 
-        InventoryReport report = report(Map.of());
+        InventoryPage report = report(Map.of());
 
-        assertThat(report.document().toString()).doesNotContain("hidden").contains("\"kind\":\"locked\"", "createdAt");
+        assertThat(report.toString()).doesNotContain("hidden");
+        assertThat(report.keys()).singleElement().satisfies(key -> {
+            assertThat(key.kind()).isEqualTo("locked");
+            assertThat(key.createdAt()).isNotNull();
+            assertThat(key.title()).isEqualTo("Key with handle " + key.key() + " (log in to see its name)");
+        });
         assertThat(report.gaps())
                 .containsExactly(
                         "No application is logged in to token \"demo\" (slot 0), so 1 private or secret key was not checked.");
@@ -64,8 +68,8 @@ class InventoryTest {
         keys.token().clockOffset(Duration.ofDays(100));
 
         assertThat(report(Map.of("maxAgeDays", "99")).keys())
-                .extracting(key -> key.path("findings").toString())
-                .containsExactly("[]", "[\"old-key\",\"unused-key\"]");
+                .extracting(InventoryKey::findings)
+                .containsExactly(List.of(), List.of("old-key", "unused-key"));
         assertThat(report(Map.of("policies", "age,cnsa-2")).hasFinding("warning"))
                 .isFalse();
     }
@@ -78,14 +82,18 @@ class InventoryTest {
                 .contains("cursor");
     }
 
-    private InventoryReport report(Map<String, String> query) {
-        InventoryReport report =
-                new InventoryReport(KeyFixture.done(keys.call(AdminOperation.KEY_INVENTORY, "", query)));
-        while (report.next().isPresent()) {
+    private InventoryPage report(Map<String, String> query) {
+        InventoryPage report = page(query);
+        while (report.next() != null) {
             Map<String, String> next = new HashMap<>(query);
-            next.put("cursor", report.next().get());
-            report.add(KeyFixture.done(keys.call(AdminOperation.KEY_INVENTORY, "", next)));
+            next.put("cursor", report.next());
+            report = report.plus(page(next));
         }
         return report;
+    }
+
+    private InventoryPage page(Map<String, String> query) {
+        return new ObjectMapper()
+                .convertValue(KeyFixture.done(keys.call(AdminOperation.KEY_INVENTORY, "", query)), InventoryPage.class);
     }
 }

@@ -140,6 +140,13 @@ class KeyUsageSearchTest {
                         .uses())
                 .extracting(UseCount::succeeded)
                 .containsExactly(1L);
+        assertThat(report(new KeyQuery(null, "payments", null, "16", any.since(), any.until()))
+                        .uses())
+                .extracting(UseCount::succeeded)
+                .containsExactly(1L);
+        assertThat(report(new KeyQuery(null, "other", null, "16", any.since(), any.until()))
+                        .uses())
+                .isEmpty();
         assertThat(report(new KeyQuery("release", "other", null, null, any.since(), any.until()))
                         .uses())
                 .isEmpty();

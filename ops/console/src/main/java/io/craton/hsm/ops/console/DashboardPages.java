@@ -3,7 +3,9 @@ package io.craton.hsm.ops.console;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.inventory.InventoryApi;
 import io.craton.hsm.ops.console.page.Area;
+import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
 import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Frame.Section;
@@ -59,7 +61,9 @@ public final class DashboardPages implements Area {
                         traffic,
                         Map.of(
                                 "usage",
-                                read(request, AdminOperation.USAGE_SHOW, BUSIEST),
+                                api.get(request.caller(), InventoryApi.BUSIEST.operation(), Map.of(), BUSIEST)
+                                        .answer()
+                                        .map(answer -> Change.read(InventoryApi.BUSIEST, answer)),
                                 "slots",
                                 read(request, AdminOperation.TOKEN_LIST, Map.of()))));
     }

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.console.page.Area;
@@ -69,8 +70,12 @@ final class SessionPages implements Area {
                         frame,
                         found -> writer.page(
                                 "sessions.jte",
-                                frame,
+                                frame.titled(
+                                        "Sessions",
+                                        "craton-admin session applications" + CommandLines.token(slots, slot)),
                                 Map.of(
+                                        "token",
+                                        CommandLines.token(slots, slot),
                                         "tokens",
                                         tabs(slots),
                                         "slot",
@@ -101,7 +106,11 @@ final class SessionPages implements Area {
     }
 
     private Page ofProcess(SignedInRequest request, PageRequest parameters, String slot, String process) {
-        String command = CommandLines.sessions(slot) + " --application " + CommandLines.quoted(process);
+        JsonNode tokens = api.get(request.caller(), AdminOperation.TOKEN_LIST, Map.of(), Map.of())
+                .answer()
+                .orElse(MissingNode.getInstance());
+        String token = CommandLines.token(tokens, slot);
+        String command = "craton-admin session list" + token + " --application " + CommandLines.quoted(process);
         Frame frame = writer.frame(request, Section.SESSIONS, "Sessions of a process", command);
         Map<String, String> query = new HashMap<>(Map.of("application", process, "limit", Integer.toString(ROWS)));
         parameters.queryParam("cursor").ifPresent(cursor -> query.put("cursor", cursor));
@@ -111,6 +120,6 @@ final class SessionPages implements Area {
                 sessions -> writer.page(
                         "sessions-of-process.jte",
                         frame,
-                        Map.of("slot", slot, "process", process, "sessions", sessions)));
+                        Map.of("slot", slot, "token", token, "process", process, "sessions", sessions)));
     }
 }

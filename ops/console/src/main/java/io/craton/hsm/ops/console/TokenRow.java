@@ -109,7 +109,7 @@ public record TokenRow(JsonNode view) {
 
     /** A command for this token. */
     public String cli(String command) {
-        return "craton-admin " + command + " --slot " + slot();
+        return "craton-admin " + command + CommandLines.token(label(), slot());
     }
 
     public static String nextAttempt(JsonNode owner) {

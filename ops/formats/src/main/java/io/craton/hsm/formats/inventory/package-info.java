@@ -1,4 +1,4 @@
-/** Turns the key inventory of the API into reports, for the command line and the console alike. */
+/** The rules of the key inventory, and the strength of keys. */
 @NullMarked
 package io.craton.hsm.formats.inventory;
 

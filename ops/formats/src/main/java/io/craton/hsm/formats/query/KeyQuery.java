@@ -6,7 +6,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects keys and a period. A key is selected by its label, or by its slot and handle.
+ * Selects keys and a period. A key is selected by its label, or by its token or slot and its handle.
  *
  * @param token a label that the key's token had when a record was written
  * @param handle if set, the label is ignored
@@ -22,8 +22,10 @@ public record KeyQuery(
         Instant until) {
     /** @throws IllegalArgumentException with a sentence for the user */
     public KeyQuery {
-        if (handle == null ? label == null || label.isEmpty() : slot == null || !handle.matches("\\d{1,20}")) {
-            throw new IllegalArgumentException("Specify the label of the key, or its slot and handle.");
+        if (handle == null
+                ? label == null || label.isEmpty()
+                : (slot == null && token == null) || !handle.matches("\\d{1,20}")) {
+            throw new IllegalArgumentException("Specify the label of the key, or its token and handle.");
         }
         if (!since.isBefore(until)) {
             throw new IllegalArgumentException("The period must start before it ends.");
@@ -42,7 +44,8 @@ public record KeyQuery(
             return false;
         }
         if (handle != null) {
-            return handle.equals(object.handle());
+            return handle.equals(object.handle())
+                    && (slot != null || record.token().equals(token));
         }
         return (token == null || token.equals(record.token()))
                 && (object.label().equals(label) || record.newLabel().equals(label));

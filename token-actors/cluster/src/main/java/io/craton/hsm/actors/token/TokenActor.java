@@ -238,8 +238,8 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
         limits.begin(state);
         context.getLog()
                 .info(
-                        "leading slot {} in term {}: {} objects, {} applications, recovered in {} ms, {} ms after the election",
-                        slot.value(),
+                        "leading {} in term {}: {} objects, {} applications, recovered in {} ms, {} ms after the election",
+                        state.name(),
                         term,
                         state.objects().size(),
                         state.applications().size(),

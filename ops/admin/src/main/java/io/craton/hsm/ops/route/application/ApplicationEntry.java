@@ -6,6 +6,7 @@ import io.craton.hsm.core.access.Rates;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.ResourceLimits;
+import io.craton.hsm.ops.route.NodeAccess;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,12 +44,13 @@ public record ApplicationEntry(
     public record Limits(
             int signaturesPerSecond, int operationsPerSecond, int connections, int sessions, int requestMegabytes) {}
 
-    static ApplicationEntry of(RegisteredApplication application) {
-        return of(application, application.policy().grants());
+    static ApplicationEntry of(RegisteredApplication application, NodeAccess node) {
+        List<Grant> grants = application.policy().grants();
+        return of(application, grants, GrantedTokens.read(node, grants));
     }
 
     /** Shows only these grants. */
-    static ApplicationEntry of(RegisteredApplication application, List<Grant> grants) {
+    static ApplicationEntry of(RegisteredApplication application, List<Grant> grants, GrantedTokens tokens) {
         Rates rates = application.policy().rates();
         ResourceLimits limits = application.limits();
         long changedMillis = application.changed().atMillis();
@@ -60,7 +62,9 @@ public record ApplicationEntry(
                 application.isWildcard(),
                 rules(application.credentials()),
                 rules(application.blocked()),
-                grants.stream().map(it -> new Rule(it.text(), it.describe())).toList(),
+                grants.stream()
+                        .map(it -> new Rule(it.text(), tokens.describe(it)))
+                        .toList(),
                 new Limits(
                         rates.signaturesPerSecond(),
                         rates.operationsPerSecond(),

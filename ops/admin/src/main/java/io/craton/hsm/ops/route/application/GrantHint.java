@@ -1,120 +1,82 @@
 package io.craton.hsm.ops.route.application;
 
+import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.view.TokenDescription;
+import io.craton.hsm.actors.view.TokenSlots;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Grant;
-import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.hsm.FoundObjects;
-import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.HsmService;
-import io.craton.hsm.core.hsm.TokenView;
-import io.craton.hsm.core.id.ObjectHandle;
-import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.Template;
+import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
 import java.time.Duration;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Tells the operator that a new grant matches no key, which is often a typing error. It has no PIN, so it sees public
- * objects only. There is no hint if the tokens do not answer in time.
+ * Tells the operator that a new grant matches no key, which is often a typing error. It has no PIN, so it sees private
+ * objects only in a token that is unattended or has a login. There is no hint if a token does not answer in time, or has
+ * more keys than can be listed.
  */
 final class GrantHint {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    /** With more candidates in one token, there is no hint. */
-    private static final int MAX_CANDIDATES = 256;
-
-    /** What a token shows. The last of these that any token shows decides. */
-    private enum Match {
-        NONE,
-        NO_PUBLIC_OBJECT,
-        POSSIBLE
-    }
-
-    private final NodeAccess node;
-    private final HsmService hsm;
-    private final ApiCall<?> call;
-    private final Grant grant;
-    private OperatorApplication operator;
-    private final long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
-
-    private GrantHint(NodeAccess node, HsmService hsm, ApiCall<?> call, Grant grant) {
-        this.node = node;
-        this.hsm = hsm;
-        this.call = call;
-        this.grant = grant;
-        this.operator = new OperatorApplication(hsm, call.caller().id());
-    }
+    private GrantHint() {}
 
     /** Blocks for a few seconds at most. A grant on all keys gets no hint. */
     static Optional<String> of(NodeAccess node, ApiCall<?> call, Grant grant) {
-        return node.hsm().filter(_ -> !grant.keys().isEmpty()).flatMap(hsm -> switch (new GrantHint(
-                        node, hsm, call, grant)
-                .match()) {
-            case NONE -> Optional.of("No key matches this grant yet. Check its token, label and ID.");
-            case NO_PUBLIC_OBJECT ->
-                Optional.of("No public key or certificate matches this grant, and private and secret keys cannot be"
-                        + " checked without the PIN. Compare its label and ID with the list of keys.");
-            case POSSIBLE -> Optional.empty();
-        });
+        ApiCall<?> brief = call.withDeadline(System.nanoTime() + TIMEOUT.toNanos());
+        try {
+            return node.admin().filter(_ -> !grant.keys().isEmpty()).flatMap(admin -> of(node, admin, brief, grant));
+        } catch (Refusal unanswered) {
+            // The grant is in effect, so its reply must not be a failure.
+            return Optional.empty();
+        }
     }
 
-    private Match match() {
-        if (!(ask(new HsmRequest.ListTokens(grant.slots()))
-                instanceof Outcome.Done<List<TokenView>>(List<TokenView> tokens))) {
-            return Match.POSSIBLE;
-        }
-        Match all = Match.NONE;
-        for (TokenView token : tokens) {
-            if (token.initialized() && all != Match.POSSIBLE) {
-                all = Collections.max(List.of(all, match(token.slot())));
+    private static Optional<String> of(NodeAccess node, AdminService admin, ApiCall<?> call, Grant grant) {
+        TokenSlots slots = admin.tokenSlots(call.deadlineNanos());
+        List<String> sealed = new ArrayList<>();
+        for (SlotId slot : slots.all().stream().filter(grant::covers).toList()) {
+            TokenDescription token = Refusal.valueOf(admin.token(slot, call.deadlineNanos()));
+            KeyService.Listing listing =
+                    OperatorApplication.keys(node, call, slot).list("");
+            List<Attributes> objects =
+                    listing.keys().stream().flatMap(GrantHint::objects).toList();
+            if (!listing.isComplete() || objects.stream().anyMatch(object -> grant.selects(slot, object))) {
+                return Optional.empty();
+            }
+            if (token.privateObjects() > 0 && objects.stream().noneMatch(it -> it.flag(AttributeType.PRIVATE))) {
+                sealed.add(Wording.token(token.view().label(), slot.value()));
             }
         }
-        return all;
-    }
-
-    private Match match(SlotId slot) {
-        if (!(node.admin().map(admin -> admin.token(slot, deadlineNanos)).orElse(null)
-                instanceof Outcome.Done<TokenDescription>(TokenDescription token))) {
-            return Match.POSSIBLE;
+        if (!slots.isComplete()
+                && !grant.slots().numbers().stream().map(SlotId::new).allMatch(slots.all()::contains)) {
+            return Optional.empty();
         }
-        if (token.objects() > token.privateObjects() && mayMatchPublicObject(slot)) {
-            return Match.POSSIBLE;
-        }
-        return token.privateObjects() > 0 ? Match.NO_PUBLIC_OBJECT : Match.NONE;
+        return Optional.of(
+                sealed.isEmpty()
+                        ? "No key matches this grant yet. Check its token, label and ID."
+                        : "No key that is visible without the PIN matches this grant. The private and secret keys of "
+                                + sealed.getFirst() + (sealed.size() > 1 ? " and others" : "")
+                                + " were not checked, because nobody is logged in.");
     }
 
-    private boolean mayMatchPublicObject(SlotId slot) {
-        Attributes.Builder wanted = Attributes.builder().put(AttributeType.TOKEN, true);
-        grant.keys().stream().filter(it -> !it.isPrefix()).forEach(it -> wanted.put(it.type(), it.value()));
-        try {
-            return !ask(new HsmRequest.OpenSession(slot, true))
-                    .flatMap(session -> ask(new HsmRequest.FindObjects(
-                                    session, Template.of(wanted.build()), FoundObjects.START, MAX_CANDIDATES))
-                            .map(found -> !found.isLast()
-                                    || found.handles().stream().anyMatch(object -> mayMatch(session, object))))
-                    .equals(Outcome.done(false));
-        } finally {
-            operator.leave(node, slot, call.deadlineNanos());
-            // Leaving ends the application.
-            operator = new OperatorApplication(hsm, call.caller().id());
-        }
-    }
-
-    private boolean mayMatch(SessionHandle session, ObjectHandle object) {
-        return !ask(new HsmRequest.GetPublicAttributes(session, object))
-                .map(attributes -> grant.selects(session.slot(), attributes))
-                .equals(Outcome.done(false));
-    }
-
-    private <R> Outcome<R> ask(HsmRequest<R> request) {
-        return hsm.ask(operator.next(call.principal(), deadlineNanos), request);
+    /** The other parts of a version that is not current are listed with their class only. */
+    private static Stream<Attributes> objects(Key key) {
+        return key.versions().stream()
+                .flatMap(version -> version.parts().stream()
+                        .map(part -> version.stage() == Key.Stage.CURRENT
+                                ? part.attributes()
+                                : version.main().attributes().toBuilder()
+                                        .putAll(part.attributes())
+                                        .build()));
     }
 }

@@ -150,13 +150,18 @@ public final class RegistryResource {
         Attributes key = parsed(() -> known(filter));
         return serve(service -> {
             ApplicationRegistry registry = service.read();
+            GrantedTokens tokens = GrantedTokens.read(
+                    access,
+                    registry.applications().stream()
+                            .flatMap(it -> it.policy().grants().stream())
+                            .toList());
             List<ApplicationEntry> entries = new ArrayList<>();
             for (RegisteredApplication application : registry.applications()) {
                 List<Grant> grants = application.policy().grants().stream()
                         .filter(grant -> mayCover(grant, filter.slot(), key))
                         .toList();
                 if (!grants.isEmpty() || filter.equals(new KeyFilter(null, null, null))) {
-                    entries.add(ApplicationEntry.of(application, grants));
+                    entries.add(ApplicationEntry.of(application, grants, tokens));
                 }
             }
             entries.sort(Comparator.comparing(ApplicationEntry::name));
@@ -190,7 +195,7 @@ public final class RegistryResource {
     private ApplicationEntry show(String name) {
         return serve(service -> service.read()
                 .find(name)
-                .map(ApplicationEntry::of)
+                .map(it -> ApplicationEntry.of(it, access))
                 .orElseThrow(() -> Parameters.noSuch("application")));
     }
 
@@ -245,16 +250,16 @@ public final class RegistryResource {
                         request,
                         ApplicationChanged.class,
                         call -> execute(parsed(() -> command.apply(call)), call))
-                .describedBy(call -> describe(parsed(() -> command.apply(call))));
+                .describedBy(call -> describe(parsed(() -> command.apply(call)), call));
     }
 
-    private ChangeSummary describe(ApplicationCommand command) {
+    private ChangeSummary describe(ApplicationCommand command, ApiCall<?> call) {
         return serve(service -> {
             ApplicationRegistry registry = service.read();
             if (ApplicationService.check(registry, command) instanceof Decision.Refused refusal) {
                 throw refused(refusal);
             }
-            return RegistryWords.of(registry, command);
+            return RegistryWords.of(access, registry, command, call.deadlineNanos());
         });
     }
 
@@ -270,7 +275,7 @@ public final class RegistryResource {
                         .map(it -> evict(it, call))
                         .orElse(null);
                 yield new ApplicationChanged(
-                        application.map(ApplicationEntry::of).orElse(null),
+                        application.map(it -> ApplicationEntry.of(it, access)).orElse(null),
                         unconfirmed,
                         sessionsClosed,
                         words(unconfirmed, sessionsClosed) + hint(command, call));

@@ -8,8 +8,11 @@ import io.craton.hsm.core.application.ApplicationCommand.Settings;
 import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.ops.route.ChangeSummary;
+import io.craton.hsm.ops.route.NodeAccess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,13 +21,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Describes a change of an application for its approvers. An approval that gives access is tied to who gets it and to
- * what: it does not apply to a later application of the same name.
+ * what: it does not apply to a later application of the same name, or to a later token in the same slot.
  */
 final class RegistryWords {
     private RegistryWords() {}
 
     /** @param command one that {@code registry} accepts */
-    static ChangeSummary of(ApplicationRegistry registry, ApplicationCommand command) {
+    static ChangeSummary of(
+            NodeAccess node, ApplicationRegistry registry, ApplicationCommand command, long deadlineNanos) {
         return switch (command) {
             case ApplicationCommand.Create(String name, Settings settings) ->
                 ChangeSummary.of("Create application " + quote(name) + " without access: " + changes(settings));
@@ -34,14 +38,17 @@ final class RegistryWords {
                                 .map(Grant::text)
                                 .toList());
             case ApplicationCommand.AddGrant(String name, Grant grant) ->
+                grant(registry, name, grant, GrantedTokens.read(node, List.of(grant), deadlineNanos));
+            // Taking access away must not depend on the token's answer.
+            case ApplicationCommand.RemoveGrant(String name, Grant grant) ->
                 about(
                                 registry,
                                 name,
-                                "Grant application " + quote(name) + " (" + holders(find(registry, name)) + "): "
-                                        + grant.describe())
-                        .basedOn(find(registry, name).credentials());
-            case ApplicationCommand.RemoveGrant(String name, Grant grant) ->
-                about(registry, name, "Remove a grant from application " + quote(name) + ": " + grant.describe());
+                                "Remove a grant from application " + quote(name) + ": "
+                                        + GrantedTokens.read(node, List.of(grant))
+                                                .describe(grant))
+                        .basedOn(List.of(name, grant.text()))
+                        .decidedByBasis();
             case ApplicationCommand.Revoke(String name) ->
                 about(
                         registry,
@@ -55,6 +62,22 @@ final class RegistryWords {
             case ApplicationCommand.WithdrawSlot(SlotId slot) ->
                 ChangeSummary.of("Remove slot " + slot.value() + " from all grants");
         };
+    }
+
+    private static ChangeSummary grant(ApplicationRegistry registry, String name, Grant grant, GrantedTokens tokens) {
+        List<String> serials = tokens.serials(grant)
+                .orElseThrow(
+                        () -> new Refusal(
+                                ProblemKind.UNAVAILABLE,
+                                "A token of this grant does not answer, so approvers cannot see what it gives access to. Try again."));
+        RegisteredApplication application = find(registry, name);
+        return about(
+                        registry,
+                        name,
+                        "Grant application " + quote(name) + " (" + holders(application) + "): "
+                                + tokens.describe(grant))
+                .basedOn(application.credentials())
+                .basedOn(serials);
     }
 
     private static ChangeSummary about(ApplicationRegistry registry, String name, String words) {

@@ -1,17 +1,15 @@
 package io.craton.hsm.ops.route.key;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.formats.statement.AttestationKeys;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.attest.AttestationService;
 import io.craton.hsm.keys.certificate.CertificateText;
-import io.craton.hsm.ops.api.Digested;
-import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.key.AttestationApi;
+import io.craton.hsm.ops.api.key.AttestationApi.Active;
+import io.craton.hsm.ops.api.key.AttestationApi.CertifyRequest;
+import io.craton.hsm.ops.api.key.AttestationApi.Status;
 import io.craton.hsm.ops.api.key.Certificates;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
@@ -25,38 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows, certifies and replaces the cluster's attestation key. */
 public final class AttestationKeyResource {
-    /** @param subject a distinguished name; default: {@code CN=CLUSTER attestation} */
-    record CsrRequest(@Nullable String subject) implements OnRecord {}
-
-    /**
-     * Has either a chain, or asks for a self-signed certificate.
-     *
-     * @param chain PEM: the certificate of the attestation key, followed by its CAs up to the root
-     */
-    record CertifyRequest(
-            @Digested @Nullable String chain, @Nullable Boolean selfSigned) implements OnRecord {}
-
-    /**
-     * @param active the key that signs statements; absent until one is certified
-     * @param pending the fingerprint of the key that waits for its certificate, if any
-     */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Status(@Nullable Active active, @Nullable String pending) {}
-
-    /**
-     * @param fingerprint the SHA-256 of the public key
-     * @param expires when the first certificate of the chain expires, in ISO 8601
-     * @param root PEM of the certificate that verifiers trust
-     */
-    record Active(
-            String fingerprint,
-            String subject,
-            String issuer,
-            String expires,
-            boolean expired,
-            String chain,
-            String root) {}
-
     private final NodeAccess node;
 
     AttestationKeyResource(NodeAccess node) {
@@ -65,18 +31,10 @@ public final class AttestationKeyResource {
 
     List<Route<?, ?>> routes() {
         return List.of(
-                Route.of(
-                        new Endpoint<>(AdminOperation.ATTESTATION_KEY_SHOW, Nothing.class, Status.class),
-                        _ -> status(service(node))),
-                Route.of(
-                                new Endpoint<>(
-                                        AdminOperation.ATTESTATION_KEY_CSR, CsrRequest.class, Certificates.Csr.class),
-                                call -> csr(call.request().subject()))
+                Route.of(AttestationApi.SHOW, _ -> status(service(node))),
+                Route.of(AttestationApi.CSR, call -> csr(call.request().subject()))
                         .describedAs(_ -> "Sign a certificate request for the next attestation key"),
-                Route.of(
-                                new Endpoint<>(
-                                        AdminOperation.ATTESTATION_KEY_CERTIFY, CertifyRequest.class, Status.class),
-                                call -> certify(chain(call.request())))
+                Route.of(AttestationApi.CERTIFY, call -> certify(chain(call.request())))
                         .describedAs(call -> describe(chain(call.request()))));
     }
 

@@ -2,13 +2,15 @@ package io.craton.hsm.ops.route.key;
 
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.view.TokenSlots;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.formats.inventory.InventoryRule;
+import io.craton.hsm.ops.api.inventory.InventoryApi;
+import io.craton.hsm.ops.api.inventory.InventoryApi.InventoryRequest;
+import io.craton.hsm.ops.api.inventory.InventoryPage;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.Cursor;
 import io.craton.hsm.ops.route.NodeAccess;
@@ -35,21 +37,6 @@ public final class InventoryResource {
 
     /** A token that has not answered by then is reported as unavailable. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-
-    /**
-     * @param slot default: all slots
-     * @param policies with commas: {@code nist}, {@code post-quantum}, {@code cnsa-2}, {@code age}, {@code unused};
-     *     default: all but {@code cnsa-2}
-     * @param maxAgeDays default 730
-     * @param unusedDays default 90
-     */
-    record InventoryRequest(
-            @Nullable Integer slot,
-            @Nullable String policies,
-            @Nullable Integer maxAgeDays,
-            @Nullable Integer unusedDays,
-            @Nullable String cursor,
-            @Nullable Integer limit) {}
 
     private record Position(int slot, ObjectHandle after) {
         static Position at(int slot) {
@@ -80,7 +67,7 @@ public final class InventoryResource {
     }
 
     public List<Route<?, ?>> routes() {
-        return List.of(new Route<>(AdminOperation.KEY_INVENTORY, InventoryRequest.class, InventoryPage.class, call -> {
+        return List.of(Route.of(InventoryApi.LIST, call -> {
             HsmService hsm = ServingNode.hsm(node);
             Query query = query(call.request(), hsm.slots());
             return page(hsm, ServingNode.admin(node), query, call);
@@ -157,7 +144,7 @@ public final class InventoryResource {
                         .forEach(key -> key.versions().stream()
                                 .filter(version ->
                                         version.isLocked() || version.main().isKey())
-                                .forEach(version -> keys.add(InventoryPage.InventoryKey.of(
+                                .forEach(version -> keys.add(InventoryRecords.key(
                                         slot, found.token(), key, version, query.rules(), limits))));
                 at = found.isLast() ? Position.at(slot + 1) : new Position(slot, found.reached());
             } else {
@@ -169,7 +156,7 @@ public final class InventoryResource {
                 cluster,
                 Periods.time(now.toEpochMilli()),
                 query.rules().stream()
-                        .map(rule -> InventoryPage.InventoryCheck.of(rule, now))
+                        .map(rule -> InventoryRecords.check(rule, now))
                         .toList(),
                 keys,
                 unavailable,

@@ -57,7 +57,7 @@ final class KeyDetailResource {
                 keys.slot().value(),
                 keys.tokenLabel(),
                 entry,
-                KeyRecords.state(main.handle(), version.status(), keys.time().millis()),
+                KeyRecords.state(main.handle(), version.status(), keys.time().millis(), null),
                 objects.stream().map(KeyRecords::whole).toList(),
                 new KeyDescription(version).protection(),
                 main.publicKeyPem().orElse(null),
@@ -75,7 +75,7 @@ final class KeyDetailResource {
     private static KeyDetails.RecentUser user(UseCount count) {
         KeyUser user = count.last().user();
         return new KeyDetails.RecentUser(
-                user.name(), UsageView.kind(user), count.uses(), KeyRecords.time(count.last()));
+                user.name(), KeyRecords.kind(user), count.uses(), KeyRecords.time(count.last()));
     }
 
     private static CertificateEntry certificate(TokenObject object, ParsedCertificate parsed, TokenObject key) {

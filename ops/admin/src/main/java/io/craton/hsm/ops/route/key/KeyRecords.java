@@ -76,6 +76,10 @@ final class KeyRecords {
                 : keys.limits().stop(facts.version()).map(KeyWords::word);
     }
 
+    static String kind(KeyUser user) {
+        return user.isOperator() ? "operator" : "application";
+    }
+
     /** To the second, so that the texts sort like the times. */
     static String time(UserAndTime it) {
         return Periods.time(it.atMillis());
@@ -112,7 +116,7 @@ final class KeyRecords {
         return KeyWords.list(objects.stream().map(TokenObject::inWords).toList());
     }
 
-    static KeyStateView state(ObjectHandle key, KeyStatus status, long nowMillis) {
+    static KeyStateView state(ObjectHandle key, KeyStatus status, long nowMillis, @Nullable String name) {
         Optional<StateChange> last = status.record().last();
         Optional<StateChange> end = status.record().scheduledEnd();
         return new KeyStateView(
@@ -123,7 +127,8 @@ final class KeyRecords {
                 last.map(it -> it.by().user().name()).orElse(null),
                 last.map(StateChange::reason).orElse(null),
                 end.map(it -> time(it.by())).orElse(null),
-                end.map(StateChange::reason).orElse(null));
+                end.map(StateChange::reason).orElse(null),
+                name);
     }
 
     /** Who has used a version, the most recent first. */

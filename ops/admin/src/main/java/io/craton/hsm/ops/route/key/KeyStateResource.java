@@ -1,11 +1,13 @@
 package io.craton.hsm.ops.route.key;
 
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.keys.KeyStateChanges;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.ops.api.Endpoint;
@@ -41,8 +43,13 @@ final class KeyStateResource {
         ObjectHandle key = call.selector() instanceof KeySelector.WithHandle(ObjectHandle handle)
                 ? handle
                 : call.key().selected();
-        return KeyRecords.state(
-                key, call.keys().states().status(key), call.keys().time().millis());
+        KeyStatus status = call.keys().states().status(key);
+        String name = call.keys()
+                .lookUp(new KeySelector.WithHandle(key))
+                .map(call.keys()::inWords)
+                .orElseGet(() -> "the destroyed key with handle " + KeyWords.handle(key) + " in token "
+                        + Wording.quote(call.keys().tokenLabel()));
+        return KeyRecords.state(key, status, call.keys().time().millis(), name);
     }
 
     /**

@@ -47,6 +47,7 @@ final class TransferResource {
     private static Transfers.TransportKeyList list(KeyCall<Nothing> call) {
         TransportKeys keys = new TransportKeys(call.keys());
         return new Transfers.TransportKeyList(
+                call.keys().tokenLabel(),
                 keys.own().stream().map(TransferResource::entry).toList(),
                 keys.trusted().stream().map(TransferResource::entry).toList());
     }

@@ -4,13 +4,15 @@ import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.KeyStatisticsService;
 import io.craton.hsm.actors.view.TokenSlots;
 import io.craton.hsm.actors.view.TokenUsage;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UsageLimits;
 import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.ops.api.inventory.InventoryApi;
+import io.craton.hsm.ops.api.inventory.InventoryApi.UsageRequest;
+import io.craton.hsm.ops.api.inventory.UsageView;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.ServingNode;
@@ -24,7 +26,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Gatherers;
-import org.jspecify.annotations.Nullable;
 
 /** Shows which keys and applications are the busiest. */
 public final class UsageResource {
@@ -35,9 +36,6 @@ public final class UsageResource {
     /** Tokens that have not answered by then are left out. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-    /** @param days the number of days in UTC, including today; default 2 */
-    record UsageRequest(@Nullable Integer days, @Nullable Integer limit) {}
-
     private final NodeAccess node;
 
     public UsageResource(NodeAccess node) {
@@ -45,11 +43,7 @@ public final class UsageResource {
     }
 
     public List<Route<?, ?>> routes() {
-        return List.of(new Route<>(
-                AdminOperation.USAGE_SHOW,
-                UsageRequest.class,
-                UsageView.class,
-                call -> show(ServingNode.admin(node), call.request())));
+        return List.of(Route.of(InventoryApi.BUSIEST, call -> show(ServingNode.admin(node), call.request())));
     }
 
     private static UsageView show(AdminService admin, UsageRequest request) {
@@ -104,7 +98,7 @@ public final class UsageResource {
                         .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
                         .limit(limit)
                         .map(user -> new UsageView.BusyUser(
-                                user.getKey().name(), UsageView.kind(user.getKey()), user.getValue()))
+                                user.getKey().name(), KeyRecords.kind(user.getKey()), user.getValue()))
                         .toList(),
                 unavailable.stream().sorted().toList());
     }

@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.route.token;
 
 import static io.craton.hsm.ops.route.ChangeSummary.count;
-import static io.craton.hsm.ops.route.ChangeSummary.quote;
 
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotId;
@@ -62,7 +62,7 @@ public record TokenWords(int slot, SlotView.Token token) {
 
     /** For example {@code token "payments" (slot 1)}. */
     public String name() {
-        return token.initialized() ? "token " + quote(label()) + " (slot " + slot + ")" : "the empty slot " + slot;
+        return token.initialized() ? Wording.token(label(), slot) : "the empty slot " + slot;
     }
 
     /** What is lost with the token. */

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.route.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
@@ -163,6 +164,38 @@ class RegistryResourceTest {
         }
         assertThat(grant.apply("slot=1 label=www")).doesNotContain("matches");
         assertThat(grant.apply("slot=all label=w*")).doesNotContain("matches");
+    }
+
+    @Test
+    void grantsNameTheirTokensAndAnApprovalHoldsOnlyForThese() throws UnavailableException {
+        create("named", "slot=0,1 label=www");
+        Grant both = Grant.parse("slot=0,1 label=www");
+        ApplicationCommand add = new ApplicationCommand.AddGrant("named", Grant.parse("slot=1 label=other"));
+        ApplicationCommand remove = new ApplicationCommand.RemoveGrant("named", both);
+
+        ChangeSummary removal = summary(remove);
+        assertThat(removal.words()).endsWith(" and the token in slot 1");
+        assertThatThrownBy(() -> summary(add)).hasMessageContaining("does not answer");
+
+        fixture.admin.allSlotsAnswer = true;
+        ChangeSummary ofEmptySlot = summary(add);
+        assertThat(ofEmptySlot.words()).endsWith(" in the empty slot 1");
+        fixture.node.initialize(new SlotId(1), "payments");
+
+        assertThat(summary(add).words()).endsWith(" in token \"payments\" (slot 1)");
+        assertThat(summary(add).basis()).isNotEqualTo(ofEmptySlot.basis());
+        assertThat(summary(remove).basis()).isEqualTo(removal.basis());
+        await().atMost(PATIENCE)
+                .until(() -> Fixture.value(
+                                call(AdminOperation.APPLICATION_SHOW, new Nothing(), "named"), ApplicationEntry.class)
+                        .grants()
+                        .getFirst()
+                        .words()
+                        .endsWith("token \"payments\" (slot 1)"));
+    }
+
+    private ChangeSummary summary(ApplicationCommand command) throws UnavailableException {
+        return RegistryWords.of(fixture, first.read(), command, System.nanoTime() + PATIENCE.toNanos());
     }
 
     @Test
@@ -364,15 +397,16 @@ class RegistryResourceTest {
     @Test
     void anApprovedGrantDoesNotApplyToALaterApplicationOfTheSameName() throws UnavailableException {
         ApplicationCommand grant = new ApplicationCommand.AddGrant("twice", Grant.parse("slot=0 label=root"));
+        fixture.node.initialize(new SlotId(0), "demo");
         create("twice", "slot=0 label=twice");
-        ChangeSummary approved = RegistryWords.of(first.read(), grant);
+        ChangeSummary approved = summary(grant);
         assertThat(approved.words())
                 .isEqualTo(
-                        "Grant application \"twice\" (certificate with common name twice): Use keys with label \"root\" in slot 0");
+                        "Grant application \"twice\" (certificate with common name twice): Use keys with label \"root\" in token \"demo\" (slot 0)");
 
         changed(AdminOperation.APPLICATION_REVOKE, new Nothing(), "twice");
         create("twice", "slot=0 label=twice");
 
-        assertThat(RegistryWords.of(first.read(), grant)).isNotEqualTo(approved);
+        assertThat(summary(grant)).isNotEqualTo(approved);
     }
 }

@@ -100,6 +100,26 @@ class KeyNamesTest {
     }
 
     @Test
+    void theStateOfAHandleSaysWhatIsKnownOfItsName() {
+        String key = keys.generate("aes", "data");
+        assertThat(nameInState(key)).isEqualTo("the key \"data\" in token \"demo\"");
+
+        keys.logOut();
+        assertThat(nameInState(key))
+                .isEqualTo("the key with handle " + key + " (log in to see its name) in token \"demo\"");
+
+        keys.logIn();
+        done(keys.call(AdminOperation.KEY_DESTROY, key, Map.of()));
+        assertThat(nameInState(key)).isEqualTo("the destroyed key with handle " + key + " in token \"demo\"");
+    }
+
+    private String nameInState(String key) {
+        return done(keys.call(AdminOperation.KEY_SHOW_STATE, key, Map.of()))
+                .path("name")
+                .asText();
+    }
+
+    @Test
     void destroysOneVersionOrAll() {
         generate(Map.of());
         done(keys.call(AdminOperation.KEY_ROTATE, "web", Map.of()));

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param changedTo the state that an operator last gave the key; absent if none did, like the following three fields
  * @param deactivatesAt the time of a scheduled deactivation, which may have passed
  * @param deactivationReason the reason of that deactivation
+ * @param name the key and its token, for messages; absent in the details of a key
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record KeyStateView(
@@ -20,4 +21,5 @@ public record KeyStateView(
         @Nullable String changedBy,
         @Nullable String reason,
         @Nullable String deactivatesAt,
-        @Nullable String deactivationReason) {}
+        @Nullable String deactivationReason,
+        @Nullable String name) {}

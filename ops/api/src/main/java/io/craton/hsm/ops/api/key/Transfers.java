@@ -25,10 +25,11 @@ public interface Transfers {
     record TransportKey(String key, String label, String fingerprint, String publicKey) {}
 
     /**
+     * @param token its label
      * @param own the keys with which this token receives; empty without the user PIN
      * @param trusted the keys to which this token may send
      */
-    record TransportKeyList(List<TransportKey> own, List<TransportKey> trusted) {}
+    record TransportKeyList(String token, List<TransportKey> own, List<TransportKey> trusted) {}
 
     /** @param to the label or fingerprint of a transport key that the token trusts */
     record Export(String to) implements OnRecord {}

@@ -255,7 +255,7 @@ public final class ApplicationCommands {
             footerHeading = "%nWithout --allow, the application may use the keys, but not export them.%n" + EXAMPLES,
             footer = {
                 "  craton-admin application grant web --token payments --key tls",
-                "  craton-admin application grant ca --slot 1 --key 'ca-*' --allow use,create",
+                "  craton-admin application grant ca --token pki --key 'ca-*' --allow use,create",
                 "  craton-admin application grant ca --grant 'slot=all keys=all allow=use'"
             })
     static final class AddGrant extends Named {
@@ -269,9 +269,19 @@ public final class ApplicationCommands {
         @Override
         public Integer call() throws CliException {
             Grant grant = options.grant(client(), Right.USE);
-            return changed(
-                    send(new RequestBody().put("grant", grant.text()), name),
-                    "Granted to " + name + ": " + grant.describe() + ".");
+            JsonNode reply = send(new RequestBody().put("grant", grant.text()), name);
+            // The stored grant includes the operations of an earlier one for the same keys.
+            String words = reply.at("/application/grants")
+                    .valueStream()
+                    .filter(rule -> hasSameKeys(Grant.parse(rule.path("text").asText()), grant))
+                    .map(rule -> rule.path("words").asText())
+                    .findFirst()
+                    .orElseGet(grant::text);
+            return changed(reply, "Granted to " + name + ": " + words + ".");
+        }
+
+        private static boolean hasSameKeys(Grant one, Grant other) {
+            return one.slots().equals(other.slots()) && one.keys().equals(other.keys());
         }
     }
 
@@ -282,7 +292,7 @@ public final class ApplicationCommands {
                             + EXAMPLES,
             footer = {
                 "  craton-admin application ungrant web --token payments --key tls",
-                "  craton-admin application ungrant ca --slot 1 --key 'ca-*' --allow create"
+                "  craton-admin application ungrant ca --token pki --key 'ca-*' --allow create"
             })
     static final class RemoveGrant extends Named {
         @Mixin

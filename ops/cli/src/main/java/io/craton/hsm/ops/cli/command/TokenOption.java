@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
@@ -47,7 +48,7 @@ public class TokenOption {
                     .at("/token/label")
                     .asText();
         }
-        return knownLabel.isEmpty() ? "the token in slot " + selected : "token \"" + knownLabel + "\"";
+        return knownLabel.isEmpty() ? Wording.token("", selected) : "token " + Wording.quote(knownLabel);
     }
 
     /** @param slots the response of {@code token.list} */

@@ -1,15 +1,16 @@
 package io.craton.hsm.ops.cli.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.formats.statement.AttestationKeys;
 import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.key.AttestationApi;
+import io.craton.hsm.ops.api.key.Certificates;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.Statements;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
-import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.InputFiles;
@@ -19,7 +20,6 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,21 +42,25 @@ public final class AttestCommands {
 
     private AttestCommands() {}
 
-    private static String text(JsonNode status) {
+    private static String text(AttestationApi.Status status) {
         TextTable table = new TextTable("KEY", "FINGERPRINT", "SUBJECT", "ISSUER", "EXPIRES");
-        JsonNode active = status.path("active");
-        if (active.isObject()) {
+        AttestationApi.Active active = status.active();
+        if (active != null) {
             table.row(
-                    active.path("expired").asBoolean() ? "expired" : "active",
-                    active.path("fingerprint").asText(),
-                    active.path("subject").asText(),
-                    active.path("issuer").asText(),
-                    active.path("expires").asText());
+                    active.expired() ? "expired" : "active",
+                    active.fingerprint(),
+                    active.subject(),
+                    active.issuer(),
+                    active.expires());
         }
-        if (status.has("pending")) {
-            table.row("pending", status.path("pending").asText(), "", "", "");
+        if (status.pending() != null) {
+            table.row("pending", status.pending(), "", "", "");
         }
-        return table.toString();
+        return active == null && status.pending() == null ? "" : table.toString();
+    }
+
+    private static Response<AttestationApi.Status> status(AdminClient client) throws CliException {
+        return client.call(AttestationApi.SHOW, new Nothing());
     }
 
     @Command(
@@ -65,9 +69,9 @@ public final class AttestCommands {
     static final class Status extends AdminCommand {
         @Override
         public Integer call() throws CliException {
-            JsonNode status = client().call(AdminOperation.ATTESTATION_KEY_SHOW);
-            print(status, () -> status.isEmpty() ? "" : text(status));
-            if (!status.has("active")) {
+            Response<AttestationApi.Status> status = status(client());
+            show(status, AttestCommands::text);
+            if (status.value().active() == null) {
                 note("The cluster has no attestation key. See 'craton-admin attest certify --help'.");
             }
             return ExitCode.OK;
@@ -84,12 +88,11 @@ public final class AttestCommands {
     static final class Authority extends AdminCommand {
         @Override
         public Integer call() throws CliException {
-            JsonNode active = client().call(AdminOperation.ATTESTATION_KEY_SHOW).path("active");
-            if (!active.isObject()) {
+            AttestationApi.Active active = status(client()).value().active();
+            if (active == null) {
                 throw new CliException(ExitCode.FAILED, NO_KEY);
             }
-            print(active, () -> active.path("root").asText());
-            return ExitCode.OK;
+            return show(Response.of(active), AttestationApi.Active::root);
         }
     }
 
@@ -110,12 +113,8 @@ public final class AttestCommands {
 
         @Override
         public Integer call() throws CliException {
-            try (RequestBody body = new RequestBody()) {
-                Optional.ofNullable(subject).ifPresent(it -> body.put("subject", it));
-                JsonNode request = client().send(AdminOperation.ATTESTATION_KEY_CSR, body);
-                print(request, () -> request.path("csr").asText());
-                return ExitCode.OK;
-            }
+            return show(
+                    client().call(AttestationApi.CSR, new AttestationApi.CsrRequest(subject)), Certificates.Csr::csr);
         }
     }
 
@@ -156,17 +155,14 @@ public final class AttestCommands {
                         ExitCode.USAGE, "the chain must not exceed " + AttestationKeys.MAX_CHAIN_CHARS + " characters");
             }
             AdminClient client = client();
-            if (selfSigned && client.call(AdminOperation.ATTESTATION_KEY_SHOW).has("active")) {
+            if (selfSigned && status(client).value().active() != null) {
                 confirmation.require(
                         () ->
                                 "This deletes the current attestation key. Verifiers need the new certificate for new statements.");
             }
-            try (RequestBody body = new RequestBody().put("selfSigned", selfSigned)) {
-                JsonNode status =
-                        client.send(AdminOperation.ATTESTATION_KEY_CERTIFY, selfSigned ? body : body.put("chain", pem));
-                print(status, () -> text(status));
-                return ExitCode.OK;
-            }
+            AttestationApi.CertifyRequest request =
+                    new AttestationApi.CertifyRequest(selfSigned ? null : pem, selfSigned);
+            return show(client.call(AttestationApi.CERTIFY, request), AttestCommands::text);
         }
     }
 

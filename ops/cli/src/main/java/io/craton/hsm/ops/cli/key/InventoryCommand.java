@@ -1,13 +1,14 @@
 package io.craton.hsm.ops.cli.key;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.formats.inventory.Cbom;
-import io.craton.hsm.formats.inventory.InventoryReport;
+import io.craton.hsm.core.Wording;
+import io.craton.hsm.ops.api.inventory.Cbom;
+import io.craton.hsm.ops.api.inventory.InventoryApi;
+import io.craton.hsm.ops.api.inventory.InventoryPage;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
-import io.craton.hsm.ops.cli.command.QueryText;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.cli.command.TokenLogin;
 import io.craton.hsm.ops.program.ExitCode;
@@ -69,31 +70,33 @@ final class InventoryCommand extends AdminCommand {
     }
 
     private int inventory(AdminClient client) throws CliException {
-        String query = AdminOperation.KEY_INVENTORY.pathWith() + "?"
-                + new QueryText()
-                        .put("limit", 1_000)
-                        .put("slot", login.isGiven() ? login.slot(client) : null)
-                        .put("policies", policies.isEmpty() ? null : String.join(",", policies))
-                        .put("maxAgeDays", maxAgeDays)
-                        .put("unusedDays", unusedDays);
-        InventoryReport report = new InventoryReport(client.get(query));
-        while (report.next().isPresent()) {
-            report.add(client.get(query + "&cursor=" + encoded(report.next().get())));
+        InventoryPage report = page(client, null);
+        while (report.next() != null) {
+            report = report.plus(page(client, report.next()));
         }
         if (asCbom) {
             JsonNode bom = Cbom.of(report);
             print(bom, () -> bom.toPrettyString() + System.lineSeparator());
         } else {
-            print(report.document(), () -> keys(report) + System.lineSeparator() + findings(report));
+            show(Response.of(report), it -> keys(it) + System.lineSeparator() + findings(it));
         }
         report.gaps().forEach(this::note);
-        if (report.document().path("keys").findValuesAsText("kind").contains("locked")) {
+        if (report.keys().stream().anyMatch(InventoryPage.InventoryKey::locked)) {
             note("To check the locked keys of a token, add --token LABEL --pin-file FILE.");
         }
         return exitCode(report);
     }
 
-    private int exitCode(InventoryReport report) {
+    private InventoryPage page(AdminClient client, @Nullable String cursor) throws CliException {
+        Integer slot = login.isGiven() ? login.slot(client) : null;
+        String wanted = policies.isEmpty() ? null : String.join(",", policies);
+        return client.call(
+                        InventoryApi.LIST,
+                        new InventoryApi.InventoryRequest(slot, wanted, maxAgeDays, unusedDays, cursor, 1_000))
+                .value();
+    }
+
+    private int exitCode(InventoryPage report) {
         if (failOn == null) {
             return ExitCode.OK;
         }
@@ -103,7 +106,7 @@ final class InventoryCommand extends AdminCommand {
         return report.gaps().isEmpty() ? ExitCode.OK : ExitCode.UNAVAILABLE;
     }
 
-    private static String keys(InventoryReport report) {
+    private static String keys(InventoryPage report) {
         TextTable table = new TextTable(
                 "TOKEN",
                 "HANDLE",
@@ -116,32 +119,25 @@ final class InventoryCommand extends AdminCommand {
                 "LAST USED",
                 "FINDINGS");
         report.keys()
-                .forEach(key -> table.row(KeyText.texts(
-                        key,
-                        "token",
-                        "key",
-                        "label",
-                        "kind",
-                        "algorithm",
-                        "size",
-                        "state",
-                        "ageDays",
-                        "lastUsedAt",
-                        "findings")));
+                .forEach(key -> table.row(KeyText.cells(
+                        key.token(),
+                        key.key(),
+                        key.locked() ? Wording.SEALED_NAME : key.label(),
+                        key.kind(),
+                        key.algorithm(),
+                        key.size(),
+                        key.state(),
+                        key.ageDays(),
+                        key.lastUsedAt(),
+                        key.findings())));
         return table.toString();
     }
 
-    private static String findings(InventoryReport report) {
-        List<JsonNode> broken =
-                report.rules().stream().filter(rule -> report.count(rule) > 0).toList();
+    private static String findings(InventoryPage report) {
+        List<InventoryPage.InventoryCheck> broken = report.broken();
         TextTable table = new TextTable("FINDING", "KEYS", "SEVERITY", "ALLOWED UNTIL", "MEANING", "SOURCE");
-        broken.forEach(rule -> table.row(
-                rule.path("rule").asText(),
-                Long.toString(report.count(rule)),
-                rule.path("severity").asText(),
-                rule.path("lastDay").asText(),
-                rule.path("description").asText(),
-                rule.path("source").asText()));
+        broken.forEach(rule -> table.row(KeyText.cells(
+                rule.rule(), report.count(rule), rule.severity(), rule.lastDay(), rule.description(), rule.source())));
         return broken.isEmpty() ? "No findings." + System.lineSeparator() : table.toString();
     }
 }

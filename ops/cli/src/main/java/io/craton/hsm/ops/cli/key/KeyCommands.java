@@ -1,7 +1,8 @@
 package io.craton.hsm.ops.cli.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.Wording;
+import io.craton.hsm.ops.api.inventory.InventoryApi;
+import io.craton.hsm.ops.api.inventory.UsageView;
 import io.craton.hsm.ops.api.key.CertificateEntry;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyList;
@@ -12,7 +13,6 @@ import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
-import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.TokenLogin;
 import io.craton.hsm.ops.program.ExitCode;
 import java.util.List;
@@ -260,12 +260,12 @@ public final class KeyCommands {
 
         @Override
         public Integer call() throws CliException {
-            JsonNode usage = client().get(AdminOperation.USAGE_SHOW.pathWith() + "?days=" + days + "&limit=" + limit);
-            print(usage, () -> KeyText.busiest(usage));
-            if (!usage.path("unavailableSlots").isEmpty()) {
-                note("These slots did not answer and are missing: "
-                        + ClusterText.joined(usage.path("unavailableSlots")));
-            }
+            Response<UsageView> usage = client().call(InventoryApi.BUSIEST, new InventoryApi.UsageRequest(days, limit));
+            show(usage, KeyText::busiest);
+            usage.value()
+                    .unavailableSlots()
+                    .forEach(slot -> note(
+                            "The keys of " + Wording.token("", slot) + " are missing, because it did not answer."));
             return ExitCode.OK;
         }
     }

@@ -36,11 +36,16 @@ final class KeyStateCommands {
         return text.toString();
     }
 
-    /**
-     * @param words names the key and its token
-     * @param entry present if the token was opened with its PIN
-     */
-    record Target(AdminClient client, int slot, String handle, String words, Optional<KeyEntry> entry) {}
+    /** @param entry present if the token was opened with its PIN */
+    record Target(AdminClient client, int slot, String handle, Optional<KeyEntry> entry) {
+        KeyStateView state() throws CliException {
+            return client.call(KeyApi.SHOW_STATE, new Nothing(), slot, handle).value();
+        }
+
+        String finalWarning() throws CliException {
+            return "After this, " + state().name() + " will never sign or encrypt again.";
+        }
+    }
 
     abstract static class OfKey extends AdminCommand {
         @Mixin
@@ -56,16 +61,10 @@ final class KeyStateCommands {
             int slot = login.slot(client);
             Optional<String> handle = key.givenHandle();
             return handle.isPresent() && !login.hasPinFile()
-                    ? run(new Target(
-                            client,
-                            slot,
-                            handle.get(),
-                            "key with handle " + handle.get() + " in " + login.describe(client),
-                            Optional.empty()))
+                    ? run(new Target(client, slot, handle.get(), Optional.empty()))
                     : login.within(client, (_, session) -> {
-                        SelectedKey found = key.find(client, session);
-                        KeyEntry entry = found.details().key();
-                        return run(new Target(client, slot, entry.key(), found.words(), Optional.of(entry)));
+                        KeyEntry entry = key.find(client, session).details().key();
+                        return run(new Target(client, slot, entry.key(), Optional.of(entry)));
                     });
         }
 
@@ -82,9 +81,7 @@ final class KeyStateCommands {
     static final class Show extends OfKey {
         @Override
         int run(Target target) throws CliException {
-            KeyStateView it = target.client()
-                    .call(KeyApi.SHOW_STATE, new Nothing(), target.slot(), target.handle())
-                    .value();
+            KeyStateView it = target.state();
             String state = target.entry().map(KeyEntry::state).orElse(it.state());
             if (target.entry().isEmpty() && state.equals("active")) {
                 note(
@@ -98,7 +95,8 @@ final class KeyStateCommands {
                     it.changedBy(),
                     it.reason(),
                     it.deactivatesAt(),
-                    it.deactivationReason());
+                    it.deactivationReason(),
+                    it.name());
             return report(
                     Response.of(shown),
                     _ -> describe(target.entry().map(KeyText::state).orElse(state), shown));
@@ -119,7 +117,7 @@ final class KeyStateCommands {
             if (target.entry().isEmpty() && !changed.value().objects().contains(",")) {
                 note("If this key has a public key, repeat the command with --pin-file to change that too.");
             }
-            return report(changed, it -> "The " + target.words() + " is " + it.state() + " on all nodes.");
+            return report(changed, StateChanged::words);
         }
     }
 
@@ -166,7 +164,7 @@ final class KeyStateCommands {
 
         @Override
         int run(Target target) throws CliException {
-            confirmation.require(() -> "The " + target.words() + " will never sign or encrypt again.");
+            confirmation.require(target::finalWarning);
             return change(KeyApi.DEACTIVATE, target);
         }
     }
@@ -184,7 +182,7 @@ final class KeyStateCommands {
 
         @Override
         int run(Target target) throws CliException {
-            confirmation.require(() -> "The " + target.words() + " will never sign or encrypt again.");
+            confirmation.require(target::finalWarning);
             return change(KeyApi.COMPROMISE, target);
         }
     }

@@ -1,13 +1,13 @@
 package io.craton.hsm.ops.cli.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.key.KeyProperty;
+import io.craton.hsm.ops.api.inventory.UsageView;
 import io.craton.hsm.ops.api.key.KeyDetails;
 import io.craton.hsm.ops.api.key.KeyEntry;
 import io.craton.hsm.ops.api.key.KeyList;
 import io.craton.hsm.ops.api.key.ObjectList;
 import io.craton.hsm.ops.api.key.ObjectView;
-import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.TextTable;
 import java.util.Arrays;
 import java.util.List;
@@ -87,13 +87,6 @@ final class KeyText {
                 .toArray(String[]::new);
     }
 
-    static String[] texts(JsonNode row, String... fields) {
-        return Stream.of(fields)
-                .map(row::path)
-                .map(value -> value.isArray() ? ClusterText.joined(value) : value.asText())
-                .toArray(String[]::new);
-    }
-
     static String details(KeyDetails details) {
         StringJoiner text = new StringJoiner(System.lineSeparator()).add(facts(details));
         if (!details.recentUsers().isEmpty()) {
@@ -150,15 +143,20 @@ final class KeyText {
         return table.toString();
     }
 
-    static String busiest(JsonNode usage) {
+    static String busiest(UsageView usage) {
         TextTable keys = new TextTable("TOKEN", "HANDLE", "KEY", "USES", "LAST USED", "BY");
-        usage.path("keys")
-                .forEach(key -> keys.row(texts(key, "token", "key", "label", "uses", "lastUsedAt", "lastUsedBy")));
+        usage.keys()
+                .forEach(it -> keys.row(cells(
+                        it.token(),
+                        it.key(),
+                        Objects.toString(it.label(), Wording.SEALED_NAME),
+                        it.uses(),
+                        it.lastUsedAt(),
+                        it.lastUsedBy())));
         TextTable users = new TextTable("USER", "KIND", "USES");
-        usage.path("applications").forEach(user -> users.row(texts(user, "name", "kind", "uses")));
-        String since = usage.path("since").asText();
-        return usage.path("applications").isEmpty()
-                ? "No use recorded since %s.%n".formatted(since)
-                : "Uses since %s%n%n%s%n%s".formatted(since, keys, users);
+        usage.applications().forEach(it -> users.row(cells(it.name(), it.kind(), it.uses())));
+        return usage.applications().isEmpty()
+                ? "No use recorded since %s.%n".formatted(usage.since())
+                : "Uses since %s%n%n%s%n%s".formatted(usage.since(), keys, users);
     }
 }

@@ -52,7 +52,7 @@ final class KeyUsageCommand extends AdminCommand {
     @Option(
             names = "--handle",
             paramLabel = "HANDLE",
-            description = "The key's handle, instead of LABEL. Needs --slot.")
+            description = "The key's handle, instead of LABEL. Needs --token or --slot.")
     private @Nullable String handle;
 
     @Mixin

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli.key;
 
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.formats.query.KeyUsageDocument;
 import io.craton.hsm.formats.query.LogCoverage;
 import io.craton.hsm.ops.cli.client.PlainText;
@@ -34,7 +35,7 @@ final class KeyUsageText {
         List<String> warnings = new ArrayList<>();
         report.nodes().forEach(node -> warnings.addAll(node.gaps()));
         if (report.truncated()) {
-            warnings.add("There are too many keys or users to list. Use --slot and --handle, or a shorter period.");
+            warnings.add("There are too many keys or users to list. Use --token and --handle, or a shorter period.");
         }
         if (verification != null) {
             warnings.addAll(verification.findings());
@@ -62,10 +63,8 @@ final class KeyUsageText {
     private static String key(KeyUsageDocument.UsedKey key) {
         String labels = key.labels().stream().map(label -> '"' + label + '"').collect(Collectors.joining(", "));
         String id = key.id();
-        return "Key:    " + (labels.isEmpty() ? "no label" : labels) + " in token \""
-                + key.token()
-                + "\" (slot " + key.slot() + ")" + (id.isEmpty() ? "" : ", ID " + id)
-                + (key.destroyed() ? ", destroyed" : "");
+        return "Key:    " + (labels.isEmpty() ? "no label" : labels) + " in " + Wording.token(key.token(), key.slot())
+                + (id.isEmpty() ? "" : ", ID " + id) + (key.destroyed() ? ", destroyed" : "");
     }
 
     private static String table(List<KeyUsageDocument.KeyUser> uses) {

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli.key;
 
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.key.KeyDetails;
 import io.craton.hsm.ops.api.key.KeyEntry;
@@ -23,8 +24,7 @@ record SelectedKey(AdminClient client, String session, String handle, Response<K
     /** For example {@code key "web" in token "payments"}. */
     String words() {
         KeyEntry key = details().key();
-        String unnamed = key.id().isEmpty() ? "with handle " + key.key() : "with ID " + key.id();
-        return "key " + (key.label().isEmpty() ? unnamed : "\"" + key.label() + "\"") + " in token \""
-                + details().token() + "\"";
+        return "key " + Wording.key(key.label(), key.id(), key.key(), false) + " in token "
+                + Wording.quote(details().token());
     }
 }

@@ -44,7 +44,8 @@ final class StatefulSigningCommand extends AdminCommand {
         AdminClient client = client();
         int slot = token.slot(client);
         if (isOn) {
-            confirmation.require(() -> StatefulSigning.RISK);
+            confirmation.require(() -> "This allows signing with the HSS and XMSS keys of " + token.describe(client)
+                    + ". " + StatefulSigning.RISK);
         }
         try (RequestBody body = new RequestBody().put("enabled", isOn).put("acceptRisk", isOn)) {
             JsonNode result = setting == null

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.cli.token;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
@@ -45,6 +46,12 @@ final class TokenCreateCommand extends AdminCommand {
                     "Destroy the token in the slot with all its objects. Requires its SO PIN, which the new token keeps.")
     private boolean replace;
 
+    @Option(
+            names = "--token",
+            paramLabel = "LABEL",
+            description = "With --replace: the token to replace, if it has another label.")
+    private @Nullable String former;
+
     @Option(names = "--unattended", description = "Also make the token unattended; see 'token unattended'.")
     private boolean unattended;
 
@@ -62,6 +69,9 @@ final class TokenCreateCommand extends AdminCommand {
 
     @Override
     public Integer call() throws CliException {
+        if (former != null && (!replace || slot != null)) {
+            throw new CliException(ExitCode.USAGE, "--token needs --replace, and cannot be combined with --slot");
+        }
         AdminClient client = client();
         OptionalInt replaced = replace ? confirmedSlot(client) : OptionalInt.empty();
         char[] soPin = replaced.isPresent()
@@ -102,7 +112,9 @@ final class TokenCreateCommand extends AdminCommand {
             throw new CliException(
                     ExitCode.USAGE, "--replace keeps the minimum PIN length; change it with 'pin policy'");
         }
-        int chosen = slot != null ? slot : TokenOption.slotOf(client.call(AdminOperation.TOKEN_LIST), label);
+        int chosen = slot != null
+                ? slot
+                : TokenOption.slotOf(client.call(AdminOperation.TOKEN_LIST), former != null ? former : label);
         JsonNode found = client.call(AdminOperation.TOKEN_SHOW, chosen);
         if (!found.at("/token/initialized").asBoolean()) {
             return OptionalInt.empty();
@@ -149,8 +161,8 @@ final class TokenCreateCommand extends AdminCommand {
         try {
             return client.send(operation, body, created);
         } catch (CliException e) {
-            note("The token exists. Do not repeat this command; finish with 'craton-admin " + command + " --slot "
-                    + created + "'.");
+            note("Token " + Wording.quote(label) + " exists. Do not repeat this command; finish with 'craton-admin "
+                    + command + " --slot " + created + "'.");
             throw e;
         }
     }

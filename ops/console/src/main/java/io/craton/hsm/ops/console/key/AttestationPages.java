@@ -1,7 +1,8 @@
 package io.craton.hsm.ops.console.key;
 
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.key.AttestationApi;
+import io.craton.hsm.ops.api.key.Certificates;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.Statements;
 import io.craton.hsm.ops.console.page.Area;
@@ -16,7 +17,6 @@ import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.console.page.TextResult;
 import io.craton.hsm.ops.http.RouteCaller;
-import java.util.List;
 import java.util.Map;
 
 /** The page of the attestation key, and the forms that sign statements and certificates for a key. Thread-safe. */
@@ -25,8 +25,7 @@ public final class AttestationPages implements Area {
     private static final String KEY = "/slots/{slot}/keys/{key}";
     static final String KEY_VIEW = KEY + "?view=attestation";
 
-    private static final Change CSR = Change.of(PATH + "/csr", AdminOperation.ATTESTATION_KEY_CSR, PATH, "")
-            .with("subject");
+    private static final Change CSR = Change.of(PATH + "/csr", AttestationApi.CSR, PATH, "");
     private static final Change SELF_SIGN =
             Change.of(KEY + "/self-sign", KeyApi.SELF_SIGN, KEY + "?view=certificates", "Certificate issued.");
 
@@ -43,15 +42,14 @@ public final class AttestationPages implements Area {
         routes.page(PATH, this::page);
         routes.form(
                 CSR.path(),
-                (request, _) -> new TextResult(
+                (request, _) -> TextResult.of(
                                 "Certificate request of the attestation key",
                                 "Send this request to your CA. The certificate must have the requested extensions.",
-                                answer -> answer.path("csr").asText(),
+                                AttestationApi.CSR,
+                                Certificates.Csr::csr,
                                 "attestation.csr")
                         .show(api, writer, request, CSR, Map.of(), "craton-admin attest csr"));
-        routes.change(
-                Change.of(PATH + "/certify", AdminOperation.ATTESTATION_KEY_CERTIFY, PATH, "Attestation key certified.")
-                        .with(List.of("chain", "selfSigned"), List.of("selfSigned")));
+        routes.change(Change.of(PATH + "/certify", AttestationApi.CERTIFY, PATH, "Attestation key certified."));
         KeyForms.inToken(routes, SELF_SIGN, (request, path) -> SELF_SIGN.make(api, request, path));
         statement(routes, "attest", KeyApi.ATTEST, "Key attestation");
         statement(routes, "usage-statement", KeyApi.USAGE_STATEMENT, "Usage statement");
@@ -60,9 +58,10 @@ public final class AttestationPages implements Area {
     private Page page(SignedInRequest request, PageRequest parameters) {
         Frame frame = writer.frame(request, Section.ATTESTATION, "Attestation", "craton-admin attest status");
         return writer.answered(
-                api.get(request.caller(), AdminOperation.ATTESTATION_KEY_SHOW, Map.of(), Map.of()),
+                api.get(request.caller(), AttestationApi.SHOW.operation(), Map.of(), Map.of()),
                 frame,
-                status -> writer.page("attestation.jte", frame, Map.of("status", status)));
+                status -> writer.page(
+                        "attestation.jte", frame, Map.of("status", Change.read(AttestationApi.SHOW, status))));
     }
 
     private void statement(Routes routes, String command, Endpoint<?, Statements.Signed> endpoint, String title) {

@@ -1,11 +1,14 @@
 package io.craton.hsm.ops.console.key;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.formats.inventory.Cbom;
-import io.craton.hsm.formats.inventory.InventoryReport;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.formats.inventory.InventoryRule;
+import io.craton.hsm.ops.api.inventory.Cbom;
+import io.craton.hsm.ops.api.inventory.InventoryApi;
+import io.craton.hsm.ops.api.inventory.InventoryPage;
+import io.craton.hsm.ops.api.inventory.InventoryPage.InventoryKey;
 import io.craton.hsm.ops.console.page.Area;
+import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Listing;
 import io.craton.hsm.ops.console.page.Page;
@@ -15,9 +18,12 @@ import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.Cursor;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The key inventory, and its downloads. Thread-safe. */
@@ -27,6 +33,8 @@ public final class InventoryPages implements Area {
 
     /** Leaves room for the findings above the list. */
     private static final int PAGE_SIZE = 8;
+
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final RouteCaller api;
     private final PageWriter writer;
@@ -55,8 +63,8 @@ public final class InventoryPages implements Area {
                 "craton-admin key inventory"
                         + policy.map(it -> " --policy " + it).orElse(""));
         return writer.answered(
-                api.get(request.caller(), AdminOperation.KEY_INVENTORY, Map.of(), query), frame, first -> {
-                    InventoryReport report = whole(first, request, query);
+                api.get(request.caller(), InventoryApi.LIST.operation(), Map.of(), query), frame, first -> {
+                    InventoryPage report = whole(first, request, query);
                     return switch (parameters.queryParam("format").orElse("")) {
                         case "cbom" ->
                             Page.download(
@@ -67,7 +75,7 @@ public final class InventoryPages implements Area {
                             Page.download(
                                     "key-inventory.json",
                                     "application/json",
-                                    report.document().toPrettyString());
+                                    JSON.valueToTree(report).toPrettyString());
                         default ->
                             writer.page(
                                     "inventory.jte",
@@ -84,40 +92,44 @@ public final class InventoryPages implements Area {
     }
 
     /** If a request fails, the report says that it is incomplete. */
-    private InventoryReport whole(JsonNode first, SignedInRequest request, Map<String, String> query) {
-        InventoryReport report = new InventoryReport(first);
-        for (int requests = 1; requests < MAX_REQUESTS && report.next().isPresent(); requests++) {
-            query.put("cursor", report.next().get());
-            Optional<JsonNode> page = api.get(request.caller(), AdminOperation.KEY_INVENTORY, Map.of(), query)
+    private InventoryPage whole(JsonNode first, SignedInRequest request, Map<String, String> query) {
+        InventoryPage report = Change.read(InventoryApi.LIST, first);
+        for (int requests = 1; requests < MAX_REQUESTS && report.next() != null; requests++) {
+            query.put("cursor", report.next());
+            Optional<JsonNode> page = api.get(request.caller(), InventoryApi.LIST.operation(), Map.of(), query)
                     .answer();
             if (page.isEmpty()) {
                 break;
             }
-            report.add(page.get());
+            report = report.plus(Change.read(InventoryApi.LIST, page.get()));
         }
         return report;
     }
 
-    private static Listing<JsonNode> listing(InventoryReport report, PageRequest parameters) {
+    private static Listing<InventoryKey> listing(InventoryPage report, PageRequest parameters) {
         Optional<String> finding = parameters.queryParam("finding");
         return Listing.of(
                 "/inventory",
                 parameters,
                 report.keys().stream()
-                        .filter(key -> finding.isEmpty() || InventoryReport.has(key, finding.get()))
+                        .filter(key -> finding.isEmpty() || key.findings().contains(finding.get()))
                         .toList(),
                 Map.of(
                         "label",
-                        Listing.byText("label"),
+                        byText(InventoryKey::label),
                         "algorithm",
-                        Listing.byText("algorithm"),
+                        byText(InventoryKey::algorithm),
                         "state",
-                        Listing.byText("state"),
+                        byText(InventoryKey::state),
                         "age",
-                        Listing.byNumber("ageDays"),
+                        Comparator.comparingLong(key -> Objects.requireNonNullElse(key.ageDays(), 0L)),
                         "last-used",
-                        Listing.byText("lastUsedAt")),
+                        byText(key -> Objects.toString(key.lastUsedAt(), ""))),
                 "",
                 PAGE_SIZE);
+    }
+
+    private static Comparator<InventoryKey> byText(Function<InventoryKey, String> text) {
+        return Comparator.comparing(text, String.CASE_INSENSITIVE_ORDER);
     }
 }

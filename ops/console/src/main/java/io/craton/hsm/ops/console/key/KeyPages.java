@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.console.key;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.fault.Refusal;
@@ -31,7 +32,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /** The pages for a token's keys, read through the token session that the operator opened. Thread-safe. */
 public final class KeyPages implements Area {
@@ -95,24 +95,19 @@ public final class KeyPages implements Area {
                             "Requires the permission \"" + Permission.MANAGE_OBJECTS.meaning() + "\".",
                             ""));
         }
-        return writer.answered(
-                api.get(request.caller(), AdminOperation.TOKEN_LIST, Map.of(), Map.of()),
-                frame,
-                value -> writer.page(
-                        "open-token.jte",
-                        frame,
-                        Map.of(
-                                "slots",
-                                        StreamSupport.stream(value.path("slots").spliterator(), false)
-                                                .filter(it -> it.path("token")
-                                                        .path("initialized")
-                                                        .asBoolean())
-                                                .filter(it -> slot.isEmpty()
-                                                        || it.path("slot")
-                                                                .asText()
-                                                                .equals(slot))
-                                                .toList(),
-                                "key", wanted.getOrDefault("key", ""))));
+        return writer.answered(api.get(request.caller(), AdminOperation.TOKEN_LIST, Map.of(), Map.of()), frame, all -> {
+            List<JsonNode> tokens = all.path("slots")
+                    .valueStream()
+                    .filter(it -> it.at("/token/initialized").asBoolean())
+                    .filter(it -> slot.isEmpty() || it.path("slot").asText().equals(slot))
+                    .toList();
+            String first =
+                    tokens.isEmpty() ? slot : tokens.getFirst().path("slot").asText();
+            return writer.page(
+                    "open-token.jte",
+                    frame.titled("Keys", "craton-admin key list" + CommandLines.token(all, first)),
+                    Map.of("slots", tokens, "key", wanted.getOrDefault("key", "")));
+        });
     }
 
     private Page list(SignedInRequest request, PageRequest parameters, ConsoleSession.OpenToken token) {

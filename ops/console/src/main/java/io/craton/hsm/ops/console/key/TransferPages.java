@@ -77,18 +77,14 @@ public final class TransferPages implements Area {
                 Frame.Section.OBJECTS,
                 "Key transfer",
                 CommandLines.of("transfer list", Map.of("slot", token.slot())));
-        return writer.answered(
-                reply,
-                frame,
-                found -> writer.page(
-                        "transfer.jte",
-                        frame,
-                        Map.of(
-                                "slot",
-                                token.slot(),
-                                "loggedIn",
-                                token.loggedIn(),
-                                "found",
-                                Change.read(KeyApi.LIST_TRANSPORT_KEYS, found))));
+        return writer.answered(reply, frame, answer -> {
+            Transfers.TransportKeyList found = Change.read(KeyApi.LIST_TRANSPORT_KEYS, answer);
+            return writer.page(
+                    "transfer.jte",
+                    frame.titled(
+                            "Key transfer",
+                            "craton-admin transfer list" + CommandLines.token(found.token(), token.slot())),
+                    Map.of("slot", token.slot(), "loggedIn", token.loggedIn(), "found", found));
+        });
     }
 }

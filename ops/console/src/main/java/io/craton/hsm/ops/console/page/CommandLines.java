@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.console.page;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 import java.util.Set;
 
@@ -32,6 +33,18 @@ public final class CommandLines {
         return isArgument(label) ? " --token " + quoted(label) : " --slot " + number(slot);
     }
 
+    /** The same, with the label from the response of {@code token.list}. */
+    public static String token(JsonNode tokens, String slot) {
+        return token(
+                tokens.path("slots")
+                        .valueStream()
+                        .filter(it -> it.path("slot").asText().equals(slot))
+                        .map(it -> it.at("/token/label").asText())
+                        .findFirst()
+                        .orElse(""),
+                slot);
+    }
+
     /** The argument that selects a key: its name, unless that is empty or cannot be an argument. Starts with a space. */
     public static String key(String name, String handle) {
         return isArgument(name) ? " " + quoted(name) : " --handle " + number(handle);
@@ -40,10 +53,6 @@ public final class CommandLines {
     /** The command line reads a leading minus as an option, and a leading at sign as a file. */
     private static boolean isArgument(String name) {
         return name.matches("[^-@\\p{C}]\\P{C}*");
-    }
-
-    public static String sessions(String slot) {
-        return "craton-admin session list --slot " + number(slot);
     }
 
     /** A command with options, in the order of the map. */

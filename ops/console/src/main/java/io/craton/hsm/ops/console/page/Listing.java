@@ -62,10 +62,6 @@ public record Listing<T>(
         return Comparator.comparing(row -> row.path(field).asText(""), String.CASE_INSENSITIVE_ORDER);
     }
 
-    public static Comparator<JsonNode> byNumber(String field) {
-        return Comparator.comparingDouble(row -> row.path(field).asDouble());
-    }
-
     private static String column(String sort) {
         return sort.startsWith("-") ? sort.substring(1) : sort;
     }

@@ -42,6 +42,8 @@ class KeyPagesTest {
         PageWriter writer = new PageWriter(keys.node(), "test", Assets.load());
         new KeyPages(keys.api, writer).addTo(routes);
         new KeyForms(keys.api, writer).addTo(routes);
+        new TransferPages(keys.api, writer).addTo(routes);
+        new InventoryPages(keys.api, writer).addTo(routes);
     }
 
     @AfterEach
@@ -58,6 +60,31 @@ class KeyPagesTest {
         assertThat(post("/slots/{slot}/open", "0", "", "pin=1234&key=" + key))
                 .isInstanceOfSatisfying(
                         FormResult.Done.class, done -> assertThat(done.next()).isEqualTo("/slots/0/keys/" + key));
+    }
+
+    @Test
+    void namesTheTokenBeforeItIsOpenAndOnTheTransferPage() {
+        assertThat(page("/keys", "", Map.of()))
+                .contains("key list --token demo")
+                .doesNotContain("--slot");
+        open();
+        assertThat(page("/slots/{slot}/transfer", "", Map.of()))
+                .contains("Token demo.", "transfer list --token demo", "transfer prepare --token demo")
+                .doesNotContain("--slot");
+    }
+
+    @Test
+    void theInventorySaysWhyAKeyHasNoName() {
+        keys.withAllSlots().generate("ec", "tls");
+        String secret = keys.generate("aes", "data");
+        assertThat(page("/inventory", "", Map.of("sort", "age"))).contains(">data<", "EC P-256");
+        assertThat(page("/inventory", "", Map.of("format", "json")))
+                .contains("\"label\" : \"data\"")
+                .doesNotContain("null");
+
+        keys.logOut();
+        assertThat(page("/inventory", "", Map.of()))
+                .contains("Key with handle " + secret + " (log in to see its name)", "Incomplete");
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.craton.hsm.actors.protocol.EdgeMessage;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.token.TokenClient;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
@@ -151,6 +152,11 @@ public final class UsageBudget {
                 _ -> new UsageAllowance(new HeldUses(counted.key(), counted.operation(), holder), new Host(counted)));
     }
 
+    private String name(Call call, SlotId slot) {
+        TokenReply reply = tokens.ask(slot, call.deadlineNanos(), to -> new TokenMessage.View(Optional.empty(), to));
+        return Wording.token(reply instanceof TokenReply.Viewed it ? it.view().label() : "", slot.value());
+    }
+
     /**
      * The index of a one-time key that was never handed out before and never will be again. Each index is committed on
      * its own, so no node holds one that it could use twice. Call it without a crypto permit, for every computation.
@@ -163,7 +169,7 @@ public final class UsageBudget {
             case TokenReply.Refusal(Fault fault) -> {
                 if (fault == Fault.STATEFUL_SIGNING_OFF && explained.add(slot)) {
                     // An application sees only a return value.
-                    LOG.warn("slot {}: {}. {}", slot.value(), StatefulSigning.OFF, StatefulSigning.NEXT_STEP);
+                    LOG.warn("{}: {}. {}", name(call, slot), StatefulSigning.OFF, StatefulSigning.NEXT_STEP);
                     timer.accept(EXPLANATION_INTERVAL, () -> explained.remove(slot));
                 }
                 yield Outcome.refused(fault);

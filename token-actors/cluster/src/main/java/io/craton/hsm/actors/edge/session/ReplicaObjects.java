@@ -113,7 +113,7 @@ public final class ReplicaObjects implements AutoCloseable {
                 }
             }
         }
-        LOG.info("serving slot {} from this node's replica: {} public objects", slot.value(), shown.size());
+        LOG.info("serving {} from this node's replica: {} public objects", state.name(), shown.size());
         return Collections.unmodifiableNavigableMap(shown);
     }
 

@@ -1,7 +1,7 @@
-package io.craton.hsm.ops.route.key;
+package io.craton.hsm.ops.api.inventory;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.Wording;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,12 +21,13 @@ public record UsageView(String since, List<BusyKey> keys, List<BusyUser> applica
             @Nullable String label,
             long uses,
             String lastUsedAt,
-            String lastUsedBy) {}
+            String lastUsedBy) {
+        /** The label, or else what is known. */
+        public String title() {
+            return label == null || label.isEmpty() ? "Key " + Wording.key("", "", key, label == null) : label;
+        }
+    }
 
     /** @param kind {@code application} or {@code operator} */
     public record BusyUser(String name, String kind, long uses) {}
-
-    static String kind(KeyUser user) {
-        return user.isOperator() ? "operator" : "application";
-    }
 }

@@ -1,15 +1,18 @@
-package io.craton.hsm.formats.inventory;
+package io.craton.hsm.ops.api.inventory;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.ops.api.inventory.InventoryPage.InventoryKey;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a key inventory as a cryptographic bill of materials in CycloneDX 1.6 (ECMA-424). Each key is a component, and
@@ -30,31 +33,27 @@ public final class Cbom {
             "compromised",
             "compromised");
 
-    private static final List<String> PROPERTIES =
-            List.of("slot", "token", "key", "kind", "version", "lastUsedAt", "uses", "nextRotationAt");
-
     private Cbom() {}
 
-    public static JsonNode of(InventoryReport report) {
+    public static JsonNode of(InventoryPage report) {
         ObjectNode bom = JsonNodeFactory.instance
                 .objectNode()
                 .put("bomFormat", "CycloneDX")
                 .put("specVersion", "1.6")
                 .put("serialNumber", "urn:uuid:" + UUID.randomUUID())
                 .put("version", 1);
-        ObjectNode metadata = bom.putObject("metadata")
-                .put("timestamp", report.document().path("checkedAt").asText());
+        ObjectNode metadata = bom.putObject("metadata").put("timestamp", report.checkedAt());
         metadata.putObject("component")
                 .put("type", "platform")
                 .put("bom-ref", "cluster")
-                .put("name", report.document().path("cluster").asText());
+                .put("name", report.cluster());
         List<String> gaps = report.gaps();
         gaps.forEach(gap -> property(metadata, "gap", gap));
         ArrayNode components = bom.putArray("components");
         ArrayNode dependencies = bom.putArray("dependencies");
         Set<String> algorithms = new HashSet<>();
-        for (JsonNode key : report.keys()) {
-            if (key.has("keyType")) {
+        for (InventoryKey key : report.keys()) {
+            if (key.keyType() != null) {
                 if (algorithms.add(algorithmRef(key))) {
                     components.add(algorithm(key));
                 }
@@ -84,17 +83,17 @@ public final class Cbom {
         return component;
     }
 
-    private static ObjectNode algorithm(JsonNode key) {
-        String name = key.path("algorithm").asText();
+    private static ObjectNode algorithm(InventoryKey key) {
+        String name = key.algorithm();
         ObjectNode component = asset(algorithmRef(key), name, "algorithm");
         ObjectNode properties = component
                 .withObjectProperty("cryptoProperties")
                 .putObject("algorithmProperties")
-                .put("primitive", primitive(key.path("keyType").asText()))
-                .put("parameterSetIdentifier", key.path("size").asText(name))
+                .put("primitive", primitive(Objects.toString(key.keyType(), "")))
+                .put("parameterSetIdentifier", Objects.toString(key.size(), name))
                 .put("executionEnvironment", "software-plain-ram")
-                .put("classicalSecurityLevel", key.path("securityBits").asInt())
-                .put("nistQuantumSecurityLevel", key.path("quantumCategory").asInt());
+                .put("classicalSecurityLevel", Objects.requireNonNullElse(key.securityBits(), 0))
+                .put("nistQuantumSecurityLevel", Objects.requireNonNullElse(key.quantumCategory(), 0));
         if (name.startsWith("EC ")) {
             properties.put("curve", name.substring("EC ".length()));
         }
@@ -113,47 +112,52 @@ public final class Cbom {
         };
     }
 
-    private static ObjectNode key(JsonNode key) {
-        String label = key.path("label").asText();
-        ObjectNode component = asset(
-                keyRef(key), label.isEmpty() ? "key " + key.path("key").asText() : label, "related-crypto-material");
+    private static ObjectNode key(InventoryKey key) {
+        ObjectNode component = asset(keyRef(key), key.title(), "related-crypto-material");
         ObjectNode material = component
                 .withObjectProperty("cryptoProperties")
                 .putObject("relatedCryptoMaterialProperties")
                 .put(
                         "type",
-                        switch (key.path("kind").asText()) {
+                        switch (key.kind()) {
                             case "key-pair", "private-key" -> "private-key";
                             case "public-key" -> "public-key";
                             case "secret-key" -> "secret-key";
                             default -> "key";
                         })
-                .put("id", key.path("slot").asText() + "/" + key.path("key").asText());
-        Optional.ofNullable(STATES.get(key.path("state").asText())).ifPresent(state -> material.put("state", state));
-        Optional.ofNullable(key.get("keyType")).ifPresent(_ -> material.put("algorithmRef", algorithmRef(key)));
-        Optional.ofNullable(key.get("createdAt")).ifPresent(time -> material.set("creationDate", time));
-        Optional.ofNullable(key.get("size")).ifPresent(bits -> material.set("size", bits));
+                .put("id", key.slot() + "/" + key.key());
+        Optional.ofNullable(STATES.get(key.state())).ifPresent(state -> material.put("state", state));
+        Optional.ofNullable(key.keyType()).ifPresent(_ -> material.put("algorithmRef", algorithmRef(key)));
+        Optional.ofNullable(key.createdAt()).ifPresent(time -> material.put("creationDate", time));
+        Optional.ofNullable(key.size()).ifPresent(bits -> material.put("size", bits));
         material.putObject("securedBy").put("mechanism", "Software HSM");
-        PROPERTIES.stream()
-                .filter(key::has)
-                .forEach(name -> property(component, name, key.path(name).asText()));
-        key.path("usages").forEach(usage -> property(component, "usage", usage.asText()));
-        key.path("findings").forEach(rule -> property(component, "finding", rule.asText()));
+        property(component, "slot", key.slot());
+        property(component, "token", key.token());
+        property(component, "key", key.key());
+        property(component, "kind", key.kind());
+        property(component, "version", key.version());
+        property(component, "lastUsedAt", key.lastUsedAt());
+        property(component, "uses", key.uses());
+        property(component, "nextRotationAt", key.nextRotationAt());
+        key.usages().forEach(usage -> property(component, "usage", usage));
+        key.findings().forEach(rule -> property(component, "finding", rule));
         return component;
     }
 
-    private static void property(ObjectNode owner, String name, String value) {
-        owner.withArrayProperty("properties")
-                .addObject()
-                .put("name", "craton:" + name)
-                .put("value", value);
+    private static void property(ObjectNode owner, String name, @Nullable Object value) {
+        if (value != null) {
+            owner.withArrayProperty("properties")
+                    .addObject()
+                    .put("name", "craton:" + name)
+                    .put("value", value.toString());
+        }
     }
 
-    private static String keyRef(JsonNode key) {
-        return "key/" + key.path("slot").asText() + "/" + key.path("key").asText();
+    private static String keyRef(InventoryKey key) {
+        return "key/" + key.slot() + "/" + key.key();
     }
 
-    private static String algorithmRef(JsonNode key) {
-        return "algorithm/" + key.path("algorithm").asText().replace(' ', '-');
+    private static String algorithmRef(InventoryKey key) {
+        return "algorithm/" + key.algorithm().replace(' ', '-');
     }
 }

@@ -1,0 +1,99 @@
+package io.craton.hsm.ops.route.key;
+
+import io.craton.hsm.core.audit.ObjectName;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.formats.inventory.InventoryRule;
+import io.craton.hsm.formats.inventory.KeyStrength;
+import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.ops.api.inventory.InventoryPage.InventoryCheck;
+import io.craton.hsm.ops.api.inventory.InventoryPage.InventoryKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+
+/** Turns rules and keys into the records of the inventory. */
+final class InventoryRecords {
+    private InventoryRecords() {}
+
+    static InventoryCheck check(InventoryRule rule, Instant now) {
+        return new InventoryCheck(
+                rule.id(),
+                rule.policy().id(),
+                rule.isViolation(now) ? "violation" : "warning",
+                rule.description(),
+                rule.lastDay().map(LocalDate::toString).orElse(null),
+                rule.source());
+    }
+
+    static InventoryKey key(
+            int slot,
+            String token,
+            Key whole,
+            Key.Version summary,
+            List<InventoryRule> rules,
+            InventoryRule.Limits limits) {
+        Attributes attributes = summary.main().attributes();
+        Optional<KeyStrength> strength = attributes.keyType().map(type -> KeyStrength.of(type, attributes));
+        InventoryRule.Key key = new InventoryRule.Key(
+                attributes,
+                summary.totals().created().map(it -> instant(it.atMillis())),
+                summary.totals().used().map(it -> instant(it.last().atMillis())),
+                whole.schedule()
+                        .filter(_ -> summary.stage() == Key.Stage.CURRENT)
+                        .map(it -> instant(it.dueMillis())));
+        boolean isChecked = !summary.isLocked()
+                && summary.state() != KeyState.DEACTIVATED
+                && summary.state() != KeyState.COMPROMISED;
+        return new InventoryKey(
+                slot,
+                token,
+                KeyWords.handle(summary.handle()),
+                ObjectName.of(attributes).label(),
+                kind(summary),
+                attributes.keyType().map(KeyWords::word).orElse(null),
+                attributes.keyType().map(_ -> KeySpec.describe(attributes)).orElse(""),
+                strength.map(KeyStrength::sizeBits).filter(bits -> bits > 0).orElse(null),
+                strength.map(KeyStrength::securityBits).orElse(null),
+                strength.map(KeyStrength::quantumCategory).orElse(null),
+                TokenObject.of(summary.main()).usages(),
+                summary.isLocked() && summary.state() == KeyState.ACTIVE
+                        ? "unknown"
+                        : summary.state().word(),
+                summary.number(),
+                key.created().map(Instant::toString).orElse(null),
+                key.created()
+                        .map(it ->
+                                Math.max(0, Duration.between(it, limits.now()).toDays()))
+                        .orElse(null),
+                key.lastUsed().map(Instant::toString).orElse(null),
+                summary.totals().used().map(UseCount::uses).orElse(0L),
+                key.rotationDue().map(Instant::toString).orElse(null),
+                rules.stream()
+                        .filter(rule -> isChecked && rule.matches(key, limits))
+                        .map(InventoryRule::id)
+                        .toList());
+    }
+
+    private static String kind(Key.Version key) {
+        return key.main()
+                .attributes()
+                .objectClass()
+                .map(it -> it == ObjectClass.PRIVATE_KEY
+                                && key.first(ObjectClass.PUBLIC_KEY).isPresent()
+                        ? "key-pair"
+                        : KeyWords.word(it))
+                .orElse("locked");
+    }
+
+    private static Instant instant(long millis) {
+        return Instant.ofEpochSecond(millis / 1_000);
+    }
+}

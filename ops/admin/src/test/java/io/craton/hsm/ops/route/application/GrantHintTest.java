@@ -1,0 +1,59 @@
+package io.craton.hsm.ops.route.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.route.ApiCall;
+import io.craton.hsm.ops.route.KeyFixture;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class GrantHintTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private final KeyFixture keys = new KeyFixture().withAllSlots();
+
+    @AfterEach
+    void close() {
+        keys.close();
+    }
+
+    @Test
+    void checksSecretKeysOnlyIfTheTokenCanReadThem() {
+        keys.generate("aes", "data");
+        keys.logOut();
+        assertThat(awaitedHint("slot=0 label=data")).contains("keys of token \"demo\" (slot 0) were not checked");
+
+        KeyFixture.done(keys.asSecurityOfficer(
+                AdminOperation.TOKEN_SET_UNATTENDED, Map.of("unattended", true, "userPin", "1234")));
+
+        assertThat(awaitedHint("slot=0 label=date")).startsWith("No key matches this grant");
+        assertThat(hint("slot=0 label=data")).isEmpty();
+        assertThat(hint("slot=all key-type=aes")).isEmpty();
+    }
+
+    /** A busy machine may miss the time for a hint. */
+    private String awaitedHint(String grant) {
+        return await().atMost(PATIENCE)
+                .until(() -> hint(grant), Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private Optional<String> hint(String grant) {
+        ApiCall<String> call = new ApiCall<>(
+                "1",
+                "192.0.2.1",
+                List.of(),
+                Optional.of(keys.caller.operator()),
+                Map.of(),
+                grant,
+                System.nanoTime() + PATIENCE.toNanos());
+        return GrantHint.of(keys.node(), call, Grant.parse(grant));
+    }
+}

@@ -1,0 +1,131 @@
+package io.craton.hsm.ops.api.inventory;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.core.Wording;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A page of the key inventory, in the order of slots and keys. Times are in ISO 8601.
+ *
+ * @param checkedAt the cluster time
+ * @param rules the rules of the selected policies
+ * @param unavailableSlots the slots of this page that did not answer; some or all of their keys are missing
+ * @param next the cursor of the next page; absent on the last. A page may be short without being the last.
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record InventoryPage(
+        String cluster,
+        String checkedAt,
+        List<InventoryCheck> rules,
+        List<InventoryKey> keys,
+        List<Integer> unavailableSlots,
+        @Nullable String next) {
+
+    /**
+     * @param severity {@code warning} or {@code violation}
+     * @param lastDay the last day on which it is a warning
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record InventoryCheck(
+            String rule,
+            String policy,
+            String severity,
+            String description,
+            @Nullable String lastDay,
+            String source) {}
+
+    /**
+     * @param kind {@code key-pair}, {@code private-key}, {@code public-key} or {@code secret-key}. It is {@code locked}
+     *     for a private object of a token without a login, which has no label or algorithm and is not checked.
+     * @param size in bits; absent if a parameter set determines it
+     * @param quantumCategory NIST's category from 1 to 5; 0 if a quantum computer breaks the key
+     * @param createdAt absent if the key is older than the statistics
+     * @param findings the rules that the key does not meet
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record InventoryKey(
+            int slot,
+            String token,
+            String key,
+            String label,
+            String kind,
+            @Nullable String keyType,
+            String algorithm,
+            @Nullable Integer size,
+            @Nullable Integer securityBits,
+            @Nullable Integer quantumCategory,
+            List<String> usages,
+            String state,
+            int version,
+            @Nullable String createdAt,
+            @Nullable Long ageDays,
+            @Nullable String lastUsedAt,
+            long uses,
+            @Nullable String nextRotationAt,
+            List<String> findings) {
+
+        /** Whether its label and algorithm are sealed. */
+        public boolean locked() {
+            return kind.equals("locked");
+        }
+
+        /** The label, or else what is known. */
+        public String title() {
+            return label.isEmpty() ? "Key " + Wording.key("", "", key, locked()) : label;
+        }
+    }
+
+    /** This page and the following one as a single page. */
+    public InventoryPage plus(InventoryPage page) {
+        return new InventoryPage(
+                cluster,
+                checkedAt,
+                rules,
+                joined(keys, page.keys),
+                joined(unavailableSlots, page.unavailableSlots),
+                page.next);
+    }
+
+    private static <T> List<T> joined(List<T> first, List<T> second) {
+        List<T> all = new ArrayList<>(first);
+        all.addAll(second);
+        return all;
+    }
+
+    /** The number of keys that do not meet a rule. */
+    public long count(InventoryCheck rule) {
+        return keys.stream().filter(key -> key.findings().contains(rule.rule())).count();
+    }
+
+    /** The rules that some key does not meet. */
+    public List<InventoryCheck> broken() {
+        return rules.stream().filter(rule -> count(rule) > 0).toList();
+    }
+
+    /** Whether any key does not meet a rule of this severity. */
+    public boolean hasFinding(String severity) {
+        return broken().stream().anyMatch(rule -> rule.severity().equals(severity));
+    }
+
+    /** Sentences about the keys that could not be listed or checked; none if the inventory is complete. */
+    public List<String> gaps() {
+        List<String> gaps = new ArrayList<>();
+        keys.stream()
+                .filter(InventoryKey::locked)
+                .collect(Collectors.groupingBy(
+                        key -> Wording.token(key.token(), key.slot()), LinkedHashMap::new, Collectors.counting()))
+                .forEach((token, count) -> gaps.add("No application is logged in to " + token + ", so "
+                        + Wording.count(count, "private or secret key") + (count == 1 ? " was" : " were")
+                        + " not checked."));
+        unavailableSlots.forEach(slot ->
+                gaps.add("The keys of " + Wording.token("", slot) + " are missing, because it did not answer."));
+        if (next != null) {
+            gaps.add("Only the first " + keys.size() + " keys were read.");
+        }
+        return gaps;
+    }
+}

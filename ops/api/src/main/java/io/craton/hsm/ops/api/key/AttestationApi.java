@@ -1,0 +1,53 @@
+package io.craton.hsm.ops.api.key;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Digested;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.OnRecord;
+import org.jspecify.annotations.Nullable;
+
+/** The operations on the cluster's attestation key. */
+public final class AttestationApi {
+    public static final Endpoint<Nothing, Status> SHOW =
+            new Endpoint<>(AdminOperation.ATTESTATION_KEY_SHOW, Nothing.class, Status.class);
+    public static final Endpoint<CsrRequest, Certificates.Csr> CSR =
+            new Endpoint<>(AdminOperation.ATTESTATION_KEY_CSR, CsrRequest.class, Certificates.Csr.class);
+    public static final Endpoint<CertifyRequest, Status> CERTIFY =
+            new Endpoint<>(AdminOperation.ATTESTATION_KEY_CERTIFY, CertifyRequest.class, Status.class);
+
+    /** @param subject a distinguished name; default: {@code CN=CLUSTER attestation} */
+    public record CsrRequest(@Nullable String subject) implements OnRecord {}
+
+    /**
+     * Has either a chain, or asks for a self-signed certificate.
+     *
+     * @param chain PEM: the certificate of the attestation key, followed by its CAs up to the root
+     */
+    public record CertifyRequest(
+            @Digested @Nullable String chain, @Nullable Boolean selfSigned) implements OnRecord {}
+
+    /**
+     * @param active the key that signs statements; absent until one is certified
+     * @param pending the fingerprint of the key that waits for its certificate, if any
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Status(@Nullable Active active, @Nullable String pending) {}
+
+    /**
+     * @param fingerprint the SHA-256 of the public key
+     * @param expires when the first certificate of the chain expires, in ISO 8601
+     * @param root PEM of the certificate that verifiers trust
+     */
+    public record Active(
+            String fingerprint,
+            String subject,
+            String issuer,
+            String expires,
+            boolean expired,
+            String chain,
+            String root) {}
+
+    private AttestationApi() {}
+}
