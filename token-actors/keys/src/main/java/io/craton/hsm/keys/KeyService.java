@@ -2,6 +2,7 @@ package io.craton.hsm.keys;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
@@ -125,7 +126,7 @@ public final class KeyService {
 
     private static String words(KeySelector selector) {
         return switch (selector) {
-            case KeySelector.Named(String name) -> "named " + KeyWords.quote(Printable.shortened(name));
+            case KeySelector.Named(String name) -> "named " + Wording.quote(Printable.shortened(name));
             case KeySelector.WithId(Octets id) -> "with the ID " + Printable.shortened(id.toHex());
             case KeySelector.WithHandle(ObjectHandle handle) -> "with the handle " + KeyWords.handle(handle);
         };

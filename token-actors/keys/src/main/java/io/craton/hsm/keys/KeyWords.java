@@ -1,6 +1,5 @@
 package io.craton.hsm.keys;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.Wording;
@@ -30,19 +29,9 @@ public final class KeyWords {
         List<String> others = key.versions().stream()
                 .filter(it -> it.state() == KeyState.ACTIVE
                         && it.number() != key.selectedVersion().number())
-                .map(it -> quote(Printable.shortened(it.label())))
+                .map(it -> Wording.quote(Printable.shortened(it.label())))
                 .toList();
         return others.isEmpty() ? "" : " This does not cover its other active versions: " + list(others) + ".";
-    }
-
-    /** Encloses a name in quotation marks, so that it cannot be mistaken for a part of the sentence. */
-    public static String quote(String name) {
-        return TextNode.valueOf(name).toString();
-    }
-
-    /** For example "1 key" or "41 keys". */
-    public static String count(long number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
     }
 
     /** For example "a, b and c". */

@@ -1,5 +1,6 @@
 package io.craton.hsm.keys;
 
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
@@ -42,7 +43,7 @@ final class ResidentSession {
             if (e instanceof Refusal refusal && refusal.is(Fault.USER_NOT_LOGGED_IN)) {
                 throw Refusal.of(
                         Fault.USER_NOT_LOGGED_IN,
-                        "Token " + KeyWords.quote(token.label()) + " needs a PIN. This interface serves only"
+                        "Token " + Wording.quote(token.label()) + " needs a PIN. This interface serves only"
                                 + " unattended tokens; an operator can change that with \"token unattended on\".");
             }
             throw e;

@@ -1,6 +1,7 @@
 package io.craton.hsm.keys;
 
 import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
@@ -123,7 +124,7 @@ public final class ResidentSessions {
                         .stream()
                         .filter(token -> token.initialized() && token.label().equals(label))
                         .toList();
-        String quoted = KeyWords.quote(Printable.shortened(label));
+        String quoted = Wording.quote(Printable.shortened(label));
         if (tokens.size() > 1) {
             throw new Refusal(ProblemKind.AMBIGUOUS_NAME, "Several tokens have the label " + quoted + ".");
         }

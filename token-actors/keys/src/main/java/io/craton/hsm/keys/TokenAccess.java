@@ -1,5 +1,6 @@
 package io.craton.hsm.keys;
 
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
@@ -84,7 +85,7 @@ public final class TokenAccess {
         });
         Optional<KeyRefusal> reason = attempt.call().rules().keyRefusal();
         if (!attempt.outcome().isDone() && reason.equals(Optional.of(KeyRefusal.NAME_TAKEN))) {
-            throw taken("named " + KeyWords.quote(name));
+            throw taken("named " + Wording.quote(name));
         }
         if (!attempt.outcome().isDone() && reason.equals(Optional.of(KeyRefusal.ID_TAKEN))) {
             throw taken("with this ID");
@@ -101,7 +102,7 @@ public final class TokenAccess {
 
     /** The label of the token in quotation marks. */
     String name() {
-        return KeyWords.quote(view().label());
+        return Wording.quote(view().label());
     }
 
     private SessionHandle session() {

@@ -1,6 +1,7 @@
 package io.craton.hsm.keys;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
@@ -155,7 +156,7 @@ public record TokenObject(ObjectHandle handle, Attributes attributes) {
         String kind = attributes.objectClass().map(KeyWords::word).orElse("object");
         Octets id = bytes(AttributeType.ID);
         return "the " + kind.replace('-', ' ') + " "
-                + (label().isEmpty() ? KeyWords.handle(handle) : KeyWords.quote(label()))
+                + (label().isEmpty() ? KeyWords.handle(handle) : Wording.quote(label()))
                 + (id.isEmpty() ? "" : " (ID " + id.toHex() + ")");
     }
 }

@@ -1,6 +1,7 @@
 package io.craton.hsm.keys;
 
 import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
@@ -125,6 +126,6 @@ final class VersionInUse {
     }
 
     private String key() {
-        return "the key " + KeyWords.quote(Printable.shortened(name)) + " in token " + token.name();
+        return "the key " + Wording.quote(Printable.shortened(name)) + " in token " + token.name();
     }
 }

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.route;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.craton.hsm.core.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -33,15 +32,5 @@ public record ChangeSummary(String words, String basis, boolean mayBeReworded) {
     /** For words with a name that may be unreadable when the change is executed. */
     public ChangeSummary decidedByBasis() {
         return new ChangeSummary(words, basis, true);
-    }
-
-    /** Encloses a name in quotation marks, so that it cannot be mistaken for a part of the sentence. */
-    public static String quote(String name) {
-        return TextNode.valueOf(name).toString();
-    }
-
-    /** For example "1 key" or "41 keys". */
-    public static String count(long number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
     }
 }

@@ -2,6 +2,7 @@ package io.craton.hsm.keys.exchange;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.object.AttributeType;
@@ -107,7 +108,7 @@ public final class BatchImport implements AutoCloseable {
             String label = token.object(known.get()).label();
             boolean isRenamed = !label.equals(new TokenObject(known.get(), expected).label());
             return new Result(
-                    Fate.PRESENT, known, isRenamed ? "its label is now " + KeyWords.quote(label) : "", check(expected));
+                    Fate.PRESENT, known, isRenamed ? "its label is now " + Wording.quote(label) : "", check(expected));
         }
         missing.add(new Missing(results.size(), template, expected));
         return new Result(Fate.IMPORTABLE, Optional.empty(), namesake(expected, same.size()), check(expected));

@@ -1,6 +1,7 @@
 package io.craton.hsm.keys.exchange;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.AttributeAnswer;
@@ -14,7 +15,6 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.certificate.KeyCertificates;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
@@ -90,7 +90,7 @@ public final class KeyFileExport {
 
     /** What goes into the file. */
     public String inWords() {
-        String certificates = KeyWords.count(chain.size(), "certificate");
+        String certificates = Wording.count(chain.size(), "certificate");
         return hasKey
                 ? main.inWords() + (chain.isEmpty() ? "" : " with " + certificates)
                 : main.is(ObjectClass.CERTIFICATE) ? certificates : certificates + " of " + main.inWords();

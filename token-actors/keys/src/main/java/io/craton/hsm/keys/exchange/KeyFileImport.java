@@ -2,6 +2,7 @@ package io.craton.hsm.keys.exchange;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -299,7 +300,7 @@ public final class KeyFileImport {
             throw Refusal.malformed(
                     "A new key needs a label, and the file has none for it. Give one (craton-admin: --label).");
         }
-        names.requireFree(KeySelector.name(label), "named " + KeyWords.quote(Printable.shortened(label)), same);
+        names.requireFree(KeySelector.name(label), "named " + Wording.quote(Printable.shortened(label)), same);
         Optional<Octets> id = options.properties().id();
         id.ifPresent(it -> names.requireFree(new KeySelector.WithId(it), "with this ID", same));
         Octets chosen = id.or(() -> same.stream()
@@ -354,7 +355,7 @@ public final class KeyFileImport {
 
     /** Makes the changes. New keys come first, and a certificate is renewed only when its issuers are there. */
     public Result run() {
-        String token = KeyWords.quote(keys.tokenLabel());
+        String token = Wording.quote(keys.tokenLabel());
         List<TokenObject> created = new ArrayList<>();
         try {
             planned.stream()

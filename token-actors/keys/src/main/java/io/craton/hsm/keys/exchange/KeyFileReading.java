@@ -3,6 +3,7 @@ package io.craton.hsm.keys.exchange;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.KeySpec;
@@ -47,7 +48,7 @@ public final class KeyFileReading {
                 .map(KeyFileReading::inWords)
                 .toList());
         if (file.entries().size() > MAX_NAMED) {
-            parts.add(KeyWords.count(file.entries().size() - MAX_NAMED, "other object"));
+            parts.add(Wording.count(file.entries().size() - MAX_NAMED, "other object"));
         }
         return KeyWords.list(parts);
     }
@@ -60,14 +61,14 @@ public final class KeyFileReading {
                             object.bytes(AttributeType.VALUE).orElseThrow())
                     .map(ParsedCertificate::subject)
                     .orElse("(malformed)");
-            return "the certificate " + KeyWords.quote(Printable.shortened(subject));
+            return "the certificate " + Wording.quote(Printable.shortened(subject));
         }
         if (entry.objectClass() == ObjectClass.PUBLIC_KEY) {
             Octets info = object.bytes(AttributeType.PUBLIC_KEY_INFO).orElseThrow();
             return "a public key (SHA-256 " + Sha256.hex(info.toByteArray()) + ")";
         }
         return "a " + KeyWords.word(entry.objectClass()).replace('-', ' ') + " (" + KeySpec.describe(object)
-                + (entry.alias().isEmpty() ? "" : ", alias " + KeyWords.quote(Printable.shortened(entry.alias())))
+                + (entry.alias().isEmpty() ? "" : ", alias " + Wording.quote(Printable.shortened(entry.alias())))
                 + ")";
     }
 }

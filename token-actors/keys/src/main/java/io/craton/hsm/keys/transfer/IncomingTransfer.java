@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
@@ -24,7 +25,6 @@ import io.craton.hsm.formats.statement.StatementFormat;
 import io.craton.hsm.formats.statement.StatementVerifier;
 import io.craton.hsm.formats.statement.TransferFile;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.TokenAccess;
 import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.certificate.CertificateText;
@@ -78,8 +78,8 @@ public final class IncomingTransfer {
                     || !claims.at("/document/sha256").asText().equals(Sha256.hex(file.encode()))) {
                 throw new AttestationException("the statement is not about this transfer");
             }
-            return "token " + KeyWords.quote(claims.at("/token/label").asText()) + " of "
-                    + KeyWords.quote(verified.signer().getSubjectX500Principal().getName());
+            return "token " + Wording.quote(claims.at("/token/label").asText()) + " of "
+                    + Wording.quote(verified.signer().getSubjectX500Principal().getName());
         } catch (AttestationException | JsonProcessingException e) {
             throw new Refusal(ProblemKind.REFUSED, "The source cannot be verified: " + e.getMessage() + ".");
         }
@@ -91,7 +91,7 @@ public final class IncomingTransfer {
 
     /** The key and its source. */
     public String inWords() {
-        return "the key " + KeyWords.quote(label()) + " from " + source;
+        return "the key " + Wording.quote(label()) + " from " + source;
     }
 
     /**

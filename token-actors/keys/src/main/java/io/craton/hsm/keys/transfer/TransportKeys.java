@@ -2,6 +2,7 @@ package io.craton.hsm.keys.transfer;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -17,7 +18,6 @@ import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.crypto.encoding.KeyTemplates;
 import io.craton.hsm.formats.statement.TransferFile;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.NewObjects;
 import io.craton.hsm.keys.TokenObject;
 import java.util.List;
@@ -147,7 +147,7 @@ public record TransportKeys(KeyService keys) {
                 .filter(it -> it.label().equals(label) || it.publicKey().equals(publicKey))
                 .findFirst();
         if (known.filter(it -> !it.publicKey().equals(publicKey)).isPresent()) {
-            throw Refusal.conflict("The token already trusts another transport key as " + KeyWords.quote(label) + ".");
+            throw Refusal.conflict("The token already trusts another transport key as " + Wording.quote(label) + ".");
         }
         Attributes trusted = NewObjects.publicKey(publicKey).toBuilder()
                 .put(AttributeType.PUBLIC_KEY_INFO, publicKey)
@@ -169,7 +169,7 @@ public record TransportKeys(KeyService keys) {
             throw Refusal.conflict("Several transport keys have this label. Use the fingerprint.");
         }
         if (named.isEmpty()) {
-            throw Refusal.conflict("The token trusts no transport key " + KeyWords.quote(name)
+            throw Refusal.conflict("The token trusts no transport key " + Wording.quote(name)
                     + ". A security officer adds it with 'craton-admin transfer trust'.");
         }
         return named.getFirst();

@@ -5,6 +5,7 @@ import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.view.ApplicationView;
 import io.craton.hsm.actors.view.Page;
 import io.craton.hsm.actors.view.SessionEntry;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.Peer;
@@ -150,7 +151,7 @@ public final class ApplicationResource {
         return TokenWords.describe(
                 access,
                 call,
-                token -> "Close session " + ChangeSummary.quote(call.parameter("session"))
+                token -> "Close session " + Wording.quote(call.parameter("session"))
                         + eviction(call).owner(session) + " of " + token.name() + ": destroys its session objects");
     }
 

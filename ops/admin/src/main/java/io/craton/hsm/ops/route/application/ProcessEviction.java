@@ -4,6 +4,7 @@ import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.view.ApplicationView;
 import io.craton.hsm.actors.view.Page;
 import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
@@ -14,7 +15,6 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.ops.api.ResultOnRecord;
 import io.craton.hsm.ops.route.ApiCall;
-import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.Cursor;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
@@ -72,8 +72,8 @@ final class ProcessEviction {
     String target() {
         String target = call.parameter("application");
         return Parameters.application(target)
-                .map(id -> "process " + ChangeSummary.quote(target) + owner(List.of(id)))
-                .orElseGet(() -> "application " + ChangeSummary.quote(target));
+                .map(id -> "process " + Wording.quote(target) + owner(List.of(id)))
+                .orElseGet(() -> "application " + Wording.quote(target));
     }
 
     /** Words for approvers that follow a session; empty if its application is not known. */
@@ -83,7 +83,7 @@ final class ProcessEviction {
 
     private String owner(List<ApplicationId> process) {
         return ApplicationResource.names(access, process).values().stream()
-                .map(caller -> " (" + ChangeSummary.quote(caller.name()) + ")")
+                .map(caller -> " (" + Wording.quote(caller.name()) + ")")
                 .findFirst()
                 .orElse("");
     }

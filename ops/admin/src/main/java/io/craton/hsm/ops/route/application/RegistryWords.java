@@ -1,7 +1,8 @@
 package io.craton.hsm.ops.route.application;
 
-import static io.craton.hsm.ops.route.ChangeSummary.quote;
+import static io.craton.hsm.core.Wording.quote;
 
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.ApplicationCommand.Settings;
@@ -92,7 +93,7 @@ final class RegistryWords {
         List<Credential> all = application.credentials();
         return all.size() <= 3
                 ? all.stream().map(Credential::describe).collect(Collectors.joining(", "))
-                : ChangeSummary.count(all.size(), "credential");
+                : Wording.count(all.size(), "credential");
     }
 
     private static String changes(Settings settings) {

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.route.audit;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.Checkpoint;
@@ -16,7 +17,6 @@ import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.audit.ClusterLogs;
-import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Route;
@@ -86,8 +86,8 @@ public final class AuditResource {
                                 Nothing.class,
                                 Renewed.class,
                                 call -> renew(call.parameter("node")))
-                        .describedAs(call -> "Restart the audit log of node "
-                                + ChangeSummary.quote(call.parameter("node")) + ", or drop it if the node was removed"),
+                        .describedAs(call -> "Restart the audit log of node " + Wording.quote(call.parameter("node"))
+                                + ", or drop it if the node was removed"),
                 new Route<>(
                         AdminOperation.AUDIT_LIST_FILES,
                         FilesRequest.class,
@@ -99,7 +99,7 @@ public final class AuditResource {
                                 Done.class,
                                 call -> exported(call.request()))
                         .describedAs(call -> "Confirm that the audit log of node "
-                                + ChangeSummary.quote(access.self().node()) + " was exported up to record "
+                                + Wording.quote(access.self().node()) + " was exported up to record "
                                 + call.request().record() + ": these records may then be deleted"),
                 new Route<>(
                         AdminOperation.AUDIT_READ_FILE,

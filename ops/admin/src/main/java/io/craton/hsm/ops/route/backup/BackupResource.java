@@ -2,6 +2,7 @@ package io.craton.hsm.ops.route.backup;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
@@ -121,7 +122,7 @@ public final class BackupResource {
         return List.of(
                 new Route<>(AdminOperation.BACKUP_CREATE, BackupRequest.class, Backup.class, this::create, 201)
                         .describedAs(_ -> "Write a backup of all tokens to a file on node "
-                                + ChangeSummary.quote(access.self().node())),
+                                + Wording.quote(access.self().node())),
                 new Route<>(AdminOperation.BACKUP_LIST, Nothing.class, BackupList.class, _ -> run(this::list)),
                 new Route<>(AdminOperation.BACKUP_DOWNLOAD, FilePart.From.class, FilePart.class, this::download),
                 new Route<>(AdminOperation.BACKUP_VERIFY, Nothing.class, Verified.class, this::verify),
@@ -256,12 +257,12 @@ public final class BackupResource {
         Retention retention = retention(call.request());
         return run(service ->
                 ChangeSummary.of((Boolean.TRUE.equals(call.request().dryRun()) ? "List" : "Delete") + " all backups in "
-                        + ChangeSummary.quote(service.backups().stored().location())
+                        + Wording.quote(service.backups().stored().location())
                         + " except the newest " + Math.max(1, retention.count())
                         + (retention.age().isZero()
                                 ? ""
                                 : " and those of the last "
-                                        + ChangeSummary.count(retention.age().toDays(), "day"))));
+                                        + Wording.count(retention.age().toDays(), "day"))));
     }
 
     private Expired expire(ApiCall<ExpireRequest> call) {
@@ -270,7 +271,7 @@ public final class BackupResource {
         return run(service -> {
             StoredBackups.Expiry expiry = service.backups().expire(retention, isDryRun);
             int count = expiry.expired().size();
-            String words = (isDryRun ? "Would delete " : "Deleted ") + ChangeSummary.count(count, "backup")
+            String words = (isDryRun ? "Would delete " : "Deleted ") + Wording.count(count, "backup")
                     + (isDryRun ? " and keep " : " and kept ") + expiry.kept() + "."
                     + expiry.intact().map(name -> " " + name + " is intact.").orElse("");
             return new Expired(isDryRun, count, expiry.kept(), shown(expiry.expired()), words);

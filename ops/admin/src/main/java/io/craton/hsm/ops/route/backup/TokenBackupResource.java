@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.route.backup;
 
-import static io.craton.hsm.ops.route.ChangeSummary.count;
-import static io.craton.hsm.ops.route.ChangeSummary.quote;
+import static io.craton.hsm.core.Wording.count;
+import static io.craton.hsm.core.Wording.quote;
 
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;

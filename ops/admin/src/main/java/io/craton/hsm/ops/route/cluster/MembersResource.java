@@ -5,12 +5,12 @@ import io.craton.hsm.actors.admin.MembersAnswer;
 import io.craton.hsm.actors.admin.NewNode;
 import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.admin.NodeDescription;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.route.ApiCall;
-import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.ServingNode;
@@ -49,16 +49,16 @@ public final class MembersResource {
                                 Accepted.class,
                                 call -> add(ServingNode.admin(access), call))
                         .describedAs(call ->
-                                "Add node " + ChangeSummary.quote(call.request().name()) + " at "
-                                        + ChangeSummary.quote(call.request().host())
+                                "Add node " + Wording.quote(call.request().name()) + " at "
+                                        + Wording.quote(call.request().host())
                                         + " to the cluster: it receives a copy of all tokens"),
                 new Route<>(
                                 AdminOperation.NODE_REMOVE,
                                 RemoveRequest.class,
                                 Accepted.class,
                                 call -> remove(ServingNode.admin(access), call))
-                        .describedAs(call ->
-                                "Remove node " + ChangeSummary.quote(call.parameter("node")) + " from the cluster"
+                        .describedAs(
+                                call -> "Remove node " + Wording.quote(call.parameter("node")) + " from the cluster"
                                         + (call.request().force()
                                                 ? ", even if the cluster can then tolerate no failure"
                                                 : "")));

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.route.cluster;
 
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.DrainAnswer;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -10,7 +11,6 @@ import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.route.ApiCall;
-import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Route;
@@ -44,11 +44,11 @@ public final class NodeResource {
                         call -> node(ServingNode.admin(access), call)),
                 new Route<>(AdminOperation.NODE_DRAIN, DrainRequest.class, Done.class, this::drain)
                         .describedAs(call -> (call.request().draining() ? "Drain node " : "Stop draining node ")
-                                + ChangeSummary.quote(call.parameter("node"))),
+                                + Wording.quote(call.parameter("node"))),
                 new Route<>(AdminOperation.GROUP_TRANSFER_LEADERSHIP, LeaderRequest.class, Done.class, this::lead)
                         .describedAs(call -> "Make node "
-                                + ChangeSummary.quote(call.request().node()) + " the leader of group "
-                                + ChangeSummary.quote(call.parameter("group"))));
+                                + Wording.quote(call.request().node()) + " the leader of group "
+                                + Wording.quote(call.parameter("group"))));
     }
 
     private ClusterView.Node node(AdminService admin, ApiCall<Nothing> call) {

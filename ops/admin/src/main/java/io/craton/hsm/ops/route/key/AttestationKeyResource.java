@@ -1,9 +1,9 @@
 package io.craton.hsm.ops.route.key;
 
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.formats.statement.AttestationKeys;
-import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.attest.AttestationService;
 import io.craton.hsm.keys.certificate.CertificateText;
 import io.craton.hsm.ops.api.key.AttestationApi;
@@ -94,9 +94,9 @@ public final class AttestationKeyResource {
                 ? "Sign statements with a new, self-signed attestation key"
                 : "Sign statements with the attestation key "
                         + service.check(chain).fingerprint() + " as "
-                        + KeyWords.quote(
+                        + Wording.quote(
                                 chain.getFirst().getSubjectX500Principal().getName()) + " under the CA "
-                        + KeyWords.quote(
+                        + Wording.quote(
                                 chain.getLast().getSubjectX500Principal().getName());
         return words
                 + service.keys()

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.route.key;
 
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.x509.AlternativeNames;
@@ -53,7 +54,7 @@ final class KeyCertificateResource {
         CertificateSigner signer = new CertificateSigner(call.keys(), key, "certificate", request.subject(), names);
         return new Plan<>(
                 token -> "Issue a self-signed " + (isAuthority ? "CA " : "") + "certificate of "
-                        + KeyWords.count(days, "day") + words(signer, request.subject(), names) + " in " + token
+                        + Wording.count(days, "day") + words(signer, request.subject(), names) + " in " + token
                         + (key.selectedVersion().certificates().isEmpty() ? "" : "; this replaces its certificate"),
                 key.selected(),
                 () -> {
@@ -63,7 +64,7 @@ final class KeyCertificateResource {
     }
 
     private static String words(CertificateSigner signer, String subject, List<String> names) {
-        return " for " + KeyWords.quote(subject) + (names.isEmpty() ? "" : " (" + String.join(", ", names) + ")")
+        return " for " + Wording.quote(subject) + (names.isEmpty() ? "" : " (" + String.join(", ", names) + ")")
                 + " with " + signer.key().inWords();
     }
 }

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.route.key;
 
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.usage.KeyHistory;
@@ -120,11 +121,11 @@ final class KeyDetailResource {
             return "No use of it has been recorded.";
         }
         List<String> names = users.stream()
-                .map(user -> user.kind() + " " + KeyWords.quote(user.name()) + " (" + minute(user.lastUsedAt()) + ")")
+                .map(user -> user.kind() + " " + Wording.quote(user.name()) + " (" + minute(user.lastUsedAt()) + ")")
                 .toList();
-        return "It has " + KeyWords.count(key.uses(), "recorded use") + ", most recently by "
+        return "It has " + Wording.count(key.uses(), "recorded use") + ", most recently by "
                 + (names.isEmpty()
-                        ? KeyWords.quote(String.valueOf(key.lastUsedBy())) + " (" + minute(key.lastUsedAt()) + ")"
+                        ? Wording.quote(String.valueOf(key.lastUsedBy())) + " (" + minute(key.lastUsedAt()) + ")"
                         : KeyWords.list(names))
                 + ".";
     }

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.route.key;
 
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
@@ -101,7 +102,7 @@ final class KeyFileResource {
     private static ChangeSummary summary(KeyCall<KeyFiles.Import> call, KeyFile file, KeyFileImport plan) {
         String label = call.request().label();
         return call.summary(token -> "Import " + KeyFileReading.inWords(file)
-                + (label == null ? "" : " as " + KeyWords.quote(label)) + " into " + token
+                + (label == null ? "" : " as " + Wording.quote(label)) + " into " + token
                 + (KeyCall.isSet(call.request().exportable()) ? "; the keys stay exportable" : "")
                 + plan.renewed()
                         .map(keys -> "; this replaces the certificate of " + keys)
@@ -120,7 +121,7 @@ final class KeyFileResource {
         return new KeyFiles.Imported(
                 List.of(),
                 entries(plan),
-                "The import would create " + KeyWords.count(count, "object")
+                "The import would create " + Wording.count(count, "object")
                         + plan.renewed()
                                 .map(keys -> " and replace the certificate of " + keys)
                                 .orElse("")
@@ -143,7 +144,7 @@ final class KeyFileResource {
         Key key = call.key();
         KeyFileExport export = new KeyFileExport(call.keys(), key, format, KeyCall.isSet(request.certificatesOnly()));
         export.checkPassword(Optional.ofNullable(request.password()).map(Pin::length));
-        String label = KeyWords.quote(call.keys().tokenLabel());
+        String label = Wording.quote(call.keys().tokenLabel());
         return new KeyRoutes.Plan<>(
                 token -> "Export " + export.inWords() + " from " + token + " to a file"
                         + (export.hasKey() ? "; the HSM cannot control the copy" : ""),

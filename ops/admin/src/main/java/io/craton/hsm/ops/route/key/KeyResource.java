@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.route.key;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
@@ -58,12 +59,12 @@ final class KeyResource {
         KeyProperties properties = properties(request)
                 .withExposure(isExtractable ? KeyProperties.Exposure.WRAPPED : KeyProperties.Exposure.NONE);
         String key = "the " + (spec.type().isStateful() ? "stateful " : "") + spec + " key "
-                + KeyWords.quote(request.label());
+                + Wording.quote(request.label());
         return new Plan<>(
                 token -> "Generate " + key + " in " + token + (isExtractable ? " as an extractable key" : ""),
                 "",
                 () -> {
-                    String token = KeyWords.quote(call.keys().tokenLabel());
+                    String token = Wording.quote(call.keys().tokenLabel());
                     Key.Version made = call.keys()
                             .generate(request.label(), spec, properties)
                             .selectedVersion();
@@ -125,9 +126,9 @@ final class KeyResource {
                 Objects.requireNonNullElse(request.set(), ""),
                 Objects.requireNonNullElse(request.remove(), ""));
         String result =
-                text.isEmpty() ? "no " + property.field() : "the " + property.field() + " " + KeyWords.quote(text);
+                text.isEmpty() ? "no " + property.field() : "the " + property.field() + " " + Wording.quote(text);
         String name = KeyWords.of(key.current());
-        String token = KeyWords.quote(call.keys().tokenLabel());
+        String token = Wording.quote(call.keys().tokenLabel());
         return new Plan<>(it -> "Give " + name + " in " + it + " " + result, List.of(key.selected(), text), () -> {
             call.keys().properties().set(key, property, text);
             return new KeyChanged(KeyWords.capitalized(name) + " in token " + token + " now has " + result + ".");
@@ -138,7 +139,7 @@ final class KeyResource {
         Key key = call.key();
         boolean isAll = KeyCall.isSet(call.request().allVersions());
         List<ObjectHandle> parts = isAll ? key.handles() : key.selectedVersion().handles();
-        String versions = isAll ? " with " + KeyWords.count(key.versions().size(), "version") : "";
+        String versions = isAll ? " with " + Wording.count(key.versions().size(), "version") : "";
         String objects = isAll
                 ? KeyWords.of(key.current()) + versions
                 : KeyRecords.partsInWords(key.selectedVersion().parts().stream()

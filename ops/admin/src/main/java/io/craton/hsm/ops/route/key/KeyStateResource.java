@@ -70,7 +70,7 @@ final class KeyStateResource {
     }
 
     private static ChangeSummary summary(KeyCall<StateRequest> call, Key key, KeyState to, String verb, String how) {
-        String reason = KeyWords.quote(call.request().reason());
+        String reason = Wording.quote(call.request().reason());
         return call.summary(token ->
                         verb + KeyWords.of(key.selectedVersion()) + " in " + token + how + ", because " + reason)
                 .basedOn(key.selected())

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.route.key;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.object.ObjectText;
@@ -45,9 +46,9 @@ final class MigrationResource {
                 .mapToObj(i -> Octets.copyOf(digests, i * DIGEST_BYTES, DIGEST_BYTES))
                 .toList();
         return new KeyRoutes.Plan<>(
-                token -> "Import up to " + KeyWords.count(request.objects(), "object") + " into " + token
+                token -> "Import up to " + Wording.count(request.objects(), "object") + " into " + token
                         + "; according to the requester, they come from "
-                        + KeyWords.quote(Printable.shortened(request.source())),
+                        + Wording.quote(Printable.shortened(request.source())),
                 "",
                 () -> {
                     routes.session(call.api()).begin(new Migration(batches, request.objects()));

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.route.key;
 
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -79,7 +80,7 @@ final class ObjectResource {
         }
         List<TokenObject> objects = call.keys().destroyable(handles);
         String words = KeyRecords.partsInWords(objects);
-        String label = KeyWords.quote(call.keys().tokenLabel());
+        String label = Wording.quote(call.keys().tokenLabel());
         return new Plan<>(token -> "Destroy " + words + " in " + token, "", () -> {
             call.keys().destroyObjects(objects);
             return new KeyChanged("Destroyed " + words + " in token " + label + ".");

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.route.key;
 
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.Role;
@@ -103,7 +104,7 @@ final class RotationResource {
                         .map(count -> count.last().user())
                         .filter(user -> !user.isOperator())
                         .limit(MAX_NAMED)
-                        .map(user -> KeyWords.quote(user.name()))
+                        .map(user -> Wording.quote(user.name()))
                         .toList()
                 : List.of();
         return applications.isEmpty()
@@ -112,7 +113,7 @@ final class RotationResource {
                         + KeyWords.list(applications) + "). After a rotation, an application that finds the key by its"
                         + " label alone gets the new version, and cannot decrypt, unwrap or derive its existing data."
                         + " It must also give the ID of the old version, or use the label "
-                        + KeyWords.quote(key.name() + ".v" + current.number()) + ".");
+                        + Wording.quote(key.name() + ".v" + current.number()) + ".");
     }
 
     private static Plan<Rotations.Result> rotate(KeyCall<Rotations.Rotate> call) {
@@ -212,8 +213,8 @@ final class RotationResource {
     }
 
     private static Rotations.Result rotated(KeyCall<?> call, Key before, List<String> losing, Supplier<Key> change) {
-        String name = " of the key " + KeyWords.quote(before.name()) + " in token "
-                + KeyWords.quote(call.keys().tokenLabel());
+        String name = " of the key " + Wording.quote(before.name()) + " in token "
+                + Wording.quote(call.keys().tokenLabel());
         String warning = warning(call, before).map(it -> " " + it).orElse("");
         Key after = change.get();
         List<Key.Version> versions = after.versions();

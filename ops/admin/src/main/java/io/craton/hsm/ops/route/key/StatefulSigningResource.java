@@ -1,11 +1,11 @@
 package io.craton.hsm.ops.route.key;
 
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.limit.StatefulSigning;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.OnRecord;
@@ -54,7 +54,7 @@ final class StatefulSigningResource {
     }
 
     private static StatefulSigningView ask(KeyService keys, Optional<Boolean> change) {
-        String token = KeyWords.quote(keys.tokenLabel());
+        String token = Wording.quote(keys.tokenLabel());
         boolean isOn = keys.limits().statefulSigning(change);
         return new StatefulSigningView(
                 isOn,

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.route.key;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.formats.statement.TransferFile;
 import io.craton.hsm.keys.KeyWords;
@@ -55,7 +56,7 @@ final class TransferResource {
     private static Plan<Transfers.TransportKey> prepare(KeyCall<Transfers.Prepare> call) {
         String label = call.request().label();
         return new Plan<>(
-                token -> "Generate the transport key " + KeyWords.quote(label) + " in " + token,
+                token -> "Generate the transport key " + Wording.quote(label) + " in " + token,
                 "",
                 () -> entry(new TransportKeys(call.keys()).prepare(label)));
     }
@@ -65,7 +66,7 @@ final class TransferResource {
         Octets key = TransportKeys.confirmed(request.publicKey(), request.fingerprint());
         return new Plan<>(
                 token -> "Trust the transport key " + TransportKeys.fingerprint(key) + " as "
-                        + KeyWords.quote(request.label()) + ": every extractable key of " + token
+                        + Wording.quote(request.label()) + ": every extractable key of " + token
                         + " can then be sent to its owner",
                 "",
                 () -> TokenSession.asSecurityOfficer(
@@ -84,7 +85,7 @@ final class TransferResource {
         return new Plan<>(
                 token -> "Send a copy of " + transfer.key().inWords() + " in " + token
                         + " to the owner of the transport key "
-                        + KeyWords.quote(transfer.receiver().label()) + " (" + fingerprint + ")",
+                        + Wording.quote(transfer.receiver().label()) + " (" + fingerprint + ")",
                 key.selected(),
                 () -> {
                     TransferFile file = transfer.wrap();

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.route.operator;
 
 import io.craton.hsm.auth.approval.ApprovalLimits;
 import io.craton.hsm.auth.settings.OperatorSettings;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
@@ -90,6 +91,6 @@ public final class ApprovalRuleResource {
     }
 
     private static String words(int approvers) {
-        return approvers == 0 ? "no approval" : ChangeSummary.count(approvers, "approval");
+        return approvers == 0 ? "no approval" : Wording.count(approvers, "approval");
     }
 }

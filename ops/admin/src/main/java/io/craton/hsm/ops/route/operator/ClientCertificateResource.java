@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.route.operator;
 
-import static io.craton.hsm.ops.route.ChangeSummary.quote;
+import static io.craton.hsm.core.Wording.quote;
 
 import io.craton.hsm.actors.agreed.AgreedState.Change;
 import io.craton.hsm.auth.certificate.CertificateEvent;

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.route.operator;
 
-import static io.craton.hsm.ops.route.ChangeSummary.quote;
+import static io.craton.hsm.core.Wording.quote;
 
 import io.craton.hsm.actors.agreed.AgreedState.Change;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
@@ -11,6 +11,7 @@ import io.craton.hsm.auth.certificate.CertificateRevocation;
 import io.craton.hsm.auth.certificate.EnrolledCertificate;
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
@@ -283,7 +284,7 @@ public final class OperatorCertificateResource {
                 .count();
         return valid == 0
                 ? ""
-                : " The operator still has " + ChangeSummary.count(valid, "valid enrolled certificate")
+                : " The operator still has " + Wording.count(valid, "valid enrolled certificate")
                         + ". If a key was stolen, revoke again without a serial number.";
     }
 
@@ -303,7 +304,7 @@ public final class OperatorCertificateResource {
                     return new Change<>(
                             List.of(new CertificateEvent.Revoked(revocation)),
                             "Revoked " + subject(revocation) + ". This covers "
-                                    + ChangeSummary.count(covered, "enrolled certificate")
+                                    + Wording.count(covered, "enrolled certificate")
                                     + " and any matching certificate of a CA." + remaining(registry, revocation));
                 }));
         try {

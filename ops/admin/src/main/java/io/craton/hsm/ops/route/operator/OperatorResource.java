@@ -6,12 +6,12 @@ import io.craton.hsm.auth.signin.OperatorRegister;
 import io.craton.hsm.auth.signin.OperatorRegister.Act;
 import io.craton.hsm.auth.signin.OperatorRegister.Entry;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.route.ApiCall;
-import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.Cursor;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorEntry;
@@ -46,7 +46,7 @@ public final class OperatorResource {
     /** The affected operator, with provider and name as listed. */
     record Subject(String provider, String name) implements OnRecord {
         String quoted() {
-            return ChangeSummary.quote(provider + ":" + name);
+            return Wording.quote(provider + ":" + name);
         }
     }
 
@@ -81,7 +81,7 @@ public final class OperatorResource {
                                                 call.request().provider(),
                                                 call.request().name())
                                         .quoted() + " to enrol a second factor within "
-                                + ChangeSummary.count(
+                                + Wording.count(
                                         Objects.requireNonNullElse(
                                                 call.request().hours(), DEFAULT_HOURS),
                                         "hour")),

@@ -6,6 +6,7 @@ import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.settings.ProviderDefinition;
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
@@ -180,7 +181,7 @@ public final class ProviderResource {
         String words = onlySecret
                 ? "Replace the secret of the sign-in provider " + next.name()
                 : (stored.isEmpty() ? "Add" : "Change") + " the sign-in provider " + next.name() + " at "
-                        + ChangeSummary.quote(address.value())
+                        + Wording.quote(address.value())
                         + (stored.isEmpty() ? "" : ": ends its sessions and keeps its role assignments");
         String done = stored.isEmpty()
                 ? " added. Its operators can sign in once you grant them roles."
@@ -207,7 +208,7 @@ public final class ProviderResource {
         ProviderDefinition stored = now.provider(name)
                 .orElseThrow(() ->
                         new Refusal(ProblemKind.NOT_FOUND, "There is no such LDAP directory or OpenID provider."));
-        String assignments = ChangeSummary.count(now.rolesAt(name).size(), "role assignment");
+        String assignments = Wording.count(now.rolesAt(name).size(), "role assignment");
         return new Edit(
                 now.withoutProvider(name),
                 ChangeSummary.of("Remove the sign-in provider " + name + ": deletes " + assignments

@@ -7,6 +7,7 @@ import io.craton.hsm.auth.certificate.EnrolledCertificate;
 import io.craton.hsm.auth.settings.Assignee;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.settings.ProviderDefinition;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.fault.ProblemKind;
@@ -119,7 +120,7 @@ public final class RoleResource {
     /** Approvers must know who gets the roles: anyone may have enrolled a viewer in a group that had none yet. */
     private static ChangeSummary withHolders(ChangeSummary grant, List<EnrolledCertificate> reached) {
         List<String> names = reached.stream()
-                .map(it -> ChangeSummary.quote(it.name()))
+                .map(it -> Wording.quote(it.name()))
                 .distinct()
                 .sorted()
                 .toList();
@@ -167,7 +168,7 @@ public final class RoleResource {
     }
 
     private static String words(Assignee assignee) {
-        return (assignee.kind() == Assignee.Kind.GROUP ? "group " : "operator ") + ChangeSummary.quote(assignee.name())
+        return (assignee.kind() == Assignee.Kind.GROUP ? "group " : "operator ") + Wording.quote(assignee.name())
                 + " of provider " + assignee.provider();
     }
 

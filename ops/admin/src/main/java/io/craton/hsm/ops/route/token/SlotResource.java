@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.route.token;
 
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -16,7 +17,6 @@ import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.route.ApiCall;
-import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.FaultText;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
@@ -74,7 +74,7 @@ public final class SlotResource {
 
     private static String describeInit(TokenWords token, String label) {
         return "Initialise " + token.name()
-                + (label.equals(token.label()) ? "" : " with the label " + ChangeSummary.quote(label))
+                + (label.equals(token.label()) ? "" : " with the label " + Wording.quote(label))
                 + (token.token().initialized() ? ": " + token.loss() : "");
     }
 

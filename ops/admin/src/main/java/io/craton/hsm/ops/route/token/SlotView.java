@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.route.token;
 
-import static io.craton.hsm.ops.route.ChangeSummary.count;
+import static io.craton.hsm.core.Wording.count;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.actors.view.TokenDescription;

@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.route.token;
 
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.token.TokenLimits;
-import io.craton.hsm.ops.route.ChangeSummary;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -31,8 +31,8 @@ public final class TokenLabels {
             if (slot.slot() != own
                     && slot.token() != null
                     && label.equals(slot.token().label())) {
-                throw Refusal.conflict("The token in slot " + slot.slot() + " already has the label "
-                        + ChangeSummary.quote(label) + ".");
+                throw Refusal.conflict(
+                        "The token in slot " + slot.slot() + " already has the label " + Wording.quote(label) + ".");
             }
         }
     }

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.route.token;
 
-import static io.craton.hsm.ops.route.ChangeSummary.quote;
+import static io.craton.hsm.core.Wording.quote;
 
 import io.craton.hsm.actors.admin.NewToken;
 import io.craton.hsm.actors.admin.TokenManager;

@@ -1,6 +1,6 @@
 package io.craton.hsm.ops.route.token;
 
-import static io.craton.hsm.ops.route.ChangeSummary.count;
+import static io.craton.hsm.core.Wording.count;
 
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Fault;
@@ -75,10 +75,7 @@ public record TokenWords(int slot, SlotView.Token token) {
         return names.isEmpty()
                 ? ""
                 : "; " + what + " "
-                        + names.stream()
-                                .limit(MAX_NAMES)
-                                .map(ChangeSummary::quote)
-                                .collect(Collectors.joining(", "))
+                        + names.stream().limit(MAX_NAMES).map(Wording::quote).collect(Collectors.joining(", "))
                         + (names.size() > MAX_NAMES
                                 ? " and " + count(names.size() - MAX_NAMES, "other application")
                                 : "");

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.route.token;
 
-import static io.craton.hsm.ops.route.ChangeSummary.count;
-import static io.craton.hsm.ops.route.ChangeSummary.quote;
+import static io.craton.hsm.core.Wording.count;
+import static io.craton.hsm.core.Wording.quote;
 
 import io.craton.hsm.actors.admin.TokenManager;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.console.key;
 
 import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.ops.api.key.CertificateEntry;
@@ -10,7 +11,6 @@ import io.craton.hsm.ops.api.key.KeyLimitView;
 import io.craton.hsm.ops.api.key.ObjectView;
 import io.craton.hsm.ops.console.page.Chart;
 import io.craton.hsm.ops.console.page.Format;
-import io.craton.hsm.ops.route.ChangeSummary;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -75,7 +75,7 @@ public final class KeyFormat {
     public static String kind(KeyEntry key) {
         int certificates = key.kind().equals("certificate") ? 0 : key.certificates();
         return capitalised(Format.words(key.kind()))
-                + (certificates == 0 ? "" : " with " + ChangeSummary.count(certificates, "certificate"));
+                + (certificates == 0 ? "" : " with " + Wording.count(certificates, "certificate"));
     }
 
     /** For example "Sign and verify signatures". */
