@@ -4,6 +4,7 @@
 @import io.craton.hsm.ops.console.key.KeyChoices
 @import io.craton.hsm.ops.console.page.Frame
 @import java.util.List
+@import java.util.Map
 @param Frame frame
 @param String slot
 @param String token
@@ -55,5 +56,10 @@
       @template.ui.field(label = "ID (optional)", name = "id", pattern = "([0-9a-fA-F]{2})*", placeholder = "random")
     </div>
     @template.ui.check(label = "Exportable", name = "exportable", hint = "(every user of the token can read the key)")
+  `)
+  @template.ui.dialog(frame = frame, label = "Store secret", action = "/slots/" + slot + "/import", fields = Map.of("secret", "true"), cli = "craton-admin secret put" + token + " NAME FILE", content = @`
+    <p class="muted">Unlike a key, a secret can be read back, for example a password.</p>
+    @template.ui.field(label = "Name of the secret", name = "label", required = true)
+    @template.ui.file(label = "Value", name = "file", maxBytes = 32 * 1024)
   `)
 @endif

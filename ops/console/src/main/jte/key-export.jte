@@ -9,7 +9,11 @@
 !{ObjectView main = shown.main();}
 !{boolean isReadable = main.extractable() && !main.sensitive();}
 !{boolean isSecret = "secret-key".equals(main.objectClass());}
-@if(frame.may(AdminOperation.KEY_EXPORT) && isReadable)
+@if(frame.may(AdminOperation.KEY_EXPORT) && shown.isData())
+  @template.ui.dialog(frame = frame, label = "Read value", title = "Read the secret", action = shown.forms() + "/export", fields = Map.of("format", "raw"), cli = "craton-admin secret get" + shown.selection(), content = @`
+    <p class="muted">You get the value as a file that is not encrypted. The audit log records that you have read it.</p>
+  `)
+@elseif(frame.may(AdminOperation.KEY_EXPORT) && isReadable)
   @template.ui.dialog(frame = frame, label = "Export", title = "Export the key", action = shown.forms() + "/export", cli = "craton-admin key export" + shown.selection() + " --format pkcs12 --file FILE", content = @`
     <p class="muted">Anyone with the file and its password has the key. The HSM cannot suspend, limit or audit that copy.</p>
     @template.ui.select(label = "Format", name = "format", options = isSecret ? List.of("pkcs12", "PKCS#12 (Java keystore)") : List.of("pkcs12", "PKCS#12, also for Java", "pem", "PEM with certificates", "pkcs8", "PKCS#8 (DER)", "jks", "JKS (weak encryption)"))

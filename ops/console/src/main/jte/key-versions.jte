@@ -1,8 +1,10 @@
 @import io.craton.hsm.core.admin.AdminOperation
 @import io.craton.hsm.ops.api.key.VersionList
 @import io.craton.hsm.ops.console.key.ShownKey
+@import io.craton.hsm.ops.console.page.CommandLines
 @import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.page.Listing
+@import java.util.Map
 @param Frame frame
 @param ShownKey shown
 @param VersionList versions
@@ -17,8 +19,17 @@
 !{String overlap = schedule == null ? "7d" : schedule.overlap();}
 !{String overlapHint = "How long the previous version stays active, such as 12h or 7d. Afterwards it can only verify, decrypt and unwrap.";}
 <p>${current == null ? "This key has no current version." : "Applications that look for " + current.label() + " get version " + current.version() + "."}</p>
+!{String imports = "/slots/" + shown.details().slot() + "/import";}
+!{String name = current == null ? "" : CommandLines.quoted(current.label());}
 <div class="row">
-@if(staged != null && frame.may(AdminOperation.KEY_ROTATION_COMPLETE))
+@if(shown.isData())
+@if(current != null && frame.may(AdminOperation.KEY_IMPORT))
+@template.ui.dialog(frame = frame, label = "Store new version", style = "primary", action = imports, fields = Map.of("secret", "true", "newVersion", "true", "key", current.key()), cli = "craton-admin secret put" + shown.token() + " " + name + " FILE", content = @`
+<p class="muted">The new version takes over the name at once. Earlier versions stay readable.</p>
+@template.ui.file(label = "Value", name = "file", maxBytes = 32 * 1024)
+`)
+@endif
+@elseif(staged != null && frame.may(AdminOperation.KEY_ROTATION_COMPLETE))
 @template.ui.dialog(frame = frame, label = "Complete rotation", style = "primary", action = keys + staged.key() + "/complete-rotation", cli = "craton-admin key rotation complete" + shown.selection(), content = @`
 ${warning}
 <p class="muted">Version ${staged.version()} takes over the label at once.</p>
@@ -33,7 +44,20 @@ ${warning}
 @template.ui.check(label = "Only stage the new version", name = "stage", hint = "Choose this if the certificate or public key is kept outside the token.")
 `)
 @endif
-@if(current != null && frame.may(AdminOperation.KEY_ROTATION_SET))
+@if(!shown.isData() && current != null && staged == null && frame.may(AdminOperation.KEY_IMPORT))
+@template.ui.dialog(frame = frame, label = "Import version", action = imports, fields = Map.of("newVersion", "true", "key", current.key()), cli = "craton-admin key import" + shown.token() + " --label " + name + " --as-new-version FILE", content = @`
+${warning}
+<p class="muted">The key in the file takes over the label. If it lacks a certificate that this key has, it is only staged.</p>
+@template.ui.file(label = "File", name = "file", maxBytes = 32 * 1024)
+<div class="fields">
+@template.ui.field(label = "Password", name = "password", type = "password", hint = "Only if the file has one.")
+@template.ui.field(label = "Alias (optional)", name = "alias", hint = "Selects one key of a keystore.")
+</div>
+@template.ui.field(label = "Overlap", name = "overlap", value = overlap, pattern = period, required = true, hint = overlapHint)
+@template.ui.check(label = "Only stage the new version", name = "stage")
+`)
+@endif
+@if(!shown.isData() && current != null && frame.may(AdminOperation.KEY_ROTATION_SET))
 @template.ui.dialog(frame = frame, label = schedule == null ? "Set schedule" : "Change schedule", action = target + "/schedule", cli = "craton-admin key rotation set" + shown.selection() + " --every 90d", content = @`
 ${warning}
 @template.ui.field(label = "Interval", name = "every", value = schedule == null ? "90d" : schedule.every(), pattern = period, required = true, hint = "It starts now. A private key is rotated only if the token is unattended or an application is logged in.")
@@ -45,9 +69,9 @@ ${warning}
 @template.ui.action(frame = frame, label = "Remove schedule", action = target + "/unschedule")
 @endif
 </div>
-@if(schedule == null)
+@if(schedule == null && !shown.isData())
 <p class="muted">This key has no rotation schedule.</p>
-@else
+@elseif(schedule != null)
 <p>A new version is ${schedule.staged() ? "staged" : "generated"} every ${schedule.every()}, with an overlap of ${overlap}. Next: @template.ui.time(frame = frame, at = schedule.nextAt())</p>
 @endif
 @if(staged != null)

@@ -44,7 +44,7 @@
 @template.ui.tabs(label = "Views of this key", current = view.isEmpty() ? path : path + "?view=" + view, tabs = Stream.of(
   List.of(path, "Overview"),
   hasPublicPart ? List.of(path + "?view=certificates", "Public key and certificates") : List.<String>of(),
-  loggedIn && shown.hasSecret() ? List.of(path + "?view=versions", "Versions and rotation") : List.<String>of(),
+  loggedIn && shown.hasVersions() ? List.of(path + "?view=versions", shown.isData() ? "Versions" : "Versions and rotation") : List.<String>of(),
   key.keyType() != null ? List.of(path + "?view=limits", "Usage limits") : List.<String>of(),
   shown.hasSecret() ? List.of(path + "?view=attestation", "Attestation and transfer") : List.<String>of(),
   List.of(path + "?view=attributes", "Attributes")).flatMap(List::stream).toList())

@@ -26,7 +26,7 @@
 `, content = @`
 @template.ui.filters(action = list.path(), active = filtered, content = @`
   @template.ui.field(label = "Label or ID", name = "search", type = "search", value = list.value("search"))
-  @template.ui.select(label = "Kind", name = "kind", value = list.value("kind"), options = List.of("", "All", "key-pair", "Key pair", "secret-key", "Secret key", "private-key", "Private key only", "public-key", "Public key only", "certificate", "Certificate only", "data", "Data"))
+  @template.ui.select(label = "Kind", name = "kind", value = list.value("kind"), options = List.of("", "All", "key-pair", "Key pair", "secret-key", "Secret key", "private-key", "Private key only", "public-key", "Public key only", "certificate", "Certificate only", "data", "Secret"))
   @template.ui.select(label = "Type", name = "keyType", value = list.value("keyType"), options = KeyChoices.keyTypes())
   @template.ui.select(label = "Usage", name = "usage", value = list.value("usage"), options = List.of("", "All", "sign", "Sign", "verify", "Verify", "encrypt", "Encrypt", "decrypt", "Decrypt", "wrap", "Wrap", "unwrap", "Unwrap", "derive", "Derive"))
   @template.ui.select(label = "State", name = "state", value = list.value("state"), options = KeyChoices.states())

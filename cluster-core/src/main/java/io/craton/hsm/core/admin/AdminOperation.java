@@ -572,7 +572,7 @@ public enum AdminOperation {
             POST,
             "/api/v1/token-sessions/{token-session}/imports",
             MANAGE_OBJECTS,
-            "Import keys and certificates from PEM, PKCS#8, PKCS#12 or a Java keystore",
+            "Import keys and certificates from a file, a new version of a key, or a secret",
             Trait.APPROVAL,
             Trait.SECRET),
     KEY_IMPORT_CHECK(
@@ -587,7 +587,7 @@ public enum AdminOperation {
             POST,
             "/api/v1/token-sessions/{token-session}/keys/{key}/export",
             MANAGE_OBJECTS,
-            "Export a readable key and its certificates to a file that a password protects",
+            "Export a readable key and its certificates under a password, or read a secret",
             Trait.APPROVAL,
             Trait.SECRET),
     MIGRATION_START(

@@ -20,7 +20,9 @@ public final class KeyWords {
         TokenObject main = TokenObject.of(version.main());
         String noun = main.is(ObjectClass.CERTIFICATE)
                 ? "the certificate "
-                : main.isKey() || version.isLocked() ? "the key " : "the object ";
+                : main.is(ObjectClass.DATA)
+                        ? "the secret "
+                        : main.isKey() || version.isLocked() ? "the key " : "the object ";
         return noun + Wording.key(version.label(), version.id().toHex(), handle(version.handle()), version.isLocked());
     }
 

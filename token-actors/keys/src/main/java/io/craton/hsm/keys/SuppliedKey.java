@@ -14,6 +14,7 @@ import io.craton.hsm.crypto.encoding.KeyTemplates;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The value of a private or secret key that a caller brings. Closing it wipes the value. Not thread-safe. */
 public final class SuppliedKey implements AutoCloseable {
@@ -27,15 +28,19 @@ public final class SuppliedKey implements AutoCloseable {
 
     private final Template key;
 
-    private SuppliedKey(Template key) {
+    private final List<Template> certificates;
+
+    /** Takes ownership of the template of a private or secret key. The certificates are those of its public key. */
+    public SuppliedKey(Template key, List<Template> certificates) {
         this.key = key;
+        this.certificates = List.copyOf(certificates);
     }
 
     /** Takes ownership of the value. */
     public static SuppliedKey ofSecretKey(KeyType type, Secret value) {
         Attributes kind =
                 Attributes.builder().put(ObjectClass.SECRET_KEY).put(type).build();
-        return new SuppliedKey(Template.of(kind, Map.of(AttributeType.VALUE, value)));
+        return new SuppliedKey(Template.of(kind, Map.of(AttributeType.VALUE, value)), List.of());
     }
 
     /**
@@ -45,7 +50,7 @@ public final class SuppliedKey implements AutoCloseable {
      */
     public static SuppliedKey ofPkcs8(byte[] encoded, SecretStore secrets) {
         try {
-            return new SuppliedKey(KeyTemplates.privateKey("PRIVATE KEY", encoded, secrets));
+            return new SuppliedKey(KeyTemplates.privateKey("PRIVATE KEY", encoded, secrets), List.of());
         } catch (Der.MalformedException e) {
             throw Refusal.malformed("The key cannot be imported: " + e.getMessage() + ".");
         }
@@ -55,7 +60,7 @@ public final class SuppliedKey implements AutoCloseable {
         return key.attributes().keyType().orElseThrow();
     }
 
-    /** The templates of the key and of its public key. They share the value with this object. */
+    /** The templates of the key, its public key and its certificates. They share the value with this object. */
     List<Template> parts(TokenAccess token, Function<ObjectClass, Attributes> chosen) {
         Template main = Template.of(with(key.attributes(), chosen), key.keyMaterial());
         if (type().isSecret()) {
@@ -65,7 +70,8 @@ public final class SuppliedKey implements AutoCloseable {
                 .check(main)
                 .bytes(AttributeType.PUBLIC_KEY_INFO)
                 .orElseThrow();
-        return List.of(main, Template.of(with(NewObjects.publicKey(info), chosen)));
+        Template publicKey = Template.of(with(NewObjects.publicKey(info), chosen));
+        return Stream.concat(Stream.of(main, publicKey), certificates.stream()).toList();
     }
 
     private static Attributes with(Attributes value, Function<ObjectClass, Attributes> chosen) {

@@ -122,7 +122,8 @@ public record TokenObject(ObjectHandle handle, Attributes attributes) {
                 .toList();
     }
 
-    /** All attributes by name: flags and numbers as text, bytes in hexadecimal, classes and types by name. */
+    /** All attributes by name: flags and numbers as text, bytes in hexadecimal, classes and types by name. The value
+     * of a data object is left out, because it is read like a key: by an export. */
     public Map<String, String> attributesAsText() {
         Map<String, String> all = new LinkedHashMap<>();
         attributes.forEach((type, value) -> all.put(
@@ -130,6 +131,9 @@ public record TokenObject(ObjectHandle handle, Attributes attributes) {
                 type == AttributeType.VENDOR_USAGE_LIMITS
                         ? KeyLimits.of(attributes).text()
                         : text(value)));
+        if (is(ObjectClass.DATA)) {
+            all.remove(KeyWords.word(AttributeType.VALUE));
+        }
         return all;
     }
 

@@ -23,6 +23,9 @@ import java.util.List;
  * the right to export.
  */
 public final class VersionedSecrets {
+    /** In Base64, it fits into one request of every protocol. */
+    public static final int MAX_BYTES = 32 * 1024;
+
     private final TokenAccess token;
 
     VersionedSecrets(TokenAccess token) {
@@ -43,10 +46,10 @@ public final class VersionedSecrets {
     /**
      * Stores the next version.
      *
-     * @throws Refusal CONFLICT if another version has become current since {@code secret} was read
+     * @throws Refusal CONFLICT unless the selected version of {@code secret} is still current
      */
     public Key addVersion(Key secret, Octets value) {
-        Key.Version current = requireSecret(secret.current());
+        Key.Version current = requireSecret(secret.selectedVersion());
         return KeyService.after(token.inSession(session -> new KeyRequest.AddVersion(
                 session,
                 current.handle(),
@@ -54,6 +57,13 @@ public final class VersionedSecrets {
                 0,
                 Staging.NEVER,
                 List.of(template(secret.name(), value)))));
+    }
+
+    /** @throws Refusal unless a secret can have this many bytes */
+    public static void checkSize(int bytes) {
+        if (bytes == 0 || bytes > MAX_BYTES) {
+            throw Refusal.malformed("A secret must have between 1 and " + MAX_BYTES + " bytes.");
+        }
     }
 
     public Octets read(Key.Version version) {
@@ -67,7 +77,8 @@ public final class VersionedSecrets {
         throw new Refusal(ProblemKind.NOT_ALLOWED, "Reading a secret needs the right to export it.");
     }
 
-    private static Key.Version requireSecret(Key.Version version) {
+    /** @throws Refusal if this is the version of a key or a certificate */
+    public static Key.Version requireSecret(Key.Version version) {
         if (!version.main().is(ObjectClass.DATA)) {
             throw Refusal.conflict(KeyWords.capitalized(KeyWords.of(version)) + " is not a secret.");
         }
@@ -75,6 +86,7 @@ public final class VersionedSecrets {
     }
 
     private static Template template(String name, Octets value) {
+        checkSize(value.length());
         return Template.of(Attributes.builder()
                 .put(ObjectClass.DATA)
                 .put(AttributeType.TOKEN, true)

@@ -17,6 +17,7 @@ import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.Peer;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
@@ -268,7 +269,11 @@ public final class AuditedHsm extends ForwardingHsm {
         Supplier<Act> asked = () -> inSession("GetAttributeValue", request.session(), object(request.object()));
         return query(call, request, asked).flatMap(answers -> {
             String read = IntStream.range(0, answers.size())
-                    .filter(i -> answers.get(i) instanceof AttributeAnswer.Material)
+                    .filter(i -> answers.get(i) instanceof AttributeAnswer.Material
+                            // Operators ask for this attribute only to read a secret.
+                            || (call.principal() instanceof Principal.Operator
+                                    && request.types().get(i) == AttributeType.VALUE
+                                    && answers.get(i) instanceof AttributeAnswer.Value))
                     .mapToObj(i -> request.types().get(i).toString())
                     .collect(Collectors.joining(" "));
             if (read.isEmpty() || recorder.reveal(call, asked.get().with(List.of(detail("read", read))))) {

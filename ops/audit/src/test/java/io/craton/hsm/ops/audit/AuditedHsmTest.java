@@ -42,6 +42,7 @@ import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.secret.Secret;
@@ -495,6 +496,23 @@ class AuditedHsmTest {
 
         assertThat(trail.entries.getFirst().act().details()).contains(Act.detail("key_state", "deactivated"));
         assertThat(trail.entries.getFirst().act().approved()).isFalse();
+    }
+
+    @Test
+    void recordsThatAnOperatorHasReadASecretButNotItsValue() {
+        Actor.Person anne = new Actor.Person("certificate:anne", "192.0.2.1");
+        Principal operator = new Principal.Operator(Caller.operator(anne.operator()), anne, "api-request");
+        next = Outcome.done(List.of(new AttributeAnswer.Value(AttributeValue.of(Octets.ofHex("c0ffee")))));
+
+        audited()
+                .ask(
+                        new Call(operator, APPLICATION, 3, 3, Long.MAX_VALUE, 0),
+                        new HsmRequest.GetAttributes(SESSION, KEY, List.of(AttributeType.VALUE)));
+
+        assertThat(trail.entries).singleElement().satisfies(entry -> {
+            assertThat(entry.act().details()).contains(Act.detail("read", "VALUE"));
+            assertThat(entry.toString()).doesNotContain("c0ffee");
+        });
     }
 
     @Test

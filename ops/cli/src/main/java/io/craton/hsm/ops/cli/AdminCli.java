@@ -22,6 +22,7 @@ import io.craton.hsm.ops.cli.command.GlobalOptions;
 import io.craton.hsm.ops.cli.command.OutputFormat;
 import io.craton.hsm.ops.cli.key.AttestCommands;
 import io.craton.hsm.ops.cli.key.KeyCommands;
+import io.craton.hsm.ops.cli.key.SecretCommands;
 import io.craton.hsm.ops.cli.key.TransferCommands;
 import io.craton.hsm.ops.cli.operator.ApprovalCommands;
 import io.craton.hsm.ops.cli.operator.LoginCommand;
@@ -128,6 +129,7 @@ public final class AdminCli implements GlobalOptions {
         commands.put("node", NodeCommands.class);
         commands.put("token", TokenCommands.class);
         commands.put("key", KeyCommands.class);
+        commands.put("secret", SecretCommands.class);
         commands.put("attest", AttestCommands.class);
         commands.put("transfer", TransferCommands.class);
         commands.put("application", ApplicationCommands.class);

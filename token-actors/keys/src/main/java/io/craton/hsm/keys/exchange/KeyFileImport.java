@@ -7,6 +7,7 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.object.AttributeType;
@@ -84,6 +85,21 @@ public final class KeyFileImport {
         return plan;
     }
 
+    /** Plans only the certificates of other public keys than this one, and returns the rest in {@code own}. */
+    static KeyFileImport ofIssuers(KeyService keys, KeyFile file, Octets publicKey, List<ParsedCertificate> own) {
+        ImportOptions none = new ImportOptions(Optional.empty(), KeyProperties.DEFAULT, Optional.empty());
+        KeyFileImport plan = new KeyFileImport(keys, none, file);
+        plan.all(ObjectClass.CERTIFICATE).forEach(plan::parse);
+        for (ParsedCertificate certificate : plan.certificates.keySet()) {
+            if (certificate.publicKey().equals(publicKey)) {
+                own.add(certificate);
+            } else {
+                plan.issuer(certificate);
+            }
+        }
+        return plan;
+    }
+
     private List<KeyFile.Entry> all(ObjectClass objectClass) {
         return file.entries().stream()
                 .filter(it -> it.objectClass() == objectClass)
@@ -115,7 +131,7 @@ public final class KeyFileImport {
     }
 
     private void privateKey(KeyFile.Entry entry) {
-        Octets publicKey = checked(entry, entry.template())
+        Octets publicKey = KeyFileReading.checked(keys, entry, entry.template())
                 .bytes(AttributeType.PUBLIC_KEY_INFO)
                 .orElseThrow();
         if (byPublicKey.containsKey(publicKey)) {
@@ -136,7 +152,7 @@ public final class KeyFileImport {
     }
 
     private void secretKey(KeyFile.Entry entry) {
-        Attributes facts = checked(entry, entry.template());
+        Attributes facts = KeyFileReading.checked(keys, entry, entry.template());
         String label = options.label().orElse(entry.alias());
         Attributes.Builder same = entry.attributes().toBuilder().put(AttributeType.LABEL, KeyWords.utf8(label));
         facts.get(AttributeType.CHECK_VALUE).ifPresent(it -> same.put(AttributeType.CHECK_VALUE, it));
@@ -265,7 +281,7 @@ public final class KeyFileImport {
 
     private void certificate(ImportedKey key, ParsedCertificate certificate, boolean isPresent) {
         Template template = certificate.template(key.label, key.id);
-        checked(new KeyFile.Entry("", template), template);
+        KeyFileReading.checked(keys, new KeyFile.Entry("", template), template);
         items.add(new Item(ObjectClass.CERTIFICATE, "X.509", key.label, isPresent));
         if (!isPresent) {
             key.certificates.add(certificate);
@@ -319,21 +335,10 @@ public final class KeyFileImport {
                 .attributes(key.label, objectClass, value.attributes().keyType().orElseThrow());
         Template template =
                 Template.of(value.attributes().toBuilder().putAll(chosen).build(), value.keyMaterial());
-        items.add(new Item(objectClass, KeySpec.describe(checked(source, template)), key.label, isPresent));
+        items.add(new Item(
+                objectClass, KeySpec.describe(KeyFileReading.checked(keys, source, template)), key.label, isPresent));
         if (!isPresent) {
             key.keys.add(template);
-        }
-    }
-
-    private Attributes checked(KeyFile.Entry source, Template template) {
-        try {
-            return new NewObjects(keys.token()).check(template);
-        } catch (Refusal refusal) {
-            throw NewObjects.reason(refusal)
-                    .map(reason -> new Refusal(
-                            ProblemKind.REFUSED,
-                            "The token does not accept " + KeyFileReading.inWords(source) + ": " + reason + "."))
-                    .orElse(refusal);
         }
     }
 

@@ -10,8 +10,10 @@ import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.NewObjects;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.file.KeyFile;
 import io.craton.hsm.keys.file.KeyFileException;
@@ -38,6 +40,18 @@ public final class KeyFileReading {
             throw e.isWrongPassword() && !hasPassword
                     ? new Refusal(ProblemKind.PASSWORD_NEEDED, "The file is protected by a password.")
                     : Refusal.malformed("The file cannot be imported: " + e.getMessage() + ".");
+        }
+    }
+
+    /** The attributes that an object of the file would have. Refuses one that the token does not accept. */
+    static Attributes checked(KeyService keys, KeyFile.Entry source, Template template) {
+        try {
+            return new NewObjects(keys.token()).check(template);
+        } catch (Refusal refusal) {
+            throw NewObjects.reason(refusal)
+                    .map(reason -> new Refusal(
+                            ProblemKind.REFUSED, "The token does not accept " + inWords(source) + ": " + reason + "."))
+                    .orElse(refusal);
         }
     }
 

@@ -12,23 +12,27 @@ import io.craton.hsm.keys.exchange.ImportOptions;
 import io.craton.hsm.keys.exchange.KeyFileExport;
 import io.craton.hsm.keys.exchange.KeyFileImport;
 import io.craton.hsm.keys.exchange.KeyFileReading;
+import io.craton.hsm.keys.exchange.VersionImport;
 import io.craton.hsm.keys.file.KeyFile;
 import io.craton.hsm.keys.file.KeyFileFormat;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyFiles;
+import io.craton.hsm.ops.api.key.Rotations;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.Route;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
-import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Imports keys and certificates from files, and exports them. */
+/** Imports keys, certificates and secrets from files, and exports them. */
 final class KeyFileResource {
     /** Each file can keep a processor busy for seconds. */
     private static final int MAX_READERS = 2;
@@ -40,19 +44,76 @@ final class KeyFileResource {
         this.routes = routes;
     }
 
+    /** An import that has been checked but not made. */
+    record Planned(
+            Supplier<ChangeSummary> summary, Supplier<KeyFiles.Imported> preview, Supplier<KeyFiles.Imported> action) {}
+
     List<Route<?, ?>> routes() {
         return List.of(
-                routes.direct(KeyApi.IMPORT, call -> withPlan(call, (file, plan) -> run(call, file, plan)))
-                        .describedBy(api -> {
-                            KeyCall<KeyFiles.Import> call = routes.open(api);
-                            return withPlan(call, (file, plan) -> summary(call, file, plan));
-                        }),
-                routes.direct(KeyApi.CHECK_IMPORT, call -> withPlan(call, (_, plan) -> preview(plan))),
-                routes.planned(KeyApi.EXPORT, KeyFileResource::export));
+                routes.direct(
+                                KeyApi.IMPORT,
+                                call -> withPlan(call, plan -> {
+                                    call.requireAsApproved(plan.summary());
+                                    return plan.action().get();
+                                }))
+                        .describedBy(api -> withPlan(
+                                routes.open(api), plan -> plan.summary().get())),
+                routes.direct(
+                        KeyApi.CHECK_IMPORT,
+                        call -> withPlan(call, plan -> plan.preview().get())),
+                routes.planned(
+                        KeyApi.EXPORT,
+                        call -> call.request().format().equals(KeyFiles.Export.RAW)
+                                ? SecretPlans.read(call)
+                                : export(call)));
     }
 
     /** Parses the file for {@code next}, and wipes all copies afterwards. Leaves the request as it is. */
-    private <R> R withPlan(KeyCall<KeyFiles.Import> call, BiFunction<KeyFile, KeyFileImport, R> next) {
+    private <R> R withPlan(KeyCall<KeyFiles.Import> call, Function<Planned, R> next) {
+        KeyFiles.Import request = call.request();
+        checkFields(request);
+        if (KeyCall.isSet(request.secret())) {
+            byte[] value = content(request);
+            try {
+                return next.apply(SecretPlans.store(routes.asUser(call), value));
+            } finally {
+                Arrays.fill(value, (byte) 0);
+            }
+        }
+        if (!readers.tryAcquire()) {
+            throw new Refusal(ProblemKind.TOO_MANY_REQUESTS, "This node is busy with other imports.");
+        }
+        try (KeyFile file = read(call.keys(), request)) {
+            return next.apply(
+                    KeyCall.isSet(request.newVersion()) ? version(routes.asUser(call), file) : objects(call, file));
+        } finally {
+            readers.release();
+        }
+    }
+
+    /** A field that would have no effect is refused, because the caller would get something else than expected. */
+    private static void checkFields(KeyFiles.Import it) {
+        boolean isVersion = KeyCall.isSet(it.newVersion());
+        boolean isSecret = KeyCall.isSet(it.secret());
+        boolean hasAttributes = anyGiven(it.id(), it.usage()) || KeyCall.isSet(it.exportable());
+        if (isVersion && (it.key() == null || it.label() != null || hasAttributes)) {
+            throw Refusal.malformed("A new version needs its key, and takes no label, ID, usage or exportability.");
+        }
+        if (isSecret
+                && (hasAttributes
+                        || anyGiven(it.password(), it.keyPassword(), it.alias(), isVersion ? null : it.key()))) {
+            throw Refusal.malformed("A secret takes only a label and a file.");
+        }
+        if ((isSecret || !isVersion) && anyGiven(it.overlap(), it.stage())) {
+            throw Refusal.malformed("Only a new version of a key can have an overlap or be staged.");
+        }
+    }
+
+    private static boolean anyGiven(@Nullable Object... fields) {
+        return Stream.of(fields).anyMatch(Objects::nonNull);
+    }
+
+    private static Planned objects(KeyCall<KeyFiles.Import> call, KeyFile file) {
         KeyFiles.Import request = call.request();
         ImportOptions options = new ImportOptions(
                 Optional.ofNullable(request.label()),
@@ -62,14 +123,33 @@ final class KeyFileResource {
                                         ? KeyProperties.Exposure.READABLE
                                         : KeyProperties.Exposure.NONE),
                 Optional.ofNullable(request.key()).map(KeySelector::parse));
-        if (!readers.tryAcquire()) {
-            throw new Refusal(ProblemKind.TOO_MANY_REQUESTS, "This node is busy with other imports.");
-        }
-        try (KeyFile file = read(call.keys(), request)) {
-            return next.apply(file, KeyFileImport.plan(call.keys(), options, file));
-        } finally {
-            readers.release();
-        }
+        KeyFileImport plan = KeyFileImport.plan(call.keys(), options, file);
+        return new Planned(() -> summary(call, file, plan), () -> preview(plan), () -> {
+            KeyFileImport.Result result = plan.run();
+            return new KeyFiles.Imported(
+                    result.created().stream().map(KeyWords::handle).toList(), entries(plan.items()), result.words());
+        });
+    }
+
+    private static Planned version(KeyCall<KeyFiles.Import> call, KeyFile file) {
+        KeyFiles.Import request = call.request();
+        Key key = call.keys().find(KeySelector.parse(Objects.requireNonNull(request.key())));
+        VersionImport version = new VersionImport(call.keys(), key, file);
+        KeyRoutes.Plan<Rotations.Result> rotation = RotationResource.rotation(
+                call, key, new Rotations.Rotate(request.overlap(), request.stage()), version::run);
+        List<KeyFiles.ImportedEntry> entries = entries(version.items());
+        return new Planned(
+                () -> call.summary(token -> rotation.words().apply(token) + "; import the new version from a file with "
+                                + KeyFileReading.inWords(file))
+                        .basedOn(rotation.basis()),
+                () -> new KeyFiles.Imported(
+                        List.of(),
+                        entries,
+                        "The import would add a version to " + call.keys().inWords(key) + ". Nothing was changed."),
+                () -> {
+                    Rotations.Result result = rotation.action().get();
+                    return new KeyFiles.Imported(List.of(result.newest()), entries, result.words());
+                });
     }
 
     private static KeyFile read(KeyService keys, KeyFiles.Import request) {
@@ -109,18 +189,11 @@ final class KeyFileResource {
                         .orElse(""));
     }
 
-    private static KeyFiles.Imported run(KeyCall<KeyFiles.Import> call, KeyFile file, KeyFileImport plan) {
-        call.requireAsApproved(() -> summary(call, file, plan));
-        KeyFileImport.Result result = plan.run();
-        return new KeyFiles.Imported(
-                result.created().stream().map(KeyWords::handle).toList(), entries(plan), result.words());
-    }
-
     private static KeyFiles.Imported preview(KeyFileImport plan) {
         long count = plan.items().stream().filter(it -> !it.isPresent()).count();
         return new KeyFiles.Imported(
                 List.of(),
-                entries(plan),
+                entries(plan.items()),
                 "The import would create " + Wording.count(count, "object")
                         + plan.renewed()
                                 .map(keys -> " and replace the certificate of " + keys)
@@ -128,8 +201,8 @@ final class KeyFileResource {
                         + ". Nothing was changed.");
     }
 
-    private static List<KeyFiles.ImportedEntry> entries(KeyFileImport plan) {
-        return plan.items().stream()
+    private static List<KeyFiles.ImportedEntry> entries(List<KeyFileImport.Item> items) {
+        return items.stream()
                 .map(it -> new KeyFiles.ImportedEntry(
                         KeyWords.word(it.objectClass()), it.algorithm(), it.label(), it.isPresent()))
                 .toList();
@@ -140,7 +213,8 @@ final class KeyFileResource {
         KeyFileFormat format = Stream.of(KeyFileFormat.values())
                 .filter(it -> KeyWords.word(it).equals(request.format()))
                 .findFirst()
-                .orElseThrow(() -> Refusal.malformed("The format must be pem, pkcs8, pkcs12 or jks."));
+                .orElseThrow(
+                        () -> Refusal.malformed("The format must be pem, pkcs8, pkcs12 or jks, or raw for a secret."));
         Key key = call.key();
         KeyFileExport export = new KeyFileExport(call.keys(), key, format, KeyCall.isSet(request.certificatesOnly()));
         export.checkPassword(Optional.ofNullable(request.password()).map(Pin::length));

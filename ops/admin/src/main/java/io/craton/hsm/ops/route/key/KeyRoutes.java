@@ -1,8 +1,10 @@
 package io.craton.hsm.ops.route.key;
 
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.keys.KeyService;
@@ -16,6 +18,7 @@ import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.TokenSession;
 import io.craton.hsm.ops.route.TokenSessions;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -107,6 +110,14 @@ public final class KeyRoutes {
                 .orElseThrow(() -> new Refusal(
                         ProblemKind.NOT_FOUND,
                         "There is no such token session on this node, or it belongs to another operator."));
+    }
+
+    /** The token asks for the PIN only if a part of the key is private. */
+    <Q> KeyCall<Q> asUser(KeyCall<Q> call) {
+        if (!session(call.api()).login().equals(Optional.of(Role.USER))) {
+            throw Refusal.of(Fault.USER_NOT_LOGGED_IN);
+        }
+        return call;
     }
 
     static SlotId slot(ApiCall<?> call) {

@@ -1,9 +1,7 @@
 package io.craton.hsm.ops.route.key;
 
 import io.craton.hsm.core.Wording;
-import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.Staging;
@@ -24,6 +22,7 @@ import io.craton.hsm.ops.route.token.TokenWords;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -48,18 +47,10 @@ final class RotationResource {
     List<Route<?, ?>> routes() {
         return List.of(
                 routes.direct(KeyApi.VERSIONS, RotationResource::versions),
-                routes.planned(KeyApi.ROTATE, call -> rotate(asUser(call))),
-                routes.planned(KeyApi.COMPLETE_ROTATION, call -> complete(asUser(call))),
-                routes.planned(KeyApi.SCHEDULE_ROTATION, call -> schedule(asUser(call))),
-                routes.planned(KeyApi.UNSCHEDULE_ROTATION, call -> unschedule(asUser(call))));
-    }
-
-    /** The token asks for the PIN only if a part of the key is private. */
-    private <Q> KeyCall<Q> asUser(KeyCall<Q> call) {
-        if (!routes.session(call.api()).login().equals(Optional.of(Role.USER))) {
-            throw Refusal.of(Fault.USER_NOT_LOGGED_IN);
-        }
-        return call;
+                routes.planned(KeyApi.ROTATE, call -> rotate(routes.asUser(call))),
+                routes.planned(KeyApi.COMPLETE_ROTATION, call -> complete(routes.asUser(call))),
+                routes.planned(KeyApi.SCHEDULE_ROTATION, call -> schedule(routes.asUser(call))),
+                routes.planned(KeyApi.UNSCHEDULE_ROTATION, call -> unschedule(routes.asUser(call))));
     }
 
     private static VersionList versions(KeyCall<Nothing> call) {
@@ -118,9 +109,16 @@ final class RotationResource {
 
     private static Plan<Rotations.Result> rotate(KeyCall<Rotations.Rotate> call) {
         Key key = call.key();
-        Duration overlap = overlap(key, call.request().overlap());
+        return rotation(
+                call, key, call.request(), (overlap, staging) -> call.keys().rotate(key, overlap, staging));
+    }
+
+    /** @param change adds the version, given the overlap */
+    static Plan<Rotations.Result> rotation(
+            KeyCall<?> call, Key key, Rotations.Rotate terms, BiFunction<Duration, Staging, Key> change) {
+        Duration overlap = overlap(key, terms.overlap());
         List<String> losing = grants(call).losingNextVersion(key);
-        Boolean stage = call.request().stage();
+        Boolean stage = terms.stage();
         Staging staging = stage == null
                 ? losing.isEmpty() ? Staging.IF_NEEDED : Staging.ALWAYS
                 : stage ? Staging.ALWAYS : Staging.NEVER;
@@ -129,8 +127,7 @@ final class RotationResource {
             case IF_NEEDED -> "Rotate " + name(key) + withOverlap(overlap);
             case NEVER -> "Rotate, without staging, " + name(key) + withOverlap(overlap);
         };
-        return Plan.of(
-                key, words, () -> rotated(call, key, losing, () -> call.keys().rotate(key, overlap, staging)));
+        return Plan.of(key, words, () -> rotated(call, key, losing, () -> change.apply(overlap, staging)));
     }
 
     private static Plan<Rotations.Result> complete(KeyCall<Rotations.Complete> call) {

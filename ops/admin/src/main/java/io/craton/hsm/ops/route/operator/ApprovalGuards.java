@@ -166,6 +166,7 @@ final class ApprovalGuards {
             like(KEY_DELETION_SET, KEY_DELETION_CANCEL),
             like(MIGRATION_START, KEY_IMPORT, KEY_GENERATE),
             like(KEY_IMPORT, KEY_GENERATE),
+            like(KEY_IMPORT, ROTATION).when(Proposal::importsVersion),
             like(KEY_DEACTIVATE, KEY_SUSPEND, KEY_COMPROMISE),
             like(KEY_COMPROMISE, KEY_SUSPEND, KEY_DEACTIVATE),
             // A limit that is used up stops a key.

@@ -8,6 +8,7 @@ import io.craton.hsm.auth.settings.SignInPolicy;
 import io.craton.hsm.auth.signin.OperatorRegister;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.key.KeyFiles;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OptionalServices;
@@ -100,6 +101,10 @@ record Proposal(NodeAccess node, CertificateDuties duties, ApiCall<?> call) {
     boolean setsRuleOf(AdminOperation operation) {
         return call.request() instanceof ApprovalRuleResource.Rule rule
                 && AdminOperation.named(rule.operation()).equals(Optional.of(operation));
+    }
+
+    boolean importsVersion() {
+        return call.request() instanceof KeyFiles.Import request && Boolean.TRUE.equals(request.newVersion());
     }
 
     boolean addsCredential() {

@@ -151,13 +151,50 @@ class KeyCommandsTest {
         key(ExitCode.USAGE, "import key.pem --source-token old");
     }
 
+    @Test
+    void importsTheNextVersionOfAKeyAfterAConfirmation() {
+        String file = " " + directory.resolve("holder.key");
+        key("generate --type ec --label web");
+
+        assertThat(key(ExitCode.USAGE, "import --label web --as-new-version" + file))
+                .contains("--yes");
+        assertThat(key("import --label web --as-new-version --dry-run" + file)).contains("would add a version");
+        assertThat(key("import --label web --as-new-version --overlap 0 --yes" + file))
+                .contains("Version 2 of the key \"web\"", "Version 1 is deactivated");
+
+        key(ExitCode.USAGE, "import --as-new-version" + file);
+        key(ExitCode.USAGE, "import --label web --stage" + file);
+    }
+
+    @Test
+    void storesReadsListsAndDestroysASecret() throws Exception {
+        Path value = directory.resolve("value");
+        Path read = directory.resolve("read");
+        run(ExitCode.OK, "secret put db " + Files.writeString(value, "one\n"));
+
+        assertThat(run(ExitCode.OK, "secret put db " + Files.writeString(value, "two")))
+                .contains("version 2 of the secret \"db\"");
+
+        assertThat(run(ExitCode.OK, "secret get db.v1 --file " + read)).doesNotContain("one\n");
+        assertThat(read).hasContent("one\n");
+        assertThat(run(ExitCode.OK, "secret get db -o json")).contains("dHdv");
+        assertThat(key("list --kind data") + key("versions db") + key("show db"))
+                .contains("db.v1", "current");
+        assertThat(key("destroy db --all-versions --yes")).contains("the secret \"db\"");
+        run(ExitCode.FAILED, "secret get db");
+    }
+
     private String key(String command) {
         return key(ExitCode.OK, command);
     }
 
-    /** Returns both output streams. */
     private String key(int exitCode, String command) {
-        List<String> words = new ArrayList<>(List.of(("key " + command).split(" ")));
+        return run(exitCode, "key " + command);
+    }
+
+    /** Returns both output streams. */
+    private String run(int exitCode, String command) {
+        List<String> words = new ArrayList<>(List.of(command.split(" ")));
         words.addAll(options);
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text, true);

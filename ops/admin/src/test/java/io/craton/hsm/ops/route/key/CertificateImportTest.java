@@ -192,6 +192,50 @@ class CertificateImportTest {
         assertThat(labels()).containsExactly("web");
     }
 
+    @Test
+    void addsAKeyWithItsChainAsTheNextVersionOnlyOnce() {
+        store(run("certificate ca -; certificate old ca; cat old.key old.pem"), "web");
+        String pem = run("certificate new ca -set_serial 2; cat ca.pem new.key new.pem");
+
+        done(keys.call(AdminOperation.KEY_IMPORT_CHECK, "", version(pem)));
+        assertThat(labels()).containsExactly("web");
+        assertThat(done(keys.call(AdminOperation.KEY_IMPORT, "", version(pem)))
+                        .path("words")
+                        .asText())
+                .contains("Version 2 of the key \"web\"", "is now current", "Version 1 stays active");
+
+        assertThat(serials("web")).containsExactly("2");
+        assertHasOneName("web");
+        assertThat(keys.show("web").path("publicKey").asText()).isEqualTo(run("openssl pkey -in new.key -pubout"));
+        assertThat(refusal(keys.call(AdminOperation.KEY_IMPORT, "", version(pem))))
+                .contains("already has this key");
+        assertThat(labels()).containsExactly("CN=ca", "web", "web.v1");
+    }
+
+    @Test
+    void stagesAVersionWithoutACertificateAndRefusesOtherFiles() {
+        store(run("certificate old -; certificate new -; cat old.key old.pem"), "web");
+        Map.of(
+                        "cat new.pem", "exactly one private or secret key",
+                        "cat new.key old.pem", "No certificate in the file belongs to the key",
+                        "openssl genpkey -algorithm ed25519", "same type as the key \"web\"")
+                .forEach((file, reason) -> assertThat(
+                                refusal(keys.call(AdminOperation.KEY_IMPORT, "", version(run(file)))))
+                        .contains(reason));
+        String pem = run("cat new.key");
+        assertThat(refusal(keys.call(AdminOperation.KEY_IMPORT, "", Map.of("pem", pem, "label", "x", "stage", true))))
+                .contains("Only a new version");
+
+        assertThat(done(keys.call(AdminOperation.KEY_IMPORT, "", version(pem)))
+                        .path("words")
+                        .asText())
+                .contains("is staged", "It needs a certificate");
+    }
+
+    private static Map<String, Object> version(String pem) {
+        return Map.of("pem", pem, "key", "name:web", "newVersion", true);
+    }
+
     /** The private key, its public key and one certificate have the same label and ID. */
     private void assertHasOneName(String label) {
         JsonNode shown = keys.show(label);

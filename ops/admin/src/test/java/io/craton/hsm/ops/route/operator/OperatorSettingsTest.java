@@ -22,6 +22,8 @@ import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.key.KeyFiles;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.http.RouteCaller.Caller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
@@ -289,6 +291,9 @@ class OperatorSettingsTest {
         assertThat(needed("token.destroy", AdminOperation.TOKEN_INIT, any)).isEqualTo(2);
         assertThat(needed("token.create", AdminOperation.TOKEN_INIT, any)).isEqualTo(2);
         assertThat(needed("key.generate", AdminOperation.KEY_IMPORT, any)).isEqualTo(2);
+        Record version = KeyFiles.Import.ofSecret(new Pin(new char[0]), "db", "2");
+        assertThat(needed("key.rotate", AdminOperation.KEY_IMPORT, version)).isEqualTo(2);
+        assertThat(needed("key.rotate", AdminOperation.KEY_IMPORT, any)).isZero();
         assertThat(needed("key.import", AdminOperation.MIGRATION_START, any)).isEqualTo(2);
         assertThat(needed("role.revoke", PROVIDER_REMOVE, any)).isEqualTo(2);
         assertThat(needed("key.suspend", AdminOperation.KEY_LIMIT_SET, any)).isEqualTo(2);

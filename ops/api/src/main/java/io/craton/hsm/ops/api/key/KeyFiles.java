@@ -6,7 +6,7 @@ import io.craton.hsm.ops.api.Pin;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The requests that import and export files with keys and certificates. */
+/** The requests that import and export files with keys, certificates or secrets. */
 public interface KeyFiles {
     /**
      * @param pem a PEM text; either this or {@code file} is required
@@ -19,6 +19,11 @@ public interface KeyFiles {
      * @param usage as for generating a key
      * @param exportable makes the keys extractable and not sensitive
      * @param key selects a key; the import is refused unless the file contains its public key or certificate
+     * @param newVersion instead adds the key or secret in the file as the next version of {@code key}, which must be the
+     *     current one; it keeps the label and the attributes
+     * @param overlap of a new version of a key, as for a rotation
+     * @param stage of a new version of a key, as for a rotation
+     * @param secret stores {@code file} as it is, as the value of a secret
      */
     record Import(
             @Nullable Pin pem,
@@ -30,10 +35,34 @@ public interface KeyFiles {
             @Nullable String id,
             @Nullable String usage,
             @Nullable Boolean exportable,
-            @Nullable String key) {}
+            @Nullable String key,
+            @Nullable Boolean newVersion,
+            @Nullable String overlap,
+            @Nullable Boolean stage,
+            @Nullable Boolean secret) {
+        /** Stores the first version of a secret, or the one after the version {@code current}. */
+        public static Import ofSecret(Pin value, String name, @Nullable String current) {
+            boolean isNew = current == null;
+            return new Import(
+                    null,
+                    value,
+                    null,
+                    null,
+                    null,
+                    isNew ? name : null,
+                    null,
+                    null,
+                    null,
+                    current,
+                    !isNew,
+                    null,
+                    null,
+                    true);
+        }
+    }
 
     /**
-     * @param objects the new objects; those that the token already had are left out
+     * @param objects the new objects; those that the token already had are left out; of a new version, only its main object
      * @param entries every object of the file
      */
     record Imported(List<String> objects, List<ImportedEntry> entries, String words) {}
@@ -42,13 +71,21 @@ public interface KeyFiles {
     record ImportedEntry(String objectClass, String algorithm, String label, boolean present) {}
 
     /**
-     * @param format pem, pkcs8, pkcs12 or jks
+     * @param format pem, pkcs8, pkcs12 or jks; raw for the value of a secret, which is not encrypted
      * @param password encrypts the file; not needed for certificates in PEM
      * @param certificatesOnly leaves out the private key, which then need not be exportable
      */
     record Export(
-            String format, @Nullable Pin password, @Nullable Boolean certificatesOnly) implements OnRecord {}
+            String format, @Nullable Pin password, @Nullable Boolean certificatesOnly) implements OnRecord {
+        public static final String RAW = "raw";
+    }
 
     /** @param file in Base64 */
-    record Exported(String file, String words) implements NotCached {}
+    record Exported(String file, String words) implements NotCached {
+        /** The file may be a secret. */
+        @Override
+        public String toString() {
+            return words;
+        }
+    }
 }

@@ -81,7 +81,7 @@ public final class KeyCommands {
         @Option(
                 names = "--kind",
                 paramLabel = "KIND",
-                description = "key-pair, private-key, public-key, secret-key, certificate or data.")
+                description = "key-pair, private-key, public-key, secret-key, certificate or data (secrets).")
         private @Nullable String kind;
 
         @Option(names = "--type", paramLabel = "TYPE", description = "Key type, for example rsa, ec or aes.")

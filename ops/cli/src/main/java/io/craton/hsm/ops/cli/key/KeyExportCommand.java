@@ -7,6 +7,7 @@ import io.craton.hsm.ops.api.key.KeyFiles;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.FileErrors;
 import io.craton.hsm.ops.cli.client.Response;
+import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.SecretSource;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
@@ -52,6 +53,15 @@ final class KeyExportCommand extends SelectedKeyCommand.WithPin {
 
     @Override
     void check() throws CliException {
+        checkNew(file);
+    }
+
+    @Override
+    int run(SelectedKey key) throws CliException {
+        return write(this, export(key), file);
+    }
+
+    static void checkNew(Path file) throws CliException {
         // An approval is used up when the node has answered.
         Path directory = file.toAbsolutePath().getParent();
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) || directory == null || !Files.isWritable(directory)) {
@@ -59,15 +69,14 @@ final class KeyExportCommand extends SelectedKeyCommand.WithPin {
         }
     }
 
-    @Override
-    int run(SelectedKey key) throws CliException {
-        KeyFiles.Exported exported = export(key);
+    /** Writes a file that only its owner can read, and reports that. */
+    static int write(AdminCommand command, KeyFiles.Exported exported, Path file) throws CliException {
         try {
             PrivateFile.replace(file, Base64.getDecoder().decode(exported.file()));
         } catch (IOException e) {
             throw new CliException(ExitCode.FAILED, "cannot write " + file + ": " + FileErrors.reason(e));
         }
-        return report(
+        return command.report(
                 Response.of(new KeyFiles.Exported(file.toString(), exported.words())),
                 it -> it.words() + " Wrote " + file + ".");
     }

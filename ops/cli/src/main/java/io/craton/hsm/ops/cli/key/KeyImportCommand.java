@@ -1,8 +1,10 @@
 package io.craton.hsm.ops.cli.key;
 
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyFiles;
+import io.craton.hsm.ops.api.key.Rotations;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.FileErrors;
@@ -20,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -35,6 +38,7 @@ import picocli.CommandLine.Parameters;
             "A key becomes private, sensitive and not extractable, and a private key gets a public key object. A certificate gets the label and ID of its key. Aliases become labels.",
             "",
             "Example: craton-admin key import --token payments --label signing key.pem",
+            "Example: craton-admin key import --token payments --label signing --as-new-version next.pem",
             "Example: craton-admin key import --token payments --from softhsm /var/lib/softhsm/tokens --dry-run",
             "Example: craton-admin key import --token payments --from pkcs11 /opt/vendor/lib/pkcs11.so --source-token old"
         })
@@ -80,11 +84,27 @@ final class KeyImportCommand extends AdminCommand {
     @Option(names = "--exportable", description = "Allow every user of the token to read and export the keys.")
     private boolean exportable;
 
+    @Option(
+            names = "--as-new-version",
+            description =
+                    "Rotate the key that --label or --id selects, with the key in the file as its next version. It keeps the usage and the protection.")
+    private boolean asNewVersion;
+
+    @Mixin
+    private RotationCommands.Terms terms = new RotationCommands.Terms();
+
     @Option(names = "--dry-run", description = "Show what would be imported, and change nothing.")
     private boolean dryRun;
 
     @Override
     public Integer call() throws CliException {
+        if (asNewVersion ? (label == null) == (id == null) : terms.isGiven()) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    asNewVersion
+                            ? "--as-new-version needs either --label or --id, to select the key"
+                            : "--overlap and --stage need --as-new-version");
+        }
         if (migration.isWanted()) {
             if (exportable
                     || Stream.of(label, id, usage, alias, passwordFile, keyPasswordFile)
@@ -96,28 +116,51 @@ final class KeyImportCommand extends AdminCommand {
             return migration.run(this, login, Path.of(file), dryRun);
         }
         return login.within(client(), (client, session) -> {
+            SelectedKey key = asNewVersion ? SelectedKey.find(client, session, selector()) : null;
+            Rotations.Rotate rotation =
+                    key == null || dryRun ? new Rotations.Rotate(null, null) : terms.confirmed(this, key);
             try (Pin password = password(passwordFile, "Password of the file", "--password-file");
                     Pin keyPassword = password(keyPasswordFile, "Password of the keys", "--key-password-file");
-                    Pin content = content()) {
-                return show(send(client, session, content, password, keyPassword), this::text);
+                    Pin content = content(file)) {
+                Function<@Nullable Pin, KeyFiles.Import> request = given -> new KeyFiles.Import(
+                        null,
+                        content,
+                        given,
+                        keyPassword,
+                        alias,
+                        key == null ? label : null,
+                        key == null ? id : null,
+                        usage,
+                        exportable ? true : null,
+                        key == null ? null : key.handle(),
+                        key == null ? null : true,
+                        rotation.overlap(),
+                        rotation.stage(),
+                        null);
+                return show(send(client, session, request, password), this::text);
             }
         });
     }
 
+    private String selector() {
+        return label == null ? "id:" + id : KeySelector.name(label).text();
+    }
+
     /** Only the node can tell whether the file has a password. */
     private Response<KeyFiles.Imported> send(
-            AdminClient client, String session, Pin content, @Nullable Pin password, @Nullable Pin keyPassword)
+            AdminClient client,
+            String session,
+            Function<@Nullable Pin, KeyFiles.Import> request,
+            @Nullable Pin password)
             throws CliException {
-        KeyFiles.Import request = new KeyFiles.Import(
-                null, content, password, keyPassword, alias, label, id, usage, exportable ? true : null, null);
         try {
-            return client.call(dryRun ? KeyApi.CHECK_IMPORT : KeyApi.IMPORT, request, session);
+            return client.call(dryRun ? KeyApi.CHECK_IMPORT : KeyApi.IMPORT, request.apply(password), session);
         } catch (CliException e) {
             if (password != null || !e.hasKind("password-needed")) {
                 throw e;
             }
             try (Pin typed = new Pin(SecretSource.read(null, "Password of the file", "--password-file"))) {
-                return send(client, session, content, typed, keyPassword);
+                return send(client, session, request, typed);
             }
         }
     }
@@ -126,8 +169,9 @@ final class KeyImportCommand extends AdminCommand {
         return from == null ? null : new Pin(SecretSource.read(from, name, option));
     }
 
-    private Pin content() throws CliException {
-        byte[] content = read();
+    /** Reads a file, or standard input for {@code -}, into Base64. */
+    static Pin content(String file) throws CliException {
+        byte[] content = read(file);
         try {
             return RequestFields.base64(content);
         } finally {
@@ -135,7 +179,7 @@ final class KeyImportCommand extends AdminCommand {
         }
     }
 
-    private byte[] read() throws CliException {
+    private static byte[] read(String file) throws CliException {
         byte[] bytes = new byte[MAX_BYTES + 1];
         try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
             int length = in.readNBytes(bytes, 0, bytes.length);

@@ -2,12 +2,8 @@ package io.craton.hsm.ops.cli.key;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.key.KeySelector;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.key.KeyApi;
-import io.craton.hsm.ops.api.key.KeyDetails;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
-import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.program.ExitCode;
 import java.util.Objects;
 import java.util.Optional;
@@ -56,8 +52,7 @@ final class KeySelection {
                                 ? new KeySelector.WithId(Octets.ofHex(id))
                                 : KeySelector.name(Objects.requireNonNull(label)))
                         .text();
-        Response<KeyDetails> found = client.call(KeyApi.SHOW, new Nothing(), session, selector);
-        return new SelectedKey(
-                client, session, handle == null ? found.value().key().key() : handle, found);
+        SelectedKey key = SelectedKey.find(client, session, selector);
+        return handle == null ? key : new SelectedKey(client, session, handle, key.found());
     }
 }

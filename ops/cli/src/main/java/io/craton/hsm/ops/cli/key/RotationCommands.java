@@ -6,6 +6,7 @@ import io.craton.hsm.ops.api.key.Rotations;
 import io.craton.hsm.ops.api.key.VersionList;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.PlainText;
+import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.TextTable;
 import org.jspecify.annotations.Nullable;
@@ -33,21 +34,60 @@ final class RotationCommands {
         @Mixin
         private Confirmation confirmation = new Confirmation();
 
-        /**
-         * Asks if there is a consequence or the node has a warning. With --yes, the warning is still printed.
-         *
-         * @param consequence may be empty
-         */
         final void confirm(SelectedKey key, String consequence) throws CliException {
-            String warning = key.call(KeyApi.VERSIONS, new Nothing()).value().rotationWarning();
-            if (warning != null) {
-                note("Warning: " + warning);
+            RotationCommands.confirm(this, confirmation, key, consequence);
+        }
+    }
+
+    /**
+     * Asks if there is a consequence or the node has a warning. With --yes, the warning is still printed.
+     *
+     * @param consequence may be empty
+     */
+    static void confirm(AdminCommand command, Confirmation confirmation, SelectedKey key, String consequence)
+            throws CliException {
+        String warning = key.call(KeyApi.VERSIONS, new Nothing()).value().rotationWarning();
+        if (warning != null) {
+            command.note(warning);
+        }
+        if (warning != null || !consequence.isEmpty()) {
+            confirmation.require(() -> consequence.isEmpty()
+                    ? "The " + key.words() + " will be rotated without further warnings."
+                    : consequence);
+        }
+    }
+
+    /** The options of a command that adds a version to a key. */
+    static final class Terms {
+        @Option(names = "--overlap", paramLabel = "PERIOD", description = OVERLAP_HELP)
+        private @Nullable String overlap;
+
+        @Option(
+                names = "--stage",
+                negatable = true,
+                description =
+                        "Always, or never, let the new version wait for 'key rotation complete'. Use --stage if the certificate or public key is kept outside the token.")
+        private @Nullable Boolean stage;
+
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        boolean isGiven() {
+            return overlap != null || stage != null;
+        }
+
+        /** Asks for a confirmation, unless the version is only staged. */
+        Rotations.Rotate confirmed(AdminCommand command, SelectedKey key) throws CliException {
+            if (!Boolean.TRUE.equals(stage)) {
+                confirm(
+                        command,
+                        confirmation,
+                        key,
+                        "Unless it is staged, a new version replaces the " + key.words()
+                                + " at once, and the present one can only verify,"
+                                + " decrypt and unwrap after the overlap. If its certificate or public key is kept outside the token, use --stage.");
             }
-            if (warning != null || !consequence.isEmpty()) {
-                confirmation.require(() -> consequence.isEmpty()
-                        ? "The " + key.words() + " will be rotated without further warnings."
-                        : consequence);
-            }
+            return new Rotations.Rotate(overlap, stage);
         }
     }
 
@@ -59,27 +99,13 @@ final class RotationCommands {
                 "",
                 "Example: craton-admin key rotate --token payments card-data --overlap 1d"
             })
-    static final class Rotate extends Replacing {
-        @Option(names = "--overlap", paramLabel = "PERIOD", description = OVERLAP_HELP)
-        private @Nullable String overlap;
-
-        @Option(
-                names = "--stage",
-                negatable = true,
-                description =
-                        "Always, or never, let the new version wait for 'key rotation complete'. Use --stage if the certificate or public key is kept outside the token.")
-        private @Nullable Boolean stage;
+    static final class Rotate extends SelectedKeyCommand.WithPin {
+        @Mixin
+        private Terms terms = new Terms();
 
         @Override
         int run(SelectedKey key) throws CliException {
-            if (!Boolean.TRUE.equals(stage)) {
-                confirm(
-                        key,
-                        "Unless it is staged, a new version replaces the " + key.words()
-                                + " at once, and the present one can only verify,"
-                                + " decrypt and unwrap after the overlap. If its certificate or public key is kept outside the token, use --stage.");
-            }
-            return report(key.call(KeyApi.ROTATE, new Rotations.Rotate(overlap, stage)), Rotations.Result::words);
+            return report(key.call(KeyApi.ROTATE, terms.confirmed(this, key)), Rotations.Result::words);
         }
     }
 

@@ -74,7 +74,7 @@ public final class KeyFormat {
     /** For example "Key pair with 2 certificates". */
     public static String kind(KeyEntry key) {
         int certificates = key.kind().equals("certificate") ? 0 : key.certificates();
-        return capitalised(Format.words(key.kind()))
+        return (key.kind().equals("data") ? "Secret" : capitalised(Format.words(key.kind())))
                 + (certificates == 0 ? "" : " with " + Wording.count(certificates, "certificate"));
     }
 

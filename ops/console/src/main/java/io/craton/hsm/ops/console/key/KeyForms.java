@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.key.Certificates;
 import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.KeyFiles;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
@@ -193,10 +194,14 @@ public final class KeyForms implements Area {
         return reply.answer()
                 .<FormResult>map(exported -> {
                     String format = request.form().text("format");
-                    String name = "key-" + key + "."
-                            + Map.of("pkcs8", "p8", "pkcs12", "p12").getOrDefault(format, format);
-                    String command = KeyReader.of(api, request, path).command("key export", path) + " --format "
-                            + format + " --file " + name;
+                    boolean isSecret = format.equals(KeyFiles.Export.RAW);
+                    String name = isSecret
+                            ? "secret-" + key
+                            : "key-" + key + "."
+                                    + Map.of("pkcs8", "p8", "pkcs12", "p12").getOrDefault(format, format);
+                    String command =
+                            KeyReader.of(api, request, path).command(isSecret ? "secret get" : "key export", path)
+                                    + (isSecret ? "" : " --format " + format) + " --file " + name;
                     return new FormResult.Shown(writer.page(
                             "key-exported.jte",
                             writer.frame(request, Frame.Section.OBJECTS, "Export", command),

@@ -230,7 +230,7 @@ public final class KeyPages implements Area {
             if (view.equals("limits") || (view.isEmpty() && key.hasLimits())) {
                 putLimits(values, keys, key);
             }
-            if (key.hasSecret() && (view.isEmpty() || view.equals("versions"))) {
+            if (key.hasVersions() && (view.isEmpty() || view.equals("versions"))) {
                 putVersions(values, keys, key, parameters);
             }
             String command = "craton-admin key " + COMMANDS.getOrDefault(view, "show") + key.selection();

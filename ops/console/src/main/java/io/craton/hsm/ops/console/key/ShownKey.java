@@ -50,6 +50,15 @@ public record ShownKey(KeyDetails details, boolean isNamed) {
         return List.of("key-pair", "private-key", "secret-key").contains(entry().kind());
     }
 
+    /** Whether it is a secret, such as a password, and not a key. */
+    public boolean isData() {
+        return entry().kind().equals("data");
+    }
+
+    public boolean hasVersions() {
+        return hasSecret() || isData();
+    }
+
     public boolean maySign() {
         return "private-key".equals(main().objectClass()) && main().uses().contains("sign");
     }

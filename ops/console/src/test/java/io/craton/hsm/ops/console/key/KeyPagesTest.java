@@ -208,7 +208,32 @@ class KeyPagesTest {
                 .isInstanceOf(FormResult.Done.class);
         assertThat(page("/slots/{slot}/keys/{key}", "name:tls", Map.of())).contains("2 (current)", "2 versions");
         assertThat(page("/slots/{slot}/keys/{key}", "name:tls", Map.of("view", "versions")))
-                .contains("tls.v1", "Rotate now", "key rotate --token demo tls");
+                .contains("tls.v1", "Rotate now", "key rotate --token demo tls", "--label tls --as-new-version");
+    }
+
+    @Test
+    void storesReadsAndDestroysTheVersionsOfASecret() {
+        open();
+        assertThat(page("/keys", "", Map.of())).contains("Store secret");
+        assertThat(post("/slots/{slot}/import", "0", "", "secret=true&label=db&file=b25l"))
+                .isInstanceOf(FormResult.Done.class);
+        String first = keys.labelled("db");
+        assertThat(page("/slots/{slot}/keys/{key}", first, Map.of("view", "versions")))
+                .contains("Secret in token", "Store new version", "Read value", "secret put --token demo db FILE")
+                .doesNotContain("Rotate now", "Import version", "Set schedule");
+
+        assertThat(post("/slots/{slot}/import", "0", "", "secret=true&newVersion=true&file=dHdv&key=" + first))
+                .isInstanceOf(FormResult.Done.class);
+
+        assertThat(page("/slots/{slot}/keys/{key}", "name:db", Map.of())).contains("2 (current)");
+        assertThat(page("/slots/{slot}/keys/{key}", first, Map.of("view", "attributes")))
+                .doesNotContain("6f6e65");
+        assertThat(post("/slots/{slot}/keys/{key}/export", "0", first, "format=raw"))
+                .isInstanceOfSatisfying(
+                        FormResult.Shown.class,
+                        shown -> assertThat(shown.page().html()).contains("\"b25l\"", "secret get --token demo db.v1"));
+        assertThat(post("/slots/{slot}/keys/{key}/destroy", "0", first, "")).isInstanceOf(FormResult.Done.class);
+        assertThat(keys.list(Map.of()).findValuesAsText("label")).containsExactly("db");
     }
 
     @Test

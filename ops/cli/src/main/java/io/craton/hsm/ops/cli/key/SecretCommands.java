@@ -1,0 +1,113 @@
+package io.craton.hsm.ops.cli.key;
+
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.KeyFiles;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.Response;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.OutputFormat;
+import io.craton.hsm.ops.cli.command.TokenLogin;
+import io.craton.hsm.ops.program.ExitCode;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Base64;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Stores and reads the values of secrets. The key commands do everything else with them. */
+@Command(
+        name = "secret",
+        description = {
+            "Store and read versioned secrets, such as passwords.",
+            "To list them, use 'key list --kind data'. 'key versions', 'key destroy' and 'key deletion' work as for keys."
+        },
+        subcommands = {SecretCommands.Put.class, SecretCommands.Get.class})
+public final class SecretCommands {
+    private SecretCommands() {}
+
+    @Command(
+            name = "put",
+            description = {
+                "Store a secret, or its next version. The previous version becomes NAME.vN, and stays readable.",
+                "The value is the whole file, including a final newline, and can have 32 KiB.",
+                "",
+                "Example: craton-admin secret put --token payments db-password password.txt",
+                "Example: craton-admin secret put --token payments --pin-file pin.txt api-token -"
+            })
+    static final class Put extends AdminCommand {
+        @Mixin
+        private TokenLogin login = new TokenLogin();
+
+        @Parameters(index = "0", paramLabel = "NAME", description = "Name of the secret.")
+        private String name = "";
+
+        @Parameters(index = "1", paramLabel = "FILE", description = "File with the value, or - for standard input.")
+        private String file = "";
+
+        @Override
+        public Integer call() throws CliException {
+            return login.within(client(), (client, session) -> {
+                try (Pin value = KeyImportCommand.content(file)) {
+                    KeyFiles.Import request = KeyFiles.Import.ofSecret(value, name, current(client, session));
+                    return report(client.call(KeyApi.IMPORT, request, session), KeyFiles.Imported::words);
+                }
+            });
+        }
+
+        /** The handle of the current version, so that of two concurrent commands only one succeeds. */
+        private @Nullable String current(AdminClient client, String session) throws CliException {
+            try {
+                return SelectedKey.find(client, session, KeySelector.name(name).text())
+                        .handle();
+            } catch (CliException e) {
+                if (e.hasKind("not-found")) {
+                    return null;
+                }
+                throw e;
+            }
+        }
+    }
+
+    @Command(
+            name = "get",
+            description = {
+                "Write the value of a secret to standard output or a file. This counts as an export of a key.",
+                "",
+                "Example: craton-admin secret get --token payments db-password",
+                "Example: craton-admin secret get --token payments db-password.v1 --file previous.txt"
+            })
+    static final class Get extends SelectedKeyCommand.WithPin {
+        @Option(names = "--file", paramLabel = "FILE", description = "File to create. It must not exist.")
+        private @Nullable Path file;
+
+        @Override
+        void check() throws CliException {
+            if (file != null) {
+                KeyExportCommand.checkNew(file);
+            }
+        }
+
+        @Override
+        int run(SelectedKey key) throws CliException {
+            Response<KeyFiles.Exported> read =
+                    key.call(KeyApi.EXPORT, new KeyFiles.Export(KeyFiles.Export.RAW, null, null));
+            if (file != null) {
+                return KeyExportCommand.write(this, read.value(), file);
+            }
+            if (options().output() != OutputFormat.table) {
+                return show(read, _ -> "");
+            }
+            // The value need not be text, so it bypasses the command's writer.
+            byte[] value = Base64.getDecoder().decode(read.value().file());
+            System.out.writeBytes(value);
+            Arrays.fill(value, (byte) 0);
+            return System.out.checkError() ? ExitCode.FAILED : ExitCode.OK;
+        }
+    }
+}
