@@ -186,14 +186,14 @@ groups:
           summary: "A certificate or revocation list expires soon: {{ $labels.subject }}"
           description: "Renew it, for example with 'craton-hsm certificate renew --all'."
           runbook: docs/operate/alerts/certificate-expiring.md
-      - alert: CratonRotationOverdue
-        expr: craton:alert_start_timestamp_seconds:min{id="rotation-overdue"}
+      - alert: CratonKeyScheduleOverdue
+        expr: craton:alert_start_timestamp_seconds:min{id="key-schedule-overdue"}
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "A key rotation is overdue: {{ $labels.subject }}"
+          summary: "A scheduled key rotation or deletion is overdue: {{ $labels.subject }}"
           description: "Run 'craton-admin key versions' for the key, and remove the obstacle that the alert names."
-          runbook: docs/operate/alerts/rotation-overdue.md
+          runbook: docs/operate/alerts/key-schedule-overdue.md
       - alert: CratonTlsFilesRejected
         expr: craton:alert_start_timestamp_seconds:min{id="tls-files-rejected"}
         for: 5m

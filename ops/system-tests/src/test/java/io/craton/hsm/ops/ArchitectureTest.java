@@ -45,6 +45,12 @@ class ArchitectureTest {
     /** A program of its own, which has no crypto module. No other module may use it. */
     private static final String SETUP_PROGRAM = ROOT + "ops.setup..";
 
+    /** What turns the requests of applications and operators into calls. */
+    private static final String[] ADAPTERS = Stream.of(
+                    "ops.route", "ops.rest", "ops.grpc", "ops.jmx", "ops.console", "gateway", "keys")
+            .map(each -> ROOT + each + "..")
+            .toArray(String[]::new);
+
     private static final String[] FRAMEWORKS_AND_FILES = {
         "org.apache.pekko..",
         "org.apache.ratis..",
@@ -370,6 +376,47 @@ class ArchitectureTest {
                                 : access.getName().equals("<init>")
                                         && access.getTargetOwner().isAssignableTo(HsmService.class)
                                         && !access.getOriginOwner().isAssignableTo(HsmService.class)))
+                .check(classes);
+    }
+
+    @Test
+    void keepsAdaptersFromTheEdgeAndTheTokenActors() {
+        noClasses()
+                .that(resideInAnyPackage(ADAPTERS))
+                .should()
+                .dependOnClassesThat(
+                        nameMatching(
+                                ROOT
+                                        + "actors\\.(HsmNode|message.Consensus|(edge|token|session|shard|protocol|crypto|system)\\..*)"))
+                .check(classes);
+    }
+
+    /** docs/internals/key-model.md says why each of these calls is outside the chain. */
+    @Test
+    void letsAdaptersReachATokenOutsideTheChainOnlyInTheListedWays() {
+        Map<String, String> callers = Map.of(
+                "AdminService.(token|applications|sessions)|TokenManager.inspect", ".*",
+                "KeyStatisticsService.(of|busiest)", "KeyCall|UsageResource",
+                "AdminService.evict(Application|Session)", "OperatorApplication|ProcessEviction|SessionEviction",
+                "AdminService.(unlockPin|blankToken)", "RecoveryResource",
+                "TokenManager.(create|configure)", "TokenResource",
+                "TokenManager.(setUnattended|setApplicationPin|restrict)", "UnattendedResource|SessionEviction",
+                "TokenBackups.*", "Token(Backup|Restore)Resource");
+        noClasses()
+                .that(resideInAnyPackage(ADAPTERS))
+                .should()
+                .accessTargetWhere(describe("it reaches a token in a way that is not listed", access -> {
+                    String target = access.getTargetOwner().getSimpleName() + "." + access.getName();
+                    boolean reachesToken = target.startsWith("TokenBackups.")
+                            || (access.getTargetOwner().getPackageName().equals(ROOT + "actors.admin")
+                                    && access.getTarget().getFullName().matches(".*\\(.*(SlotId|SessionHandle).*"));
+                    return reachesToken
+                            && callers.entrySet().stream()
+                                    .noneMatch(way -> target.matches(way.getKey())
+                                            && access.getOriginOwner()
+                                                    .getName()
+                                                    .matches(".*\\.(" + way.getValue() + ")(\\$.*)?"));
+                }))
                 .check(classes);
     }
 

@@ -155,12 +155,12 @@ public enum AlertKind {
             NONE,
             "A certificate or revocation list expires soon",
             "Renew it, for example with 'craton-hsm certificate renew --all'."),
-    ROTATION_OVERDUE(
-            "rotation-overdue",
+    KEY_SCHEDULE_OVERDUE(
+            "key-schedule-overdue",
             WARNING,
             TOKEN,
             LONG,
-            "A key rotation is overdue",
+            "A scheduled key rotation or deletion is overdue",
             "Run 'craton-admin key versions' for the key, and remove the obstacle that the alert names."),
     TLS_FILES_REJECTED(
             "tls-files-rejected",

@@ -2,9 +2,9 @@ package io.craton.hsm.ops.metrics;
 
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.view.TokenDescription;
-import io.craton.hsm.actors.view.TokenSlots;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.TokenSlots;
 import io.craton.hsm.ops.route.NodeAccess;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.monitor;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.agreed.AgreedState;
+import io.craton.hsm.keys.RotationScheduler;
 import io.craton.hsm.ops.alerts.Alert;
 import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.alerts.AlertBoard.DiskSpace;
@@ -143,7 +144,8 @@ public final class AlertMonitor implements AutoCloseable {
         pins.refresh(node.tokenChanges(), System.nanoTime());
         rotations.poll(node.tokenChanges(), isMetaLeader, System.nanoTime());
         nodes = node.admin().map(AdminService::lastKnown).orElse(nodes);
-        Inputs inputs = new Inputs(nodes, pins.findings(), rotations.findings(), replicaFindings(), exchange.known());
+        Inputs inputs = new Inputs(
+                nodes, pins.findings(), KeyScheduleCheck.of(rotations.overdue()), replicaFindings(), exchange.known());
         long nanos = System.nanoTime();
         boolean isDue = nanos - evaluatedNanos
                 >= Math.min(IDLE_INTERVAL.toNanos(), settings.delay().toNanos());
@@ -179,7 +181,7 @@ public final class AlertMonitor implements AutoCloseable {
                 .filter(problem -> !problem.isEmpty())
                 .ifPresent(problem -> found.add(Finding.shared(AlertKind.BACKUP_FAILED, clusterName, problem + ".")));
         found.addAll(pins.findings());
-        found.addAll(rotations.findings());
+        found.addAll(KeyScheduleCheck.of(rotations.overdue()));
         space.flatMap(disk::check).ifPresent(found::add);
         node.memory()
                 .flatMap(memory -> MemoryCheck.of(self, memory, pins::token))

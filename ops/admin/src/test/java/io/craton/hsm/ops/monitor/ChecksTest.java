@@ -7,13 +7,15 @@ import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.admin.NodeDescription.Role;
 import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.actors.view.TokenDetails;
-import io.craton.hsm.actors.view.TokenSlots;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.hsm.TokenView.PinStanding;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.TokenSlots;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.limit.KeyName;
 import io.craton.hsm.core.limit.LimitWarnings;
+import io.craton.hsm.keys.RotationScheduler;
 import io.craton.hsm.ops.alerts.Alert;
 import io.craton.hsm.ops.alerts.AlertBoard.DiskSpace;
 import io.craton.hsm.ops.alerts.AlertEvent;
@@ -256,5 +258,23 @@ class ChecksTest {
         tokens.put(new SlotId(0), token(PinStanding.CLEAR));
         check.refresh(2, 105 * SECOND);
         assertThat(check.findings()).isEmpty();
+    }
+
+    @Test
+    void saysThatADeletionIsOverdueAndKeepsItsLabelPrivate() {
+        KeyName key = new KeyName(new ObjectHandle(6), "old", true);
+        Finding finding = KeyScheduleCheck.of(List.of(new RotationScheduler.Overdue(
+                        new SlotId(1),
+                        "demo",
+                        List.of(new RotationScheduler.OverdueKey(
+                                key, true, Optional.of(KeyRefusal.DELETION_HELD), Optional.empty())))))
+                .getFirst();
+
+        assertThat(finding.kind().id()).doesNotContain("rotation");
+        assertThat(finding.kind().title()).contains("deletion");
+        assertThat(finding.detail())
+                .contains("token \"demo\"", "is due for deletion: The key was restored")
+                .doesNotContain("\"old\"");
+        assertThat(finding.privateDetail()).contains("key \"old\"");
     }
 }

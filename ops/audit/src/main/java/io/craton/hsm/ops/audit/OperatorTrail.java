@@ -61,7 +61,7 @@ public final class OperatorTrail {
         return trail.write(new AuditEntry(clock.instant(), person, act, result, request));
     }
 
-    /** Records, asynchronously, that the node itself ended something that an operator had started. */
+    /** Records, asynchronously, that the node itself did something, such as ending an approval. */
     public void byItself(Act act) {
         var _ = trail.writeSoon(new AuditEntry(clock.instant(), Actor.Itself.NODE, act, AuditEntry.SUCCESS, ""));
     }

@@ -3,7 +3,9 @@ package io.craton.hsm.ops.backup;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedState.Change;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
+import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.time.ClusterTime;
+import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.backup.BackupRuns.Changed;
 import io.craton.hsm.ops.config.BackupSettings;
 import java.time.Duration;
@@ -35,6 +37,7 @@ public final class BackupScheduler implements AutoCloseable {
     private final Supplier<Optional<States>> state;
     private final BooleanSupplier leads;
     private final ClusterTime clock;
+    private final OperatorTrail trail;
     private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("craton-backups").factory());
 
@@ -60,13 +63,15 @@ public final class BackupScheduler implements AutoCloseable {
             Backups backups,
             Supplier<Optional<States>> state,
             BooleanSupplier leads,
-            ClusterTime clock) {
+            ClusterTime clock,
+            OperatorTrail trail) {
         this.self = self;
         this.file = BackupSchedule.of(settings);
         this.backups = backups;
         this.state = state;
         this.leads = leads;
         this.clock = clock;
+        this.trail = trail;
     }
 
     public void start() {
@@ -201,7 +206,10 @@ public final class BackupScheduler implements AutoCloseable {
 
     private BackupRuns run(BackupRuns started) {
         try {
-            LOG.info("scheduled backup written to {}", backups.make(false).location());
+            Backups.Backup backup = backups.make(false);
+            trail.byItself(
+                    Act.of("WriteBackup", Act.detail("backup", backup.name().toString())));
+            LOG.info("scheduled backup written to {}", backup.location());
         } catch (BackupException | RuntimeException e) {
             LOG.warn("the scheduled backup failed: {}", e.getMessage());
             return started.failed(clock.millis(), "Node " + self + ": " + e.getMessage());

@@ -6,6 +6,7 @@ import io.craton.hsm.core.codec.Check;
 import io.craton.hsm.core.codec.CorruptRecordException;
 import io.craton.hsm.core.codec.RestoreRecords;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SlotId;
@@ -58,6 +59,11 @@ public record TokenBackups(
         String cluster,
         String version,
         int pinIterations) {
+
+    /** See {@link WholeTokens#read}. */
+    public Outcome<TokenState> read(SlotId slot, ApplicationId user, long deadlineNanos) {
+        return tokens.read(slot, user, deadlineNanos);
+    }
 
     /**
      * Where a backup is restored. The caller keeps ownership of the PINs, and has checked them and the label.

@@ -48,7 +48,8 @@ final class NodeBackups {
                         monitor::backupMade),
                 () -> serving.get().map(ServingParts::backupStates),
                 () -> groups.led().contains(GroupId.META.toString()) && groups.ready(),
-                clock);
+                clock,
+                foundation.audit().operators());
     }
 
     /** The node's own clock while it rejoins the cluster. */

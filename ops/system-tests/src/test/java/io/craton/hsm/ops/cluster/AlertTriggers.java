@@ -113,7 +113,7 @@ final class AlertTriggers {
             case TLS_FILES_REJECTED ->
                 new Caused(victim, replace(configuration.tls().privateKey(), "not a key\n"));
             case PIN_LOCKED -> new Caused(cluster.token(), sendWrongPins(5));
-            case ROTATION_OVERDUE -> new Caused(cluster.token(), scheduleStagedRotation());
+            case KEY_SCHEDULE_OVERDUE -> new Caused(cluster.token(), scheduleStagedRotation());
             case CALLS_REJECTED -> new Caused("", sendWrongPins(3));
             case KEY_USAGE_LIMIT -> new Caused(cluster.token(), useUpKey());
             case NODE_LAGGING -> new Caused(victim, slowDownDiskUnderLoad());

@@ -49,6 +49,10 @@ class BackupsIT {
             // The node was started without a schedule.
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> admin.json("backup list").path("total").asInt() > 1);
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> admin.run("audit search --operation WriteBackup")
+                            .out()
+                            .contains("WriteBackup"));
             assertThat(admin.done("backup schedule --interval-seconds 0")).contains("no backups; keep the newest 24");
             assertThat(directory.resolve("demo.backup"))
                     .hasSameBinaryContentAs(cluster.home()

@@ -2,11 +2,11 @@ package io.craton.hsm.ops.route.application;
 
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.view.TokenDescription;
-import io.craton.hsm.actors.view.TokenSlots;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.TokenSlots;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;

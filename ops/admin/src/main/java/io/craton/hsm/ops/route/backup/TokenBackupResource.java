@@ -176,7 +176,7 @@ public final class TokenBackupResource {
         TokenState state;
         try {
             logIn(hsm, operator, token.id(), call);
-            state = Refusal.valueOf(backups.tokens().read(token.id(), operator.application(), deadline()));
+            state = Refusal.valueOf(backups.read(token.id(), operator.application(), deadline()));
         } finally {
             operator.leave(node, token.id(), deadline());
         }

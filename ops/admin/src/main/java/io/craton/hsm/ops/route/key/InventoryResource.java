@@ -1,11 +1,11 @@
 package io.craton.hsm.ops.route.key;
 
 import io.craton.hsm.actors.admin.AdminService;
-import io.craton.hsm.actors.view.TokenSlots;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.TokenSlots;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.formats.inventory.InventoryRule;
 import io.craton.hsm.ops.api.inventory.InventoryApi;

@@ -2,11 +2,11 @@ package io.craton.hsm.ops.route.key;
 
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.KeyStatisticsService;
-import io.craton.hsm.actors.view.TokenSlots;
 import io.craton.hsm.actors.view.TokenUsage;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.TokenSlots;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UsageLimits;
 import io.craton.hsm.keys.KeyWords;

@@ -1,10 +1,10 @@
 package io.craton.hsm.ops.route.token;
 
 import io.craton.hsm.actors.admin.AdminService;
-import io.craton.hsm.actors.view.TokenSlots;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.TokenSlots;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.ServingNode;

@@ -65,6 +65,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -365,7 +366,7 @@ class TokenBackupTest {
     /** Whoever can open a backup can edit it. */
     private byte[] forged(User user, ObjectHandle object, Octets publicKey) throws IOException {
         TokenBackups backups = keys.node().tokenBackups().orElseThrow();
-        TokenState state = value(backups.tokens().read(DEMO, user.application.application(), deadline()));
+        TokenState state = value(backups.read(DEMO, user.application.application(), deadline()));
         StoredObject real = state.object(object).orElseThrow();
         Attributes claimed = AttributesCodec.decode(real.attributes().toByteArray()).toBuilder()
                 .put(AttributeType.PUBLIC_KEY_INFO, publicKey)
@@ -465,6 +466,15 @@ class TokenBackupTest {
                         .asText())
                 .startsWith("Would restore token \"demo\" with 2 objects");
         assertThat(value(admin.token(DEMO, deadline())).view().initialized()).isFalse();
+        assertThat(trail.entries)
+                .allMatch(it -> it.actor().toString().contains("sofia"))
+                .extracting(it -> it.act().name())
+                .filteredOn(name -> name.startsWith("token."))
+                .as("one record for each request")
+                .containsExactlyElementsOf(Stream.concat(
+                                Collections.nCopies(3, "token.backup").stream(),
+                                Collections.nCopies(6, "token.restore").stream())
+                        .toList());
         assertThat(trail.entries.toString())
                 .contains(backup.path("digest").asText())
                 .doesNotContain(first, PASSPHRASE, "87654321");

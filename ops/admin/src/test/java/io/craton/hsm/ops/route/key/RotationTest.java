@@ -34,12 +34,12 @@ import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
 import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.RotationScheduler;
 import io.craton.hsm.ops.audit.AuditedHsm;
 import io.craton.hsm.ops.audit.KeyUses;
 import io.craton.hsm.ops.audit.MemoryTrail;
 import io.craton.hsm.ops.audit.RecordNames;
 import io.craton.hsm.ops.audit.Recorder;
-import io.craton.hsm.ops.monitor.RotationScheduler;
 import io.craton.hsm.ops.route.KeyFixture;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -219,15 +219,16 @@ class RotationTest {
         keys.logOut();
         keys.token().clockOffset(Duration.ofDays(100));
         poll();
-        assertThat(scheduler.findings())
-                .singleElement()
-                .asString()
-                .contains("token \"demo\"", "a private key (handle " + key + ")", "No application is logged in");
+        assertThat(scheduler.overdue()).singleElement().satisfies(it -> {
+            assertThat(it.token()).contains("demo");
+            assertThat(it.keys().getFirst().name().text()).isEqualTo("a private key (handle " + key + ")");
+            assertThat(it.keys().getFirst().obstacle()).contains(KeyRefusal.NO_LOGIN);
+        });
 
         keys.logIn();
         poll();
         poll();
-        assertThat(scheduler.findings()).isEmpty();
+        assertThat(scheduler.overdue()).isEmpty();
         assertThat(column(key, "state")).containsExactly("active", "active");
         assertThat(trail.awaited).singleElement().asString().contains("NODE", "RotateKey", "data");
 
@@ -253,7 +254,7 @@ class RotationTest {
         poll();
         poll();
 
-        assertThat(scheduler.findings()).isEmpty();
+        assertThat(scheduler.overdue()).isEmpty();
         keys.logIn();
         assertThat(column(key, "state")).containsExactly("active", "active");
     }
@@ -273,7 +274,7 @@ class RotationTest {
 
         assertThat(keys.token().token(SLOT).objects()).isZero();
         assertThat(trail.awaited).singleElement().asString().contains("NODE", "DestroyKey");
-        assertThat(scheduler.findings()).isEmpty();
+        assertThat(scheduler.overdue()).isEmpty();
     }
 
     @Test
@@ -297,7 +298,7 @@ class RotationTest {
         poll();
 
         assertThat(column(key, "stage")).containsExactly("current");
-        assertThat(scheduler.findings()).hasSize(1);
+        assertThat(scheduler.overdue()).hasSize(1);
     }
 
     @Test

@@ -1,6 +1,5 @@
-package io.craton.hsm.ops.monitor;
+package io.craton.hsm.keys;
 
-import io.craton.hsm.actors.view.TokenSlots;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
@@ -10,13 +9,12 @@ import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.TokenSlots;
 import io.craton.hsm.core.key.DueKeys;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.limit.KeyName;
-import io.craton.hsm.ops.alerts.AlertKind;
-import io.craton.hsm.ops.route.FaultText;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -32,7 +30,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -56,9 +53,6 @@ public final class RotationScheduler {
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration ROTATION_TIMEOUT = Duration.ofMinutes(1);
 
-    /** The keys that an alert names; it counts the others. */
-    private static final int MAX_NAMED = 2;
-
     /**
      * The tokens of a serving node.
      *
@@ -67,13 +61,23 @@ public final class RotationScheduler {
      */
     public record Tokens(HsmService hsm, LongFunction<TokenSlots> slots) {}
 
+    /** @param token its label */
+    public record Overdue(SlotId slot, String token, List<OverdueKey> keys) {}
+
+    /**
+     * @param obstacle why the token refuses the change, if that is known
+     * @param failure the fault of the last attempt
+     */
+    public record OverdueKey(
+            KeyName name, boolean isDeletion, Optional<KeyRefusal> obstacle, Optional<Fault> failure) {}
+
     private record Job(SlotId slot, ObjectHandle key, boolean isDeletion) {
         Job(SlotId slot, DueKeys.Due due) {
             this(slot, due.key(), due.isDeletion());
         }
     }
 
-    private record Failure(String reason, long nanos) {}
+    private record Failure(Fault fault, Optional<KeyRefusal> reason, long nanos) {}
 
     private final Supplier<Optional<Tokens>> service;
     private final Executor executor;
@@ -199,44 +203,37 @@ public final class RotationScheduler {
         Optional<KeyRefusal> reason = call.rules().keyRefusal();
         // The next login may be short, so it is not missed for a delay.
         if (!reason.equals(Optional.of(KeyRefusal.NO_LOGIN))) {
-            String text =
-                    reason.map(KeyRefusal::text).orElseGet(() -> "The last attempt failed. " + FaultText.of(fault));
-            failures.put(job, new Failure(text, nanos));
+            failures.put(job, new Failure(fault, reason, nanos));
         }
     }
 
-    /** Whether the findings cover all tokens. */
+    /** Whether {@link #overdue} covers all tokens. */
     public boolean isComplete() {
         return isComplete;
     }
 
-    /** One finding for each token. */
-    public List<Finding> findings() {
+    /** The tokens in which a rotation or deletion is due, by slot. */
+    public List<Overdue> overdue() {
         return new TreeMap<>(tokens)
                 .entrySet().stream()
                         .filter(token -> !token.getValue().due().isEmpty())
-                        .map(token -> finding(token.getKey(), token.getValue()))
+                        .map(token -> overdue(token.getKey(), token.getValue()))
                         .toList();
     }
 
-    private Finding finding(SlotId slot, DueKeys token) {
-        int others = token.due().size() - MAX_NAMED;
-        return Finding.ofKeys(
-                AlertKind.ROTATION_OVERDUE,
-                token.token().isBlank() ? "slot " + slot.value() : token.token().strip(),
-                names -> token.due().stream()
-                                .limit(MAX_NAMED)
-                                .map(due -> "In " + Finding.token(token.token(), slot) + ", "
-                                        + names.apply(new KeyName(due.key(), due.name(), true)) + describe(slot, due))
-                                .collect(Collectors.joining(" "))
-                        + (others > 0 ? " Further overdue keys: " + others + "." : ""));
+    private Overdue overdue(SlotId slot, DueKeys token) {
+        return new Overdue(
+                slot,
+                token.token(),
+                token.due().stream().map(due -> key(slot, due)).toList());
     }
 
-    private String describe(SlotId slot, DueKeys.Due due) {
-        String reason = due.obstacle()
-                .map(KeyRefusal::text)
-                .or(() -> Optional.ofNullable(failures.get(new Job(slot, due))).map(Failure::reason))
-                .orElse("It is being attempted.");
-        return (due.isDeletion() ? " is due for deletion: " : " is due for rotation: ") + reason;
+    private OverdueKey key(SlotId slot, DueKeys.Due due) {
+        Optional<Failure> last = Optional.ofNullable(failures.get(new Job(slot, due)));
+        return new OverdueKey(
+                new KeyName(due.key(), due.name(), true),
+                due.isDeletion(),
+                due.obstacle().or(() -> last.flatMap(Failure::reason)),
+                last.map(Failure::fault));
     }
 }

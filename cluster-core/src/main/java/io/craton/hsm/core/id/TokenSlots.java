@@ -1,6 +1,5 @@
-package io.craton.hsm.actors.view;
+package io.craton.hsm.core.id;
 
-import io.craton.hsm.core.id.SlotId;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
