@@ -1,5 +1,6 @@
 package io.craton.hsm.core.audit;
 
+import java.util.stream.Collectors;
 import io.craton.hsm.core.id.ObjectHandle;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,38 @@ public record Act(String name, List<Detail> details, boolean approved) {
      * @param value a number, a boolean, a handle, or any object with a meaningful {@code toString}, which is called
      *     only when the record is written
      */
-    public record Detail(String name, Object value) {}
+    public record Detail(String name, Object value) {
+        /** Whether the record has only the start of the value. */
+        public boolean isCut() {
+            return value instanceof Handles it
+                    ? it.objects().size() > Handles.MAX_LISTED
+                    : JsonText.isCut(value.toString());
+        }
+    }
+
+    /**
+     * The value of a detail that lists several objects. The record has the first {@link #MAX_LISTED} handles, separated
+     * by spaces, and the number of all in {@code NAME_count} if there are more.
+     */
+    public record Handles(List<ObjectHandle> objects) {
+        /** As many as one change of a state covers. They take at most 5.4 kB. */
+        public static final int MAX_LISTED = 256;
+
+        public Handles {
+            objects = List.copyOf(objects);
+        }
+
+        public List<ObjectHandle> listed() {
+            return objects.subList(0, Math.min(objects.size(), MAX_LISTED));
+        }
+
+        @Override
+        public String toString() {
+            return listed().stream()
+                    .map(object -> Long.toUnsignedString(object.value()))
+                    .collect(Collectors.joining(" "));
+        }
+    }
 
     public Act {
         details = List.copyOf(details);
@@ -52,6 +84,12 @@ public record Act(String name, List<Detail> details, boolean approved) {
                 case Boolean truth -> json.put(detail.name(), truth);
                 // Written as a string, because JSON readers may not preserve 64 bits.
                 case ObjectHandle object -> json.put(detail.name(), Long.toUnsignedString(object.value()));
+                case Handles handles -> {
+                    json.putDigits(detail.name(), handles.toString());
+                    if (detail.isCut()) {
+                        json.put(detail.name() + "_count", handles.objects().size());
+                    }
+                }
                 case Object text -> json.put(detail.name(), text.toString());
             }
         }

@@ -26,6 +26,17 @@ final class JsonText {
         return this;
     }
 
+    /** For digits and spaces, which need no escaping. The caller limits the length. */
+    void putDigits(String name, String value) {
+        name(name);
+        text.append('"').append(value).append('"');
+    }
+
+    /** Whether the value is too long to be written completely. */
+    static boolean isCut(String value) {
+        return !appendEscaped(new StringBuilder(), value);
+    }
+
     JsonText putUnlessEmpty(String name, String value) {
         return value.isEmpty() ? this : put(name, value);
     }
@@ -81,14 +92,15 @@ final class JsonText {
         return value.length() <= MAX_VALUE_CHARS;
     }
 
-    private static void appendEscaped(StringBuilder text, String value) {
+    /** Returns false if the value was truncated. */
+    private static boolean appendEscaped(StringBuilder text, String value) {
         int limit = text.length() + MAX_VALUE_CHARS;
         for (int i = 0; i < value.length(); i++) {
             char each = value.charAt(i);
             boolean isSecondHalf = Character.isLowSurrogate(each) && isPaired(value, i);
             if (text.length() >= limit && !isSecondHalf) {
                 text.append('\u2026');
-                break;
+                return false;
             }
             if (each == '"' || each == '\\') {
                 text.append('\\').append(each);
@@ -98,6 +110,7 @@ final class JsonText {
                 text.append(each);
             }
         }
+        return true;
     }
 
     /** An unpaired surrogate cannot be encoded in UTF-8. */

@@ -14,11 +14,15 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Calls route handlers and writes an audit record for every change and every read of the audit log. Thread-safe. */
 public final class RouteAudit {
     private static final Set<Permission> AUDIT_READS = EnumSet.of(Permission.READ_AUDIT, Permission.VERIFY_AUDIT);
+
+    /** The lists and texts from which a restore repeats what a request has revoked. */
+    private static final Set<String> NEVER_CUT = Set.of("removeCredentials", "grant", "roles", "group", "serial");
 
     /** Shared, because its limit is for the whole node. */
     private static final LateOutcomes LATE_OUTCOMES = new LateOutcomes();
@@ -39,6 +43,11 @@ public final class RouteAudit {
             return notWritable("Use another node.");
         }
         Act act = withToken(act(route, call), call);
+        Optional<String> tooLong = tooLong(act);
+        if (tooLong.isPresent()) {
+            trail.refused(person, act, ProblemKind.MALFORMED_REQUEST.name(), call.requestId());
+            return new RouteResult.Refused<>(Problem.of(ProblemKind.MALFORMED_REQUEST, tooLong.get()));
+        }
         UnknownOutcome unknown = new UnknownOutcome();
         RouteResult<R> answer;
         try {
@@ -62,6 +71,14 @@ public final class RouteAudit {
     private static <R> RouteResult<R> notWritable(String advice) {
         return new RouteResult.Refused<>(
                 Problem.of(ProblemKind.UNAVAILABLE, "This node cannot write its audit log. " + advice));
+    }
+
+    private static Optional<String> tooLong(Act act) {
+        return act.details().stream()
+                .filter(detail -> NEVER_CUT.contains(detail.name()) && detail.isCut())
+                .findFirst()
+                .map(detail -> "The field " + detail.name()
+                        + " is too long for the audit log. Shorten it, or split the change into several.");
     }
 
     /** Records that an operator was denied permission for a route. */

@@ -325,7 +325,7 @@ public final class AuditedHsm extends ForwardingHsm {
     }
 
     private static Detail handles(String name, List<ObjectHandle> objects) {
-        return detail(name, new RecordNames.Handles(List.copyOf(objects)));
+        return detail(name, new Act.Handles(objects));
     }
 
     private static Detail object(ObjectHandle object) {

@@ -48,7 +48,8 @@ final class KeyActs {
             case KeyChange.ScheduleDeletion it ->
                 Act.of("ScheduleKeyDeletion", detail("delay_millis", it.delayMillis()));
             case KeyChange.CancelDeletion _ -> Act.of("CancelKeyDeletion");
-            case KeyChange.Destroy _, KeyChange.DestroyIfDue _ -> Act.of("DestroyKey");
+            case KeyChange.Destroy it -> Act.of("DestroyKey", detail("all_versions", it.allVersions()));
+            case KeyChange.DestroyIfDue _ -> Act.of("DestroyKey", detail("all_versions", true));
         };
     }
 
@@ -66,7 +67,7 @@ final class KeyActs {
     static List<Detail> result(KeyRequest.Changing request, KeyChangeResult changed) {
         List<Detail> details = new ArrayList<>();
         if (!changed.objects().isEmpty()) {
-            details.add(detail("objects", new RecordNames.Handles(changed.objects())));
+            details.add(detail("objects", new Act.Handles(changed.objects())));
         }
         if (!(request instanceof KeyRequest.Change || request instanceof KeyRequest.ReplaceCertificates)) {
             changed.key().map(key -> key.versions().getLast()).ifPresent(newest -> {

@@ -22,23 +22,14 @@ import java.util.stream.Collectors;
  * @param withKeyLabels whether the labels and IDs of objects may be written to the log
  */
 public record RecordNames(Function<SlotId, String> tokens, boolean withKeyLabels) {
-    /** The value of a detail that lists several objects. */
-    record Handles(List<ObjectHandle> objects) {
-        @Override
-        public String toString() {
-            return objects.stream()
-                    .map(object -> Long.toUnsignedString(object.value()))
-                    .collect(Collectors.joining(" "));
-        }
-    }
-
     Act add(Call call, Act act) {
         List<Detail> all = new ArrayList<>(act.details().size() + 3);
         for (Detail detail : act.details()) {
             all.add(detail);
             if (detail.value() instanceof ObjectHandle handle) {
                 add(all, call, detail.name(), handle);
-            } else if (detail.value() instanceof Handles(List<ObjectHandle> objects)) {
+            } else if (detail.value() instanceof Act.Handles handles) {
+                List<ObjectHandle> objects = handles.listed();
                 for (int i = 0; i < objects.size(); i++) {
                     add(all, call, AuditRecord.prefix(detail.name(), i), objects.get(i));
                 }

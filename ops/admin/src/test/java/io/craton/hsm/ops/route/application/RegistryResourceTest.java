@@ -7,7 +7,10 @@ import static org.awaitility.Awaitility.await;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.actors.edge.AgreedCluster;
 import io.craton.hsm.actors.edge.InMemoryNode;
+import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.application.Application;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
@@ -33,8 +36,11 @@ import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.token.UnattendedApi;
 import io.craton.hsm.ops.applications.ApplicationService;
+import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.Fixture;
+import io.craton.hsm.ops.route.KeyFixture;
 import io.craton.hsm.ops.route.OperatorApplication;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteResult;
@@ -47,17 +53,21 @@ import io.craton.hsm.ops.route.token.RecoveryResource;
 import io.craton.hsm.ops.route.token.SlotResource;
 import io.craton.hsm.ops.route.token.SlotView;
 import io.craton.hsm.ops.route.token.UnattendedResource;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -132,6 +142,25 @@ class RegistryResourceTest {
 
         assertThat(first.read().find("payer").orElseThrow().policy().grants())
                 .containsExactly(Grant.parse("slot=0 keys=all allow=use"));
+    }
+
+    @Test
+    void refusesARevocationThatARestoreCouldNotReadFromTheAuditLog() {
+        RouteCaller api = new RouteCaller(routes, new MemoryTrail().operators());
+        Operator sam = new Operator(
+                new OperatorId("certificate", "sam"), Set.of(Role.SECURITY_OFFICER), SecondFactorUse.NOT_REQUIRED);
+        String credentials = IntStream.range(0, 5)
+                .mapToObj(i -> "\"cn:" + "x".repeat(500) + i + "\"")
+                .collect(Collectors.joining(","));
+
+        RouteCaller.Reply reply = api.ask(
+                new RouteCaller.Caller(sam, "192.0.2.1"),
+                AdminOperation.APPLICATION_SET,
+                Map.of("name", "listed"),
+                Map.of(),
+                ("{\"removeCredentials\":[" + credentials + "]}").getBytes(StandardCharsets.UTF_8));
+
+        assertThat(KeyFixture.refusal(reply)).contains("removeCredentials is too long for the audit log");
     }
 
     @Test

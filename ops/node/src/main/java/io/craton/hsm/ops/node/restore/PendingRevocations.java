@@ -26,11 +26,16 @@ import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.token.UnattendedChange;
 import io.craton.hsm.core.usage.KeyUser;
@@ -161,6 +166,7 @@ public record PendingRevocations(
     private void repeat(Revocation revocation, long atMillis, long deadlineNanos) throws UnavailableException {
         switch (revocation) {
             case Revocation.OfKey it -> repeat(it, atMillis, deadlineNanos);
+            case Revocation.OfAllVersions it -> suspend(it, atMillis);
             case Revocation.OfApplication(String name, boolean isDeleted) ->
                 change(isDeleted ? new ApplicationCommand.Delete(name) : new ApplicationCommand.Revoke(name));
             case Revocation.OfGrant(String name, String grant) ->
@@ -193,6 +199,26 @@ public record PendingRevocations(
                         instanceof Outcome.Refused<KeyChangeResult>(Fault fault)
                 && fault != Fault.SLOT_ID_INVALID) {
             throw new UnavailableException("slot " + it.slot() + " returned " + fault);
+        }
+    }
+
+    /** A key can have thousands of parts, so each request has a timeout of its own. */
+    private void suspend(Revocation.OfAllVersions it, long atMillis) throws UnavailableException {
+        Call call = Call.withoutSession(Principal.NODE, System.nanoTime() + TIMEOUT.toNanos());
+        KeyScope token = KeyScope.of(new SlotId(it.slot()));
+        switch (hsm.ask(call, new KeyRequest.Find(token, new KeySelector.WithHandle(it.part())))) {
+            case Outcome.Done<Key>(Key key) -> {
+                for (ObjectHandle part : key.handles()) {
+                    repeatPatiently(
+                            new Revocation.OfKey(it.slot(), part, KeyState.SUSPENDED), Instant.ofEpochMilli(atMillis));
+                }
+            }
+            case Outcome.Refused<Key>(Fault fault) -> {
+                if (fault != Fault.SLOT_ID_INVALID
+                        && !call.rules().keyRefusal().equals(Optional.of(KeyRefusal.NO_SUCH_KEY))) {
+                    throw new UnavailableException("slot " + it.slot() + " returned " + fault);
+                }
+            }
         }
     }
 

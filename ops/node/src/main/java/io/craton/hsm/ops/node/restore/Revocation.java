@@ -17,6 +17,9 @@ import java.util.stream.Stream;
 sealed interface Revocation {
     record OfKey(int slot, ObjectHandle key, KeyState to) implements Revocation {}
 
+    /** All versions of the key that has this part were destroyed. */
+    record OfAllVersions(int slot, ObjectHandle part) implements Revocation {}
+
     record OfApplication(String name, boolean isDeleted) implements Revocation {}
 
     record OfGrant(String application, String grant) implements Revocation {}
@@ -53,7 +56,7 @@ sealed interface Revocation {
             return keys(record, "object", KeyState.SUSPENDED);
         }
         if (record.operation().equals("DestroyKey")) {
-            return keys(record, "objects", KeyState.SUSPENDED);
+            return destroyed(record);
         }
         Optional<KeyState> stopped = newState(record).filter(state -> state != KeyState.ACTIVE);
         if (stopped.isPresent()) {
@@ -118,6 +121,19 @@ sealed interface Revocation {
         };
     }
 
+    /**
+     * A record need not list all objects of a key, but it begins with the oldest version. If the backup has any of the
+     * destroyed versions, it has that one, and so knows the others.
+     */
+    private static List<Revocation> destroyed(AuditRecord record) {
+        return record.details().path("all_versions").asBoolean()
+                ? objects(record, "objects")
+                        .limit(1)
+                        .<Revocation>map(part -> new OfAllVersions(record.slot(), part))
+                        .toList()
+                : keys(record, "objects", KeyState.SUSPENDED);
+    }
+
     private static List<Revocation> pin(AuditRecord record) {
         return List.of(new OfApplicationPin(
                 record.slot(), record.details().path("application").asText()));
@@ -132,12 +148,15 @@ sealed interface Revocation {
     }
 
     private static List<Revocation> keys(AuditRecord record, String detail, KeyState to) {
-        // Without an answer, a record has only the key that the operator named.
-        return tokenObjects(record.details()
-                        .path(detail)
-                        .asText(record.details().path("key").asText()))
+        return objects(record, detail)
                 .<Revocation>map(key -> new OfKey(record.slot(), key, to))
                 .toList();
+    }
+
+    /** Without an answer, a record has only the key that the request named. */
+    private static Stream<ObjectHandle> objects(AuditRecord record, String detail) {
+        JsonNode details = record.details();
+        return tokenObjects(details.path(detail).asText(details.path("key").asText()));
     }
 
     /** @param handles separated by commas or spaces */
@@ -158,7 +177,7 @@ sealed interface Revocation {
                 .toList();
     }
 
-    /** Nothing for an empty list, and for the last entry of a list that the audit log has cut short. */
+    /** Nothing for an empty list, and for the last entry of a cut list of added credentials. */
     private static Stream<Credential> credential(String text) {
         try {
             return Stream.of(Credential.parse(text));

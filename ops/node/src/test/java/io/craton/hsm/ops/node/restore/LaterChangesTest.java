@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.node.restore;
 
+import io.craton.hsm.core.lifecycle.KeyStates;
+import java.util.stream.LongStream;
 import static io.craton.hsm.core.audit.Act.detail;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -87,6 +89,21 @@ class LaterChangesTest {
         assertThat(String.join("\n", changes.report()))
                 .contains("* 2026-03-20T12:01:00Z key.compromise", "  2026-03-20T12:10:00Z SetPIN")
                 .doesNotContain("renewed", "spared", "Sign");
+    }
+
+    @Test
+    void repeatsAStateForAllKeysThatOneChangeCanCover() throws IOException {
+        List<ObjectHandle> keys = LongStream.range(0, KeyStates.MAX_KEYS_AT_ONCE)
+                .mapToObj(i -> ObjectHandle.ofToken(1_000_000_000 + i))
+                .toList();
+        done(
+                1,
+                "SetKeyState",
+                detail("state", "compromised"),
+                detail("slot", 1),
+                detail("objects", new Act.Handles(keys)));
+
+        assertThat(pending(read(log.toString()))).hasSameSizeAs(keys);
     }
 
     @Test

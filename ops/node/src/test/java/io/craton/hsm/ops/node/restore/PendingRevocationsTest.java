@@ -1,0 +1,231 @@
+package io.craton.hsm.ops.node.restore;
+
+import io.craton.hsm.core.access.Right;
+import static io.craton.hsm.ops.route.KeyFixture.done;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.craton.hsm.actors.edge.AgreedCluster;
+import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.Operator.SecondFactorUse;
+import io.craton.hsm.auth.application.Application;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.audit.AuditEntry;
+import io.craton.hsm.core.audit.ChainHead;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.ForwardingHsm;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.KeyScope;
+import io.craton.hsm.core.hsm.Principal;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.VersionLedger;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.token.Unattended;
+import io.craton.hsm.ops.applications.ApplicationService;
+import io.craton.hsm.ops.audit.AuditedHsm;
+import io.craton.hsm.ops.audit.KeyUses;
+import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.ops.audit.RecordNames;
+import io.craton.hsm.ops.audit.Recorder;
+import io.craton.hsm.ops.http.RouteCaller;
+import io.craton.hsm.ops.route.Fixture;
+import io.craton.hsm.ops.route.KeyFixture;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The token stands for a restored backup: the audit log has changes that the token lacks. */
+class PendingRevocationsTest {
+    private static final SlotId SLOT = new SlotId(0);
+
+    @TempDir
+    private Path directory;
+
+    private final Instant backup = Instant.now().minusSeconds(1);
+    private final KeyFixture keys = new KeyFixture();
+    private final Fixture node = (Fixture) keys.node();
+    private final MemoryTrail oldLog = new MemoryTrail();
+
+    @AfterEach
+    void close() {
+        keys.close();
+    }
+
+    @Test
+    void suspendsAllVersionsOfADestroyedKeyThatHasMoreObjectsThanARecordLists() throws IOException {
+        Key key = withThreeVersions("www");
+        withThreeVersions("other");
+        List<ObjectHandle> destroyed = new ArrayList<>(key.handles());
+        destroyed.addAll(
+                1,
+                LongStream.range(0, VersionLedger.MAX_VERSIONS * Key.MAX_PARTS)
+                        .mapToObj(i -> ObjectHandle.ofToken(1_000_000 + i))
+                        .toList());
+        lose(destroyed.get(1), new KeyChange.Destroy(true), Outcome.done(new KeyChangeResult(Optional.empty(), destroyed)));
+        keys.logOut();
+
+        restore();
+        keys.logIn();
+
+        assertThat(states("www")).containsExactly(KeyState.SUSPENDED, KeyState.SUSPENDED, KeyState.SUSPENDED);
+        assertThat(states("other")).containsOnly(KeyState.ACTIVE);
+    }
+
+    @Test
+    void repeatsStatesAndUnansweredDeletionsAndSkipsKeysThatTheBackupLacks() throws IOException {
+        Key leaked = withThreeVersions("leaked");
+        lose(
+                leaked.selected(),
+                new KeyChange.SetState(KeyState.COMPROMISED, "leaked", 0),
+                changed(leaked.current().handles()));
+        Key.Version oldest = leaked.versions().getFirst();
+        lose(oldest.handle(), new KeyChange.Destroy(false), changed(oldest.handles()));
+        lose(withThreeVersions("due").selected(), new KeyChange.DestroyIfDue(), Outcome.refused(Fault.NO_MAJORITY));
+        ObjectHandle newer = ObjectHandle.ofToken(1_000_000);
+        lose(newer, new KeyChange.Destroy(true), changed(List.of(newer)));
+
+        restore();
+
+        assertThat(states("leaked")).containsExactly(KeyState.SUSPENDED, KeyState.ACTIVE, KeyState.COMPROMISED);
+        assertThat(states("due")).containsOnly(KeyState.SUSPENDED);
+    }
+
+    @Test
+    @Tag("full")
+    void revokesThePinOfAnApplicationAndMakesTheTokenAttendedAgain() throws IOException {
+        try (AgreedCluster cluster = new AgreedCluster(directory, List.of(ApplicationService.KIND));
+                ApplicationService applications = withApplicationWeb(cluster.node("n1"))) {
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> applications.current().isImported());
+            node.applications = Optional.of(applications);
+            String on = "{\"unattended\":true,\"userPin\":\"1234\"}";
+            String pin = "{\"application\":\"web\",\"userPin\":\"1234\",\"newPin\":\"web-pin-1\"}";
+            MemoryTrail undo = new MemoryTrail();
+            change(undo, AdminOperation.TOKEN_SET_UNATTENDED, on);
+            change(oldLog, AdminOperation.PIN_REVOKE, "{\"application\":\"web\"}");
+            change(undo, AdminOperation.PIN_SET, pin);
+
+            restore();
+            assertThat(unattended().orElseThrow().pins().values())
+                    .containsExactly(new Unattended.ApplicationPin("web", Optional.empty()));
+
+            change(oldLog, AdminOperation.TOKEN_SET_UNATTENDED, on.replace("true", "false"));
+            change(undo, AdminOperation.TOKEN_SET_UNATTENDED, on);
+
+            restore();
+            assertThat(unattended()).isEmpty();
+        }
+    }
+
+    private static ApplicationService withApplicationWeb(AgreedCluster.Node node) {
+        return new ApplicationService(
+                node.system(),
+                node.consensus(),
+                node.states(),
+                List.of(new Application("web", Set.of("www"), Set.of(), SlotSet.of(List.of(0)), Right.USE)),
+                _ -> () -> {},
+                _ -> {},
+                Clock.systemUTC());
+    }
+
+    private void change(MemoryTrail log, AdminOperation operation, String body) {
+        Operator sam = new Operator(
+                new OperatorId("certificate", "sam"), Set.of(Role.SECURITY_OFFICER), SecondFactorUse.NOT_REQUIRED);
+        done(new RouteCaller(keys.routes(), log.operators())
+                .ask(
+                        new RouteCaller.Caller(sam, "192.0.2.1"),
+                        operation,
+                        Map.of("slot", "0"),
+                        Map.of(),
+                        body.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private Optional<Unattended> unattended() {
+        return keys.token().internals().tokens().inReplica(SLOT).unattended();
+    }
+
+    private Key withThreeVersions(String name) {
+        keys.generate("ec", name);
+        done(keys.call(AdminOperation.KEY_ROTATE, name, Map.of()));
+        done(keys.call(AdminOperation.KEY_ROTATE, name, Map.of()));
+        return find(name);
+    }
+
+    private List<KeyState> states(String name) {
+        return find(name).versions().stream().map(Key.Version::state).toList();
+    }
+
+    private Key find(String name) {
+        KeyRequest.Find find = new KeyRequest.Find(KeyScope.of(SLOT), new KeySelector.Named(name));
+        return ((Outcome.Done<Key>) node.hsm.ask(call(), find)).value();
+    }
+
+    private static Call call() {
+        return Call.withoutSession(
+                Principal.operator("anne"),
+                System.nanoTime() + Duration.ofMinutes(1).toNanos());
+    }
+
+    private static Outcome<KeyChangeResult> changed(List<ObjectHandle> objects) {
+        return Outcome.done(new KeyChangeResult(Optional.empty(), objects));
+    }
+
+    /** Records a change with the answer that the old cluster gave. */
+    private void lose(ObjectHandle key, KeyChange change, Outcome<KeyChangeResult> answer) {
+        HsmService oldCluster = new ForwardingHsm(node.hsm) {
+            @Override
+            @SuppressWarnings("unchecked")
+            public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
+                return (Outcome<R>) answer;
+            }
+        };
+        Recorder recorder = new Recorder(oldLog, Clock.systemUTC(), KeyUses.BATCHED, new RecordNames(_ -> "demo", true));
+        var _ = new AuditedHsm(oldCluster, recorder).ask(call(), new KeyRequest.Change(KeyScope.of(SLOT), key, change));
+    }
+
+    private void restore() throws IOException {
+        StringBuilder lines = new StringBuilder();
+        ChainHead head = ChainHead.before("n1");
+        for (AuditEntry entry : oldLog.entries) {
+            ChainHead.Added added = head.add(entry);
+            head = added.head();
+            lines.append(new String(added.line(), StandardCharsets.UTF_8)).append('\n');
+        }
+        LaterChanges.read(List.of(Files.writeString(directory.resolve("log"), lines)), backup)
+                .saveTo(directory);
+        new PendingRevocations(
+                        keys.token().admin(),
+                        node.hsm,
+                        node.applications.orElse(null),
+                        null,
+                        null,
+                        new MemoryTrail().operators())
+                .repeatAll(directory);
+    }
+}
