@@ -268,6 +268,12 @@ public final class TokenMachine {
         if (fault.isPresent()) {
             return Decision.refused(fault.get());
         }
+        // A revocation ends the application's logins, so it must not come back this way. A locked PIN is no obstacle.
+        if (state.applicationPin(it.application().owner())
+                .filter(own -> own.pin().isEmpty())
+                .isPresent()) {
+            return Decision.refused(Fault.PIN_LOCKED);
+        }
         return state.unattended().isEmpty() || it.loginKey().isEmpty()
                 ? Decision.refused(Fault.USER_NOT_LOGGED_IN)
                 : Decision.accepted(

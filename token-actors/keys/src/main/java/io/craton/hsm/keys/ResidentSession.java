@@ -46,6 +46,12 @@ final class ResidentSession {
                         "Token " + Wording.quote(token.label()) + " needs a PIN. This interface serves only"
                                 + " unattended tokens; an operator can change that with \"token unattended on\".");
             }
+            if (e instanceof Refusal refusal && refusal.is(Fault.PIN_LOCKED)) {
+                throw Refusal.of(
+                        Fault.PIN_LOCKED,
+                        "The login of this application to token " + KeyWords.quote(token.label())
+                                + " was revoked. An operator can change that with \"pin set\" or \"pin remove\".");
+            }
             throw e;
         }
     }

@@ -171,6 +171,8 @@ class UnattendedTokenTest {
         Client again = new Client(WEB, "n2");
         assertRefused(again.logIn(WEB_PIN), Fault.PIN_LOCKED);
         assertRefused(again.logIn(USER_PIN), Fault.PIN_LOCKED);
+        assertRefused(again.logInWithoutPin(), Fault.PIN_LOCKED);
+        done(new Client(MAIL, "n2").logInWithoutPin());
         assertThat(done(again.ask(new HsmRequest.GetToken(slot))).userPin()).isEqualTo(TokenView.PinStanding.LOCKED);
 
         done(restrict(new UnattendedChange.PinRemoved(WEB.owner())));
