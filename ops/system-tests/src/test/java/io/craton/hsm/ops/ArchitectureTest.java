@@ -321,6 +321,22 @@ class ArchitectureTest {
                 .check(classes);
     }
 
+    /** The self-tests occupy the common pool, so nothing else in a node may wait for it. */
+    @Test
+    void keepsNodesOffTheCommonPool() {
+        noClasses()
+                .that(not(resideInAnyPackage(ROOT + "ops.setup..", ROOT + "ops.cert..")))
+                .and(not(nameMatching(ROOT + "actors.message.Asks")))
+                .should()
+                .accessTargetWhere(describe("it uses the common pool", access -> {
+                    String target = access.getTarget().getFullName();
+                    return target.contains(".AskPattern.")
+                            || (target.matches("java.util.concurrent.Complet\\w+\\.(\\w+Async|delayedExecutor)\\(.*")
+                                    && !target.endsWith("Executor)"));
+                }))
+                .check(classes);
+    }
+
     /** With a sealer, the bytes of sealed material would reveal a key without its custodian. */
     @Test
     void keepsSealedMaterialOpaque() {

@@ -1,5 +1,6 @@
 package io.craton.hsm.raft.journal;
 
+import io.craton.hsm.core.Background;
 import io.craton.hsm.raft.JournalException;
 import io.craton.hsm.raft.NotLeaderException;
 import io.craton.hsm.raft.replica.EntryWriter;
@@ -64,7 +65,7 @@ final class RoamingWrite {
             result.completeExceptionally(reason);
             return;
         }
-        CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS)
+        Background.after(PAUSE)
                 .execute(this::tryOnce);
     }
 

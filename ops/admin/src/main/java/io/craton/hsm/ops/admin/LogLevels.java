@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.admin;
 
+import io.craton.hsm.core.Background;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
@@ -61,7 +62,7 @@ public final class LogLevels {
         Change change = new Change(logger(component).getLevel(), Instant.now().plus(duration));
         changes.put(component, change);
         logger(component).setLevel(level);
-        CompletableFuture.delayedExecutor(duration.toMillis(), TimeUnit.MILLISECONDS)
+        Background.after(duration)
                 .execute(() -> expire(component, change));
     }
 

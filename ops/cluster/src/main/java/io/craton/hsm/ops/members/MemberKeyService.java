@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.members;
 
+import io.craton.hsm.core.Background;
 import io.craton.hsm.actors.agreed.AgreedKind;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
@@ -179,7 +180,7 @@ public final class MemberKeyService implements AutoCloseable {
     static NodeCredential probe(RaftPeer peer, RenewableTls tls) throws IOException {
         String node = peer.name() + " at " + peer.address();
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            CompletableFuture.delayedExecutor(PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+            Background.after(PROBE_TIMEOUT)
                     .execute(() -> close(socket));
             try {
                 socket.connect(new InetSocketAddress(peer.host(), peer.raftPort()), (int) CONNECT_TIMEOUT.toMillis());

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.node;
 
+import java.time.Duration;
+import io.craton.hsm.core.Background;
 import io.craton.hsm.actors.message.Consensus;
 import io.craton.hsm.ops.members.MembershipStability;
 import io.craton.hsm.raft.GroupId;
@@ -26,7 +28,7 @@ final class RaftConsensus implements Consensus {
     private static final Logger LOG = LoggerFactory.getLogger(RaftConsensus.class);
 
     /** Pekko gives up a recovery that has received nothing for 30 seconds. */
-    private static final Executor AFTER_RECOVERIES = CompletableFuture.delayedExecutor(35, TimeUnit.SECONDS);
+    private static final Executor AFTER_RECOVERIES = Background.after(Duration.ofSeconds(35));
 
     private final RaftNode raft;
     private final JournalRouter journal;

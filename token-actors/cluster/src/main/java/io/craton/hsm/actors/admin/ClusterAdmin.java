@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.admin;
 
+import io.craton.hsm.actors.message.Asks;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.seal.NewPinSealer;
 import io.craton.hsm.actors.system.NodeSystem;
@@ -334,8 +335,8 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
 
     private CompletionStage<AdminReply> askLater(
             String node, Duration deadline, Function<ActorRef<AdminReply>, AdminMessage> message) {
-        return AskPattern.ask(
-                actor(node), message::apply, deadline, system.system().scheduler());
+        return Asks.ask(
+                actor(node), message::apply, deadline, system.system());
     }
 
     /** Messages to a removed node go to dead letters. */

@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.admin;
 
+import io.craton.hsm.actors.message.Asks;
 import io.craton.hsm.actors.message.ClusterMessage;
 import io.craton.hsm.actors.message.WireLimits;
 import io.craton.hsm.actors.system.NodeSystem;
@@ -103,12 +104,11 @@ public final class QuestionActor implements NodeQuestions {
                 .map(address -> ActorRefResolver.get(system.system())
                         .<Question>resolveActorRef(address + "/user/" + ACTOR_NAME))
                 .orElseGet(() -> system.system().deadLetters());
-        return AskPattern.<Question, Answer>ask(
+        return Asks.<Question, Answer>ask(
                         actor,
                         replyTo -> new Question(content, replyTo),
                         timeout,
-                        system.system().scheduler())
-                .toCompletableFuture()
+                        system.system())
                 .thenApply(answer -> {
                     if (!answer.failure().isEmpty()) {
                         throw new IllegalStateException(answer.failure());

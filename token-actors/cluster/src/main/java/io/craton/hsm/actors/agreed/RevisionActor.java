@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.agreed;
 
+import io.craton.hsm.actors.message.Asks;
 import io.craton.hsm.actors.message.ClusterMessage;
 import io.craton.hsm.actors.system.NodeSystem;
 import java.time.Duration;
@@ -44,11 +45,11 @@ public final class RevisionActor {
     public List<String> unconfirmed(long revision, Duration timeout) {
         Map<String, CompletableFuture<Boolean>> confirmations = new TreeMap<>();
         for (String node : system.settings().names()) {
-            CompletionStage<Reached> reply = AskPattern.ask(
+            CompletionStage<Reached> reply = Asks.ask(
                     actor(node),
                     replyTo -> new Await(revision, replyTo),
                     timeout,
-                    system.system().scheduler());
+                    system.system());
             confirmations.put(
                     node,
                     reply.handle((_, failure) -> failure == null)

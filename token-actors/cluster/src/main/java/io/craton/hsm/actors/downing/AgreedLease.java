@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.downing;
 
+import io.craton.hsm.core.Background;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedState.Change;
 import java.time.Clock;
@@ -66,7 +67,7 @@ public final class AgreedLease extends Lease {
         return acquire().thenApply(isMine -> {
             long until = heldUntilNanos;
             if (isMine) {
-                CompletableFuture.delayedExecutor(until - System.nanoTime(), TimeUnit.NANOSECONDS)
+                Background.after(Duration.ofNanos(until - System.nanoTime()))
                         .execute(() -> {
                             if (heldUntilNanos == until) {
                                 whenLost.accept(Optional.empty());

@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.shard;
 
+import io.craton.hsm.actors.message.Asks;
 import io.craton.hsm.actors.message.ClusterMessage;
 import java.time.Duration;
 import java.util.BitSet;
@@ -137,11 +138,11 @@ final class PendingAsk<T extends ClusterMessage, R> {
     @SuppressWarnings("FutureReturnValueIgnored")
     private void send(ActorRef<ShardMessage> guardian, int number) {
         try {
-            AskPattern.<ShardMessage, R>ask(
+            Asks.<ShardMessage, R>ask(
                             guardian,
                             replyTo -> new ToSlot(slot, message.apply(replyTo)),
                             answerTimeout(),
-                            router.system().scheduler())
+                            router.system())
                     .whenComplete((reply, problem) -> ended(number, reply, problem));
         } catch (RuntimeException e) {
             fail(e);

@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.system;
 
+import io.craton.hsm.core.Background;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.craton.hsm.actors.journal.SealingSetup;
@@ -78,7 +79,7 @@ public final class NodeSystem implements AutoCloseable {
     private NodeSystem(NodeSystemSettings settings, ActorSystem system) {
         this.settings = settings;
         this.system = system;
-        this.ended = system.getWhenTerminated().thenApply(_ -> null);
+        this.ended = system.getWhenTerminated().thenApplyAsync(_ -> null, Background.NOW);
         this.shutdown = CoordinatedShutdown.get(system);
     }
 
@@ -129,7 +130,7 @@ public final class NodeSystem implements AutoCloseable {
     }
 
     private static CompletionStage<Done> cutConnectionsSoon(ActorSystem system) {
-        CompletableFuture.delayedExecutor(CONNECTIONS_END.toMillis(), TimeUnit.MILLISECONDS)
+        Background.after(CONNECTIONS_END)
                 .execute(() -> Adapter.toTyped(Tcp.get(system).getManager()).tell(PoisonPill.getInstance()));
         return CompletableFuture.completedFuture(Done.done());
     }

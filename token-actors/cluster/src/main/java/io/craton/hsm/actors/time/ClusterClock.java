@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.time;
 
+import io.craton.hsm.actors.message.Asks;
 import io.craton.hsm.actors.message.ClusterMessage;
 import io.craton.hsm.actors.message.Consensus;
 import io.craton.hsm.actors.system.NodeSystem;
@@ -155,8 +156,8 @@ public final class ClusterClock implements ClusterTime, AutoCloseable {
         long asked = monotonicMillis();
         CompletionStage<Reading> answer = node.equals(consensus.self())
                 ? CompletableFuture.completedFuture(reading())
-                : AskPattern.ask(
-                        actor(node), Ask::new, ANSWER_TIMEOUT, system.system().scheduler());
+                : Asks.ask(
+                        actor(node), Ask::new, ANSWER_TIMEOUT, system.system());
         return answer.toCompletableFuture().handle((reading, failure) -> {
             long roundTrip = monotonicMillis() - asked;
             // After a pause of this process, an answer can arrive late without a timeout.

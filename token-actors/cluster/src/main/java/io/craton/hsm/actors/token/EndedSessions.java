@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.token;
 
+import io.craton.hsm.core.Background;
 import io.craton.hsm.actors.message.Consensus;
 import io.craton.hsm.actors.session.SessionActor;
 import io.craton.hsm.core.id.ApplicationId;
@@ -60,7 +61,7 @@ public final class EndedSessions implements AutoCloseable {
     private boolean closed;
 
     public EndedSessions(Consensus consensus) {
-        this(consensus, delay -> CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS));
+        this(consensus, Background::after);
     }
 
     EndedSessions(Consensus consensus, Function<Duration, Executor> after) {
@@ -179,7 +180,7 @@ public final class EndedSessions implements AutoCloseable {
             forgotten = CompletableFuture.failedStage(e);
         }
         // Asynchronous to stay off the journal's thread, and to avoid recursion when the stage is already complete.
-        var _ = forgotten.whenCompleteAsync((_, failure) -> answered(session, number, failure));
+        var _ = forgotten.whenCompleteAsync((_, failure) -> answered(session, number, failure), Background.NOW);
     }
 
     private void answered(SessionHandle session, int number, @Nullable Throwable failure) {

@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.token;
 
+import io.craton.hsm.actors.message.Asks;
 import io.craton.hsm.actors.message.ClusterMessage;
 import io.craton.hsm.actors.message.Consensus;
 import io.craton.hsm.actors.protocol.TokenMessage;
@@ -204,12 +205,11 @@ public final class LoginSecretService implements AutoCloseable {
 
     /** Empty if the node does not answer in time. */
     private CompletableFuture<Optional<Reply>> ask(String node, Function<ActorRef<Reply>, Request> request) {
-        return AskPattern.<Request, Reply>ask(
+        return Asks.<Request, Reply>ask(
                         peers.apply(node),
                         request::apply,
                         TIMEOUT,
-                        system.system().scheduler())
-                .toCompletableFuture()
+                        system.system())
                 .handle((reply, _) -> Optional.ofNullable(reply));
     }
 

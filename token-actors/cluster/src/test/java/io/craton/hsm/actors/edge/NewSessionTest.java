@@ -1,5 +1,8 @@
 package io.craton.hsm.actors.edge;
 
+import io.craton.hsm.core.mechanism.Mechanism;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Semaphore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.edge.session.EdgeSession;
@@ -48,6 +51,26 @@ class NewSessionTest {
                 .flatMap(Set::stream)
                 .collect(Collectors.toSet());
         assertThat(keys).hasSize(APPLICATIONS * SESSIONS_EACH);
+    }
+
+    @Test
+    void servesWhileTheCommonPoolIsBusy() {
+        Semaphore end = new Semaphore(0);
+        // More tasks than threads, because the pool may have spare ones.
+        int tasks = ForkJoinPool.getCommonPoolParallelism() + ForkJoinPool.commonPool().getPoolSize();
+        IntStream.range(0, tasks).forEach(_ -> ForkJoinPool.commonPool().execute(end::acquireUninterruptibly));
+        try {
+            SlotId slot = cluster.freshSlot();
+            TestApplication.initialize(cluster, slot);
+            TestApplication application = new TestApplication(cluster, "n2");
+            SessionHandle session = application.openLoggedIn(slot);
+            ObjectHandle key = application.hmacKey(session, true);
+
+            assertThat(application.sign(session, Mechanism.SHA256_HMAC, key, new byte[1]).isDone())
+                    .isTrue();
+        } finally {
+            end.release(tasks);
+        }
     }
 
     private Set<ObjectHandle> keysOfNewSessions(SlotId slot) {

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.keyring.unseal;
 
+import io.craton.hsm.core.Background;
 import io.craton.hsm.actors.system.NodeAddress;
 import io.craton.hsm.actors.system.Roster;
 import io.craton.hsm.core.tls.MemberKeys;
@@ -27,7 +28,7 @@ record MemberTls(String self, Roster roster, RenewableTls tls) {
 
     /** Ends every wait on the socket after {@link #TIMEOUT}, however slowly the other side sends. */
     static Socket withDeadline(Socket socket) {
-        CompletableFuture.delayedExecutor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        Background.after(TIMEOUT)
                 .execute(() -> close(socket));
         return socket;
     }

@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.edge.session;
 
+import io.craton.hsm.core.Background;
 import io.craton.hsm.actors.protocol.EdgeMessage;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
@@ -277,7 +278,7 @@ public final class Residencies implements EdgeSession.Host {
 
     @Override
     public void restart(EdgeSession session) {
-        CompletableFuture.delayedExecutor(RESTART_PAUSE.toMillis(), TimeUnit.MILLISECONDS)
+        Background.after(RESTART_PAUSE)
                 .execute(() -> edge.resultNow().tell(hosting(session, true)));
     }
 

@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.edge.session;
 
+import io.craton.hsm.core.Background;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.token.TokenClient;
@@ -76,7 +77,7 @@ public final class SessionParking implements AutoCloseable {
         if (!isTimerRunning) {
             parked.untilNextExpiry(System.nanoTime()).ifPresent(delay -> {
                 isTimerRunning = true;
-                CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS)
+                Background.after(delay)
                         .execute(() -> expired().forEach(this::closeAtToken));
             });
         }
