@@ -170,6 +170,22 @@ public final class KeyFixture implements AutoCloseable {
                         new byte[0]);
     }
 
+    /** Approves a request as it would be described now. The result runs its handler, after the approval's last check. */
+    @SuppressWarnings("unchecked")
+    public Supplier<RouteResult<?>> approve(AdminOperation operation, String key, Record request) {
+        Route<Record, ?> route = (Route<Record, ?>) routes().stream()
+                .filter(each -> each.operation() == operation)
+                .findFirst()
+                .orElseThrow();
+        Map<String, String> path = new HashMap<>(Map.of(AdminOperation.TOKEN_SESSION, session, "slot", "0", "key", key));
+        path.keySet().retainAll(operation.variables());
+        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+        ApiCall<Record> call =
+                new ApiCall<>("0123", "192.0.2.1", List.of(), Optional.of(caller.operator()), path, request, deadline);
+        ChangeSummary approved = route.describe(call);
+        return () -> route.handle(call.approvedAs(approved, 1));
+    }
+
     /** Like {@link #call}, for a body with numbers. */
     public Reply post(AdminOperation operation, String key, String json) {
         return api.ask(

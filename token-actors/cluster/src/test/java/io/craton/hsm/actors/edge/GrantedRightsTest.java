@@ -205,6 +205,17 @@ class GrantedRightsTest {
     }
 
     @Test
+    void limitsTheUseOfAKeyOnlyWithLifecycle() {
+        HsmRequest.SetAttributes limit =
+                change(app.key("@own"), Attributes.builder().put(AttributeType.VENDOR_USAGE_LIMITS, text("sign=1")));
+
+        grantAllBut(Right.LIFECYCLE);
+        app.assertDenied(limit, Fault.ACTION_PROHIBITED, Denial.LIFECYCLE_NOT_GRANTED);
+        app.grant("label=@own allow=create,destroy,lifecycle");
+        done(app.ask(limit));
+    }
+
+    @Test
     void losesOneRightInTheMiddleOfAnOperation() {
         ObjectHandle key = key(hidden("@own"));
         app.grant("label=@own");

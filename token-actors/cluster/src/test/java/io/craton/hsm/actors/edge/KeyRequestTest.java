@@ -21,6 +21,7 @@ import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.DueKeys;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
@@ -264,6 +265,35 @@ class KeyRequestTest {
                         assertThat((Object) keys.ask(request)).isEqualTo(Outcome.refused(Fault.ACTION_PROHIBITED)));
         assertThat(keys.asOperator(new KeyRequest.Change(slot, key.selected(), new KeyChange.Destroy(true))))
                 .isEqualTo(Outcome.refused(Fault.ACTION_PROHIBITED));
+    }
+
+    @Test
+    void carriesOutADeletionThatAnotherLeaderHasScheduled() {
+        cluster.consensus().lead("n1");
+        Key key = rotate(pair("www"), DAY);
+        done(keys.ask(new KeyRequest.Change(KeyScope.of(session), key.selected(), new KeyChange.ScheduleDeletion(DAY))));
+        app.logout(session);
+
+        cluster.consensus().lead("n3");
+        KeyRequest.Change destroy =
+                new KeyRequest.Change(KeyScope.of(keys.slot), key.selected(), new KeyChange.DestroyIfDue());
+        assertThat(asNode(new KeyRequest.ListDue(keys.slot)).map(DueKeys::due)).isEqualTo(Outcome.done(List.of()));
+        assertThat(asNode(destroy).isDone()).isFalse();
+
+        cluster.moveAllClocks(Duration.ofDays(2));
+        cluster.consensus().lead("n1");
+        assertThat(done(asNode(new KeyRequest.ListDue(keys.slot))).due())
+                .singleElement()
+                .matches(DueKeys.Due::isDeletion);
+        assertThat(done(asNode(destroy)).objects())
+                .as("oldest first, which a restore relies on")
+                .containsExactlyElementsOf(key.handles());
+        assertThat(done(asNode(new KeyRequest.ListDue(keys.slot))).due()).isEmpty();
+    }
+
+    private <R> Outcome<R> asNode(KeyRequest<R> request) {
+        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+        return app.at().ask(Call.withoutSession(Principal.NODE, deadline), request);
     }
 
     private void restrict(String grant) {

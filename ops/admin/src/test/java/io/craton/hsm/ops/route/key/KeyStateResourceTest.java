@@ -5,9 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.ops.api.key.Deletion;
+import io.craton.hsm.ops.api.key.StateRequest;
+import io.craton.hsm.ops.route.Clearance;
+import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.KeyFixture;
+import io.craton.hsm.ops.route.RouteResult;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -48,6 +54,21 @@ class KeyStateResourceTest {
                         .path("words")
                         .asText())
                 .endsWith("other active versions: \"signing.v1\".");
+    }
+
+    @Test
+    void doesNotExecuteAnApprovalOnAnotherKeyOfTheSameName() {
+        Supplier<RouteResult<?>> compromise =
+                keys.approve(AdminOperation.KEY_COMPROMISE, "signing", new StateRequest("leaked"));
+        Supplier<RouteResult<?>> destroy =
+                keys.approve(AdminOperation.KEY_DESTROY, "signing", new Deletion.Destroy(false));
+        Fixture.value(destroy.get(), Object.class);
+        String other = keys.generate("ec", "signing");
+
+        assertThat(List.of(compromise, destroy))
+                .allSatisfy(approved ->
+                        assertThat(Fixture.reason(approved.get())).isEqualTo(Clearance.OVERTAKEN));
+        assertThat(keys.show(other).at("/key/state").asText()).isEqualTo("active");
     }
 
     @Test

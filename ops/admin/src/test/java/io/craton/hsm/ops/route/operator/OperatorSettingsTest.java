@@ -303,6 +303,9 @@ class OperatorSettingsTest {
                 .allMatch(operation -> needed("object.destroy", operation, any) == 2);
         assertThat(List.of(AdminOperation.KEY_DESTROY, AdminOperation.KEY_DELETION_SET))
                 .allMatch(operation -> needed("object.destroy", operation, any) == 2);
+        assertThat(needed(AdminOperation.KEY_DELETION_CANCEL.id(), AdminOperation.KEY_DELETION_SET, any))
+                .as("a later schedule postpones a deletion")
+                .isEqualTo(2);
         assertThat(needed("application.ungrant", AdminOperation.APPLICATION_REVOKE, any))
                 .isEqualTo(2);
         assertThat(needed("node.drain", AdminOperation.CLUSTER_KEY_PROTECT, any))

@@ -26,13 +26,22 @@ final class FirstToken {
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
+    /** See {@link AdminApi#call}. */
+    interface Api {
+        Optional<JsonNode> call(AdminOperation operation, Map<String, ?> fields, Object... pathValues);
+    }
+
     private final Path directory;
-    private final AdminApi api;
+    private final Api api;
     private int timeouts;
 
     FirstToken(Installation installation) {
-        this.directory = installation.configuration().resolve("pins");
-        this.api = new AdminApi(installation, "security-officer");
+        this(installation.configuration().resolve("pins"), new AdminApi(installation, "security-officer")::call);
+    }
+
+    FirstToken(Path directory, Api api) {
+        this.directory = directory;
+        this.api = api;
     }
 
     Path soPinFile() {
@@ -58,11 +67,11 @@ final class FirstToken {
     }
 
     private Optional<String> attempt(String label) {
-        if (api.read(AdminOperation.CLUSTER_SHOW).path("level").asInt() == 0) {
+        if (api.call(AdminOperation.CLUSTER_SHOW, Map.of()).orElseThrow().path("level").asInt() == 0) {
             // A new cluster sets the highest level by itself, within seconds.
             return Optional.of("the cluster has not enabled its features yet");
         }
-        JsonNode token = api.read(AdminOperation.TOKEN_SHOW, SLOT).path("token");
+        JsonNode token = api.call(AdminOperation.TOKEN_SHOW, Map.of(), SLOT).orElseThrow().path("token");
         if (token.isMissingNode()) {
             return Optional.of("the token in slot 0 does not answer");
         }
