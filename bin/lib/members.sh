@@ -1,8 +1,13 @@
 # Adds nodes to, and removes nodes from, the running cluster in $home. Sourced by bin/craton.
 
+# Whether $home has the cluster of "up", or none yet. A cluster from "init" has no demo token.
+is_demo() {
+    [ ! -e "$home/cluster.name" ] || [ -e "$home/user.pin" ]
+}
+
 # The operator who may change the members: "demo" for "up", and "cluster-admin" for "init".
 default_operator() {
-    if [ -e "$home/cluster.name" ] && [ ! -e "$home/operators/demo.pem" ]; then echo cluster-admin; else echo demo; fi
+    if is_demo; then echo demo; else echo cluster-admin; fi
 }
 
 # Runs bin/craton-admin as that operator against the URLs $1.

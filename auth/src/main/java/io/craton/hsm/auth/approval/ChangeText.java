@@ -14,9 +14,13 @@ public record ChangeText(String request, String description, String basis) {
         }
     }
 
+    /** @throws IllegalArgumentException unless the text is {@link #joined} */
     public static ChangeText parse(String text) {
         String[] lines = text.split("\n", 3);
-        return new ChangeText(lines[0], lines.length > 1 ? lines[1] : "", lines.length > 2 ? lines[2] : "");
+        if (lines.length < 3) {
+            throw new IllegalArgumentException("the text of a change has three lines");
+        }
+        return new ChangeText(lines[0], lines[1], lines[2]);
     }
 
     /** The text to store. */

@@ -1,9 +1,9 @@
 package io.craton.hsm.core.audit;
 
-import java.util.stream.Collectors;
 import io.craton.hsm.core.id.ObjectHandle;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * An audited operation and its details. It never contains a secret. Of attributes, it contains only flags, labels and

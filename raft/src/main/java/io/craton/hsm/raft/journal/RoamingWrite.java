@@ -10,7 +10,6 @@ import io.craton.hsm.raft.storage.JournalOp;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -65,8 +64,7 @@ final class RoamingWrite {
             result.completeExceptionally(reason);
             return;
         }
-        Background.after(PAUSE)
-                .execute(this::tryOnce);
+        Background.after(PAUSE).execute(this::tryOnce);
     }
 
     private static boolean mayRetry(JournalException reason) {

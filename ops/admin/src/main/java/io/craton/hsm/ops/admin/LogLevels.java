@@ -1,16 +1,14 @@
 package io.craton.hsm.ops.admin;
 
-import io.craton.hsm.core.Background;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
+import io.craton.hsm.core.Background;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -62,8 +60,7 @@ public final class LogLevels {
         Change change = new Change(logger(component).getLevel(), Instant.now().plus(duration));
         changes.put(component, change);
         logger(component).setLevel(level);
-        Background.after(duration)
-                .execute(() -> expire(component, change));
+        Background.after(duration).execute(() -> expire(component, change));
     }
 
     public synchronized void reset(Component component) {

@@ -24,7 +24,7 @@ class ApprovalServiceTest {
     private static final OperatorId ANNE = new OperatorId("ldap", "anne");
     private static final OperatorId BOB = new OperatorId("ldap", "bob");
     private static final ProposedChange CHANGE =
-            new ProposedChange(ANNE, AdminOperation.TOKEN_INIT, 1, "POST /api/v1/slots/1/token");
+            new ProposedChange(ANNE, AdminOperation.TOKEN_INIT, 1, "POST /api/v1/slots/1/token\n\n");
 
     private final InMemoryApprovalState state = new InMemoryApprovalState();
     private final TestClock clock = new TestClock();
@@ -81,7 +81,7 @@ class ApprovalServiceTest {
 
     @Test
     void treatsARepeatAsARetryUntilTheWindowHasPassed() {
-        ProposedChange backup = new ProposedChange(ANNE, AdminOperation.BACKUP_CREATE, 1, "POST /api/v1/backups");
+        ProposedChange backup = new ProposedChange(ANNE, AdminOperation.BACKUP_CREATE, 1, "POST /api/v1/backups\n\n");
         StoredRequest first = waits(here.ask(backup, "all".toCharArray(), "a"));
         var _ = there.approve(first.id(), BOB);
         var _ = here.begin(first, "a");

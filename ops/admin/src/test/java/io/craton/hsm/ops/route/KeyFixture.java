@@ -177,7 +177,8 @@ public final class KeyFixture implements AutoCloseable {
                 .filter(each -> each.operation() == operation)
                 .findFirst()
                 .orElseThrow();
-        Map<String, String> path = new HashMap<>(Map.of(AdminOperation.TOKEN_SESSION, session, "slot", "0", "key", key));
+        Map<String, String> path =
+                new HashMap<>(Map.of(AdminOperation.TOKEN_SESSION, session, "slot", "0", "key", key));
         path.keySet().retainAll(operation.variables());
         long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
         ApiCall<Record> call =

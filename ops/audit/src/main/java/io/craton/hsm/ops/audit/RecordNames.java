@@ -12,7 +12,6 @@ import io.craton.hsm.formats.record.AuditRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Adds names to the details of a record: the token's label after the slot, and each object's label and ID after its

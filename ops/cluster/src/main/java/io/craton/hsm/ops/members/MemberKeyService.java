@@ -1,11 +1,11 @@
 package io.craton.hsm.ops.members;
 
-import io.craton.hsm.core.Background;
 import io.craton.hsm.actors.agreed.AgreedKind;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.actors.agreed.AgreedStates;
 import io.craton.hsm.actors.journal.PersistedType;
+import io.craton.hsm.core.Background;
 import io.craton.hsm.core.codec.MemberKeysCodec;
 import io.craton.hsm.core.tls.MemberKeys;
 import io.craton.hsm.core.tls.NodeCredential;
@@ -19,7 +19,6 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -180,8 +179,7 @@ public final class MemberKeyService implements AutoCloseable {
     static NodeCredential probe(RaftPeer peer, RenewableTls tls) throws IOException {
         String node = peer.name() + " at " + peer.address();
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            Background.after(PROBE_TIMEOUT)
-                    .execute(() -> close(socket));
+            Background.after(PROBE_TIMEOUT).execute(() -> close(socket));
             try {
                 socket.connect(new InetSocketAddress(peer.host(), peer.raftPort()), (int) CONNECT_TIMEOUT.toMillis());
             } catch (IOException e) {

@@ -250,11 +250,11 @@ class StoredBackupsTest {
     void refusesABackupOfAnEarlierFormat() throws Exception {
         BackupName name = store("prod", 0, 10);
         byte[] earlier = Files.readAllBytes(file(name));
-        earlier["CRATONBK".length()] = 1;
+        earlier["CRATONBK".length()] = 2;
         Files.write(file(name), earlier);
 
         assertThatThrownBy(() -> backups.verify(name))
-                .hasMessageContaining("has format 1, but this build reads only format 2");
+                .hasMessageContaining("has format 2, but this build reads only format 3");
     }
 
     @Test

@@ -151,7 +151,7 @@ public record AuditRecord(String line, JsonNode fields, Instant time, String ope
         return actor().path("name").asText();
     }
 
-    /** The application or operator, or for older records the ID of the process. */
+    /** The application or operator, or the ID of the process if the record has no name. */
     public String actorName() {
         if (actor().has("operator")) {
             return actor().path("operator").asText().isEmpty()

@@ -1,8 +1,7 @@
 package io.craton.hsm.ops.node;
 
-import java.time.Duration;
-import io.craton.hsm.core.Background;
 import io.craton.hsm.actors.message.Consensus;
+import io.craton.hsm.core.Background;
 import io.craton.hsm.ops.members.MembershipStability;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.LeadershipListener;
@@ -10,13 +9,13 @@ import io.craton.hsm.raft.PersistenceIds;
 import io.craton.hsm.raft.RaftMember;
 import io.craton.hsm.raft.journal.JournalRouter;
 import io.craton.hsm.raft.replica.RaftNode;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

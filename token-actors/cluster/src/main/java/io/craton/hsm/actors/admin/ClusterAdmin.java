@@ -38,7 +38,6 @@ import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -335,8 +334,7 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
 
     private CompletionStage<AdminReply> askLater(
             String node, Duration deadline, Function<ActorRef<AdminReply>, AdminMessage> message) {
-        return Asks.ask(
-                actor(node), message::apply, deadline, system.system());
+        return Asks.ask(actor(node), message::apply, deadline, system.system());
     }
 
     /** Messages to a removed node go to dead letters. */

@@ -15,7 +15,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
-import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Carries {@link NodeQuestions} between nodes. Needs {@code NODE_QUESTIONS}. Thread-safe. */
@@ -104,11 +103,7 @@ public final class QuestionActor implements NodeQuestions {
                 .map(address -> ActorRefResolver.get(system.system())
                         .<Question>resolveActorRef(address + "/user/" + ACTOR_NAME))
                 .orElseGet(() -> system.system().deadLetters());
-        return Asks.<Question, Answer>ask(
-                        actor,
-                        replyTo -> new Question(content, replyTo),
-                        timeout,
-                        system.system())
+        return Asks.<Question, Answer>ask(actor, replyTo -> new Question(content, replyTo), timeout, system.system())
                 .thenApply(answer -> {
                     if (!answer.failure().isEmpty()) {
                         throw new IllegalStateException(answer.failure());

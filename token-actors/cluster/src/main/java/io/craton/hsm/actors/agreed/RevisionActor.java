@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
-import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
@@ -45,11 +44,8 @@ public final class RevisionActor {
     public List<String> unconfirmed(long revision, Duration timeout) {
         Map<String, CompletableFuture<Boolean>> confirmations = new TreeMap<>();
         for (String node : system.settings().names()) {
-            CompletionStage<Reached> reply = Asks.ask(
-                    actor(node),
-                    replyTo -> new Await(revision, replyTo),
-                    timeout,
-                    system.system());
+            CompletionStage<Reached> reply =
+                    Asks.ask(actor(node), replyTo -> new Await(revision, replyTo), timeout, system.system());
             confirmations.put(
                     node,
                     reply.handle((_, failure) -> failure == null)

@@ -1,8 +1,8 @@
 package io.craton.hsm.actors.downing;
 
-import io.craton.hsm.core.Background;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedState.Change;
+import io.craton.hsm.core.Background;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -67,12 +67,11 @@ public final class AgreedLease extends Lease {
         return acquire().thenApply(isMine -> {
             long until = heldUntilNanos;
             if (isMine) {
-                Background.after(Duration.ofNanos(until - System.nanoTime()))
-                        .execute(() -> {
-                            if (heldUntilNanos == until) {
-                                whenLost.accept(Optional.empty());
-                            }
-                        });
+                Background.after(Duration.ofNanos(until - System.nanoTime())).execute(() -> {
+                    if (heldUntilNanos == until) {
+                        whenLost.accept(Optional.empty());
+                    }
+                });
             }
             return isMine;
         });

@@ -1,9 +1,9 @@
 package io.craton.hsm.actors.system;
 
-import io.craton.hsm.core.Background;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.craton.hsm.actors.journal.SealingSetup;
+import io.craton.hsm.core.Background;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import java.io.IOException;
 import java.net.InetSocketAddress;

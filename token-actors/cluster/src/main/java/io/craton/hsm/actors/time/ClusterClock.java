@@ -19,7 +19,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
-import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -156,8 +155,7 @@ public final class ClusterClock implements ClusterTime, AutoCloseable {
         long asked = monotonicMillis();
         CompletionStage<Reading> answer = node.equals(consensus.self())
                 ? CompletableFuture.completedFuture(reading())
-                : Asks.ask(
-                        actor(node), Ask::new, ANSWER_TIMEOUT, system.system());
+                : Asks.ask(actor(node), Ask::new, ANSWER_TIMEOUT, system.system());
         return answer.toCompletableFuture().handle((reading, failure) -> {
             long roundTrip = monotonicMillis() - asked;
             // After a pause of this process, an answer can arrive late without a timeout.

@@ -1,8 +1,8 @@
 package io.craton.hsm.actors.token;
 
-import io.craton.hsm.core.Background;
 import io.craton.hsm.actors.message.Consensus;
 import io.craton.hsm.actors.session.SessionActor;
+import io.craton.hsm.core.Background;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.token.ApplicationState;
@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;

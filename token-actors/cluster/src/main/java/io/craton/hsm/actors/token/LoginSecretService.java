@@ -27,7 +27,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -205,11 +204,7 @@ public final class LoginSecretService implements AutoCloseable {
 
     /** Empty if the node does not answer in time. */
     private CompletableFuture<Optional<Reply>> ask(String node, Function<ActorRef<Reply>, Request> request) {
-        return Asks.<Request, Reply>ask(
-                        peers.apply(node),
-                        request::apply,
-                        TIMEOUT,
-                        system.system())
+        return Asks.<Request, Reply>ask(peers.apply(node), request::apply, TIMEOUT, system.system())
                 .handle((reply, _) -> Optional.ofNullable(reply));
     }
 

@@ -1,8 +1,5 @@
 package io.craton.hsm.actors.edge;
 
-import io.craton.hsm.core.mechanism.Mechanism;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.Semaphore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.edge.session.EdgeSession;
@@ -14,6 +11,7 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.residency.Residency;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
@@ -21,6 +19,8 @@ import io.craton.hsm.crypto.seal.Sealer;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
@@ -57,7 +57,8 @@ class NewSessionTest {
     void servesWhileTheCommonPoolIsBusy() {
         Semaphore end = new Semaphore(0);
         // More tasks than threads, because the pool may have spare ones.
-        int tasks = ForkJoinPool.getCommonPoolParallelism() + ForkJoinPool.commonPool().getPoolSize();
+        int tasks = ForkJoinPool.getCommonPoolParallelism()
+                + ForkJoinPool.commonPool().getPoolSize();
         IntStream.range(0, tasks).forEach(_ -> ForkJoinPool.commonPool().execute(end::acquireUninterruptibly));
         try {
             SlotId slot = cluster.freshSlot();
@@ -66,7 +67,9 @@ class NewSessionTest {
             SessionHandle session = application.openLoggedIn(slot);
             ObjectHandle key = application.hmacKey(session, true);
 
-            assertThat(application.sign(session, Mechanism.SHA256_HMAC, key, new byte[1]).isDone())
+            assertThat(application
+                            .sign(session, Mechanism.SHA256_HMAC, key, new byte[1])
+                            .isDone())
                     .isTrue();
         } finally {
             end.release(tasks);

@@ -1,9 +1,8 @@
 package io.craton.hsm.actors.token;
 
-import io.craton.hsm.crypto.seal.LoginSecrets;
-import io.craton.hsm.actors.seal.LoginKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.actors.seal.LoginKeys;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -17,6 +16,7 @@ import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.usage.UsageLedger;
 import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.crypto.seal.LoginSecrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -432,10 +432,10 @@ class TokenBackupTest {
     @Test
     void refusesABackupOfAnEarlierFormat() {
         byte[] earlier = file(done(backUp(WITH_PASSPHRASE)));
-        earlier["CRATONBK".length()] = 1;
+        earlier["CRATONBK".length()] = 2;
 
         assertThat(restore(earlier, SECOND, Map.of("passphrase", PASSPHRASE)).toString())
-                .contains("has format 1, but this build reads only format 2");
+                .contains("has format 2, but this build reads only format 3");
     }
 
     @Test

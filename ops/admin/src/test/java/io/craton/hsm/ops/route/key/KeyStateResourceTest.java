@@ -66,8 +66,8 @@ class KeyStateResourceTest {
         String other = keys.generate("ec", "signing");
 
         assertThat(List.of(compromise, destroy))
-                .allSatisfy(approved ->
-                        assertThat(Fixture.reason(approved.get())).isEqualTo(Clearance.OVERTAKEN));
+                .allSatisfy(
+                        approved -> assertThat(Fixture.reason(approved.get())).isEqualTo(Clearance.OVERTAKEN));
         assertThat(keys.show(other).at("/key/state").asText()).isEqualTo("active");
     }
 

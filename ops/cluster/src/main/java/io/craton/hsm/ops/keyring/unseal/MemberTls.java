@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.keyring.unseal;
 
-import io.craton.hsm.core.Background;
 import io.craton.hsm.actors.system.NodeAddress;
 import io.craton.hsm.actors.system.Roster;
+import io.craton.hsm.core.Background;
 import io.craton.hsm.core.tls.MemberKeys;
 import io.craton.hsm.core.tls.NodeCredential;
 import io.craton.hsm.core.tls.RenewableTls;
@@ -11,8 +11,6 @@ import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.slf4j.LoggerFactory;
@@ -28,8 +26,7 @@ record MemberTls(String self, Roster roster, RenewableTls tls) {
 
     /** Ends every wait on the socket after {@link #TIMEOUT}, however slowly the other side sends. */
     static Socket withDeadline(Socket socket) {
-        Background.after(TIMEOUT)
-                .execute(() -> close(socket));
+        Background.after(TIMEOUT).execute(() -> close(socket));
         return socket;
     }
 

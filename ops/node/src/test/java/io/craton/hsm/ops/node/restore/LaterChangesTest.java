@@ -1,7 +1,5 @@
 package io.craton.hsm.ops.node.restore;
 
-import io.craton.hsm.core.lifecycle.KeyStates;
-import java.util.stream.LongStream;
 import static io.craton.hsm.core.audit.Act.detail;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +12,7 @@ import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.ChainHead;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.KeyStates;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

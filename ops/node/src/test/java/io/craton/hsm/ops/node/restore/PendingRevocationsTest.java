@@ -1,16 +1,16 @@
 package io.craton.hsm.ops.node.restore;
 
-import io.craton.hsm.core.access.Right;
 import static io.craton.hsm.ops.route.KeyFixture.done;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.actors.edge.AgreedCluster;
 import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
-import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.application.Application;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.ChainHead;
@@ -87,7 +87,10 @@ class PendingRevocationsTest {
                 LongStream.range(0, VersionLedger.MAX_VERSIONS * Key.MAX_PARTS)
                         .mapToObj(i -> ObjectHandle.ofToken(1_000_000 + i))
                         .toList());
-        lose(destroyed.get(1), new KeyChange.Destroy(true), Outcome.done(new KeyChangeResult(Optional.empty(), destroyed)));
+        lose(
+                destroyed.get(1),
+                new KeyChange.Destroy(true),
+                Outcome.done(new KeyChangeResult(Optional.empty(), destroyed)));
         keys.logOut();
 
         restore();
@@ -205,7 +208,8 @@ class PendingRevocationsTest {
                 return (Outcome<R>) answer;
             }
         };
-        Recorder recorder = new Recorder(oldLog, Clock.systemUTC(), KeyUses.BATCHED, new RecordNames(_ -> "demo", true));
+        Recorder recorder =
+                new Recorder(oldLog, Clock.systemUTC(), KeyUses.BATCHED, new RecordNames(_ -> "demo", true));
         var _ = new AuditedHsm(oldCluster, recorder).ask(call(), new KeyRequest.Change(KeyScope.of(SLOT), key, change));
     }
 

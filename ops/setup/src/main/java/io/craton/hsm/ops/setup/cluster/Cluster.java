@@ -163,32 +163,25 @@ public final class Cluster implements AutoCloseable {
             Authority authority = authority(purpose);
             List<Path> sources = List.of(authority.revocationListFile(), authority.certificateFile());
             for (int i = 0; i < sources.size(); i++) {
-                if (Files.exists(sources.get(i))) {
-                    files.put(NodeFile.of(purpose).get(i), SafeFiles.read(sources.get(i)));
-                }
+                files.put(NodeFile.of(purpose).get(i), SafeFiles.read(sources.get(i)));
             }
         }
         return files;
     }
 
-    /** Renews the revocation list of each CA that has one and whose key is here. Returns these CAs. */
+    /** Renews the revocation list of each CA whose key is here. Returns these CAs. */
     public List<Purpose> renewLists() {
         Instant end = listEnd();
         List<Purpose> renewed = Stream.of(Purpose.values())
-                .filter(purpose -> Files.exists(authority(purpose).keyFile())
-                        && Files.exists(authority(purpose).revocationListFile()))
+                .filter(purpose -> Files.exists(authority(purpose).keyFile()))
                 .toList();
         renewed.forEach(purpose -> authority(purpose).writeRevocationList(end));
         distribute();
         return renewed;
     }
 
-    /** Renews the revocation list of one CA, if it has one. */
     void renewList(Purpose purpose) {
-        Authority authority = authority(purpose);
-        if (Files.exists(authority.revocationListFile())) {
-            authority.writeRevocationList(listEnd());
-        }
+        authority(purpose).writeRevocationList(listEnd());
         distribute();
     }
 

@@ -114,7 +114,7 @@ public record LocalCluster(Home home, Path module) {
             cluster.node(name);
             Authority authority = cluster.authority(Purpose.NODES);
             NodeCertificates certificates = new NodeCertificates(cluster);
-            if (Files.exists(authority.keyFile()) && Files.exists(authority.revocationListFile())) {
+            if (Files.exists(authority.keyFile())) {
                 certificates.revokeAll(name);
             } else {
                 certificates.forget(name);

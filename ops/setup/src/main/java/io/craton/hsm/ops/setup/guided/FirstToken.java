@@ -67,11 +67,17 @@ final class FirstToken {
     }
 
     private Optional<String> attempt(String label) {
-        if (api.call(AdminOperation.CLUSTER_SHOW, Map.of()).orElseThrow().path("level").asInt() == 0) {
+        if (api.call(AdminOperation.CLUSTER_SHOW, Map.of())
+                        .orElseThrow()
+                        .path("level")
+                        .asInt()
+                == 0) {
             // A new cluster sets the highest level by itself, within seconds.
             return Optional.of("the cluster has not enabled its features yet");
         }
-        JsonNode token = api.call(AdminOperation.TOKEN_SHOW, Map.of(), SLOT).orElseThrow().path("token");
+        JsonNode token = api.call(AdminOperation.TOKEN_SHOW, Map.of(), SLOT)
+                .orElseThrow()
+                .path("token");
         if (token.isMissingNode()) {
             return Optional.of("the token in slot 0 does not answer");
         }

@@ -145,10 +145,6 @@ public final class Authority {
      */
     public void revoke(String name, Predicate<Issued> kept) {
         requireKey();
-        if (!Files.exists(revocationListFile())) {
-            throw new SetupException(
-                    "the " + purpose.holder() + " CA has no revocation list (see docs/operate/cluster.md)");
-        }
         List<Issued> records = records();
         if (records.stream().noneMatch(each -> each.subject().name().equals(name))) {
             throw new SetupException("no certificate was issued to the " + purpose.holder() + " " + name);
@@ -194,9 +190,7 @@ public final class Authority {
             generate(" " + now(), nextKey(), nextCertificate(), Access.PRIVATE);
         }
         X509Certificate next = successor().orElseThrow();
-        if (Files.exists(revocationListFile())) {
-            writeRevocationList(List.of(current, signer(next, nextKey())), listEnd);
-        }
+        writeRevocationList(List.of(current, signer(next, nextKey())), listEnd);
         List<X509Certificate> trusted = new ArrayList<>(trusted());
         if (!trusted.contains(next)) {
             trusted.add(next);

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
-import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.audit.MemoryTrail;
 import io.craton.hsm.ops.http.RouteCaller;
@@ -38,10 +38,13 @@ class FirstTokenTest {
     void createsAnUnattendedTokenOnce(@TempDir Path pins) {
         try (Fixture node = new Fixture()) {
             RouteCaller routes = new RouteCaller(
-                    Stream.concat(new SlotResource(node).routes().stream(), new UnattendedResource(node).routes().stream())
+                    Stream.concat(
+                                    new SlotResource(node).routes().stream(),
+                                    new UnattendedResource(node).routes().stream())
                             .toList(),
                     new MemoryTrail().operators());
-            FirstToken first = new FirstToken(pins, (operation, fields, _) -> Optional.of(call(routes, operation, fields)));
+            FirstToken first =
+                    new FirstToken(pins, (operation, fields, _) -> Optional.of(call(routes, operation, fields)));
 
             assertThat(first.initialise("first")).isEmpty();
             JsonNode token = call(routes, AdminOperation.TOKEN_SHOW, Map.of()).path("token");

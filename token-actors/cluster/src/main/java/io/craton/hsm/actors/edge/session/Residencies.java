@@ -1,10 +1,10 @@
 package io.craton.hsm.actors.edge.session;
 
-import io.craton.hsm.core.Background;
 import io.craton.hsm.actors.protocol.EdgeMessage;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.token.TokenClient;
+import io.craton.hsm.core.Background;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SessionHandle;
@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -278,8 +277,7 @@ public final class Residencies implements EdgeSession.Host {
 
     @Override
     public void restart(EdgeSession session) {
-        Background.after(RESTART_PAUSE)
-                .execute(() -> edge.resultNow().tell(hosting(session, true)));
+        Background.after(RESTART_PAUSE).execute(() -> edge.resultNow().tell(hosting(session, true)));
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.craton.hsm.actors.edge.session;
 
-import io.craton.hsm.core.Background;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.token.TokenClient;
+import io.craton.hsm.core.Background;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.residency.Residency;
@@ -12,8 +12,6 @@ import io.craton.hsm.core.session.ParkedSessions;
 import io.craton.hsm.core.token.TokenCommand.CloseParkedSession;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Parks sessions that applications close, so that they can reuse them without a commit, and closes those that expire.
@@ -77,8 +75,7 @@ public final class SessionParking implements AutoCloseable {
         if (!isTimerRunning) {
             parked.untilNextExpiry(System.nanoTime()).ifPresent(delay -> {
                 isTimerRunning = true;
-                Background.after(delay)
-                        .execute(() -> expired().forEach(this::closeAtToken));
+                Background.after(delay).execute(() -> expired().forEach(this::closeAtToken));
             });
         }
     }
