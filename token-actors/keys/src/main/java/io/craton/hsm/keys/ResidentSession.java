@@ -49,7 +49,7 @@ final class ResidentSession {
             if (e instanceof Refusal refusal && refusal.is(Fault.PIN_LOCKED)) {
                 throw Refusal.of(
                         Fault.PIN_LOCKED,
-                        "The login of this application to token " + KeyWords.quote(token.label())
+                        "The login of this application to token " + Wording.quote(token.label())
                                 + " was revoked. An operator can change that with \"pin set\" or \"pin remove\".");
             }
             throw e;
