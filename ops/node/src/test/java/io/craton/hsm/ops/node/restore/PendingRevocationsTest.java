@@ -213,6 +213,7 @@ class PendingRevocationsTest {
         var _ = new AuditedHsm(oldCluster, recorder).ask(call(), new KeyRequest.Change(KeyScope.of(SLOT), key, change));
     }
 
+    @SuppressWarnings("NullAway") // Only the services that these records need exist.
     private void restore() throws IOException {
         StringBuilder lines = new StringBuilder();
         ChainHead head = ChainHead.before("n1");
