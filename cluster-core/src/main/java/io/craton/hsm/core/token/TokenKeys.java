@@ -18,6 +18,7 @@ import io.craton.hsm.core.object.VersionLabels;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,6 +28,10 @@ import java.util.stream.Stream;
  * parts have their stored attributes.
  */
 public record TokenKeys(TokenState state, ObjectReader reader) {
+    /** A search with no other attributes asks for a kind of object, not for a particular one. */
+    private static final Set<AttributeType> LIST_ATTRIBUTES =
+            Set.of(AttributeType.CLASS, AttributeType.TOKEN, AttributeType.PRIVATE, AttributeType.CERTIFICATE_TYPE);
+
     /** The object, if it exists and is readable. */
     public Optional<Part> part(ObjectHandle handle) {
         return state.object(handle).flatMap(reader::read).map(it -> new Part(handle, it));
@@ -187,6 +192,16 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
                         .of(mainOf(object))
                         .filter(it -> it.stage() != Key.Stage.CURRENT)
                         .isPresent();
+    }
+
+    /**
+     * Whether a search lists all certificates, and the object belongs to a staged or previous version. A Java server
+     * picks any entry of that list, and would keep a previous version until it can no longer sign.
+     */
+    public boolean isLeftOutOfList(ObjectHandle object, Attributes wanted) {
+        return isOfOtherVersion(object)
+                && wanted.objectClass().equals(Optional.of(ObjectClass.CERTIFICATE))
+                && LIST_ATTRIBUTES.containsAll(wanted.asMap().keySet());
     }
 
     /**

@@ -214,8 +214,10 @@ final class TokenReader {
         TokenKeys keys = vault.keys(state);
         long now = clock().millis();
         int limit = Math.clamp(it.limit(), 1, TokenReply.MAX_FOUND);
+        Predicate<ObjectHandle> isOffered =
+                object -> now < keys.hiddenFromMillis(object) && !keys.isLeftOutOfList(object, it.wanted());
         Predicate<Key.Part> isShown =
-                object -> (showsRetired || now < keys.hiddenFromMillis(object.handle())) && isGranted.test(object);
+                object -> (showsRetired || isOffered.test(object.handle())) && isGranted.test(object);
         return new TokenReply.Found(candidates(keys, it.wanted(), it.after())
                 .filter(position -> matching(keys, it, FoundObjects.handleAt(position))
                         .filter(isShown)

@@ -167,8 +167,10 @@ class KeyRequestTest {
     void hidesTheCertificateOfAReplacedVersionFromApplicationsWhenItsOverlapEnds() {
         Key first = pair("www");
         ObjectHandle former = certify(first);
-        Attributes certificates =
-                Attributes.builder().put(ObjectClass.CERTIFICATE).build();
+        Attributes certificates = Attributes.builder()
+                .put(ObjectClass.CERTIFICATE)
+                .put(AttributeType.SUBJECT, Octets.ofHex("3000"))
+                .build();
         ObjectHandle current = certify(rotate(first, DAY));
         for (int i = 0; i < 3; i++) {
             assertThat(find(certificates)).containsExactly(current, former);
@@ -179,6 +181,27 @@ class KeyRequestTest {
         assertThat(find(certificates)).containsExactly(current);
         app.actAs(Principal.operator("alice"));
         assertThat(find(certificates)).containsExactly(current, former);
+    }
+
+    @Test
+    void listsOnlyTheCertificateOfTheCurrentVersionForApplications() {
+        Key first = pair("www");
+        ObjectHandle former = certify(first);
+        Attributes list = Attributes.builder()
+                .put(AttributeType.TOKEN, true)
+                .put(ObjectClass.CERTIFICATE)
+                .build();
+        assertThat(List.of(find(list), find(list))).containsOnly(List.of(former));
+
+        ObjectHandle current = certify(rotate(first, DAY));
+
+        assertThat(List.of(find(list), find(list))).containsOnly(List.of(current));
+        assertThat(find(list.toBuilder()
+                        .put(AttributeType.ID, first.current().id())
+                        .build()))
+                .containsExactly(former);
+        app.actAs(Principal.operator("alice"));
+        assertThat(find(list)).containsExactly(current, former);
     }
 
     @Test
