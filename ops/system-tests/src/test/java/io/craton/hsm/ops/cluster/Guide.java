@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Follows a page of {@code docs/integrate} like a reader: writes the page's files and runs its commands.
@@ -22,7 +24,8 @@ record Guide(ProgramHost host, String text) {
 
     static final String CHECK = "Check that it works";
 
-    private static final String ADMIN = "craton-admin ";
+    static final String ADMIN = "craton-admin ";
+
     private static final Path PAGES = Repository.resolve("docs/integrate");
 
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```$");
@@ -37,7 +40,13 @@ record Guide(ProgramHost host, String text) {
         if (!text.contains(example)) {
             throw new AssertionError("the page does not say " + example);
         }
-        return new Guide(host, text.replace(example, actual.toString()));
+        // The random name of the host's directory may contain the example, such as a port number.
+        String root = host.root().toString();
+        return new Guide(
+                host,
+                Stream.of(text.split(Pattern.quote(root), -1))
+                        .map(part -> part.replace(example, actual.toString()))
+                        .collect(Collectors.joining(root)));
     }
 
     /** Writes the files of a section, runs its commands, which must succeed, and returns their output. */
@@ -54,6 +63,12 @@ record Guide(ProgramHost host, String text) {
             }
         }
         return said.toString();
+    }
+
+    /** The blocks of a section in which an operator and the program's administrator take turns. */
+    GuideSteps steps(String heading) {
+        return new GuideSteps(
+                host, blocks(heading).stream().map(block -> block.group(2)).toList());
     }
 
     /** Writes a section's files and starts its last command block, which runs a server. */

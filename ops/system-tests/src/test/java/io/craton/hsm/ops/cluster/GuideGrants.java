@@ -24,10 +24,15 @@ final class GuideGrants {
     }
 
     void add(Guide guide) {
-        for (String grant : commands(guide, HEADING)) {
-            admin.doneWhenAvailable(grant);
-            granted.add(grant);
-        }
+        List<String> commands = guide.adminCommands(HEADING);
+        assertThat(commands).isNotEmpty();
+        commands.forEach(this::add);
+    }
+
+    void add(String command) {
+        String grant = named(command);
+        admin.doneWhenAvailable(grant);
+        granted.add(grant);
     }
 
     void keepOnlyUse(Guide guide) {
@@ -43,9 +48,11 @@ final class GuideGrants {
     private List<String> commands(Guide guide, String heading) {
         List<String> commands = guide.adminCommands(heading);
         assertThat(commands).isNotEmpty();
-        return commands.stream()
-                .map(command -> command.replaceFirst(" www\\b", " " + application))
-                .toList();
+        return commands.stream().map(this::named).toList();
+    }
+
+    private String named(String command) {
+        return command.replaceFirst(" www\\b", " " + application);
     }
 
     private static String ungrant(String grant) {

@@ -7,13 +7,34 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 
 /**
  * A server that uses a key on the token, configured as in {@code docs/integrate} and started as its Debian package
  * does.
  */
-record GuideServer(Guide guide, Process process) {
-    /** nginx with four workers. The kernel spreads connections across them, so a stuck worker is noticed. */
+record GuideServer(Guide guide, int port, Process process, Launch launch) {
+    /** Starts the server's process. */
+    @FunctionalInterface
+    interface Launch {
+        Process start() throws IOException;
+    }
+
+    static GuideServer started(Guide guide, int port, Launch launch) throws IOException {
+        return new GuideServer(guide, port, launch.start(), launch);
+    }
+
+    /** Stops the server, and starts it again. */
+    GuideServer restarted() throws IOException {
+        processes().forEach(ProcessHandle::destroy);
+        Awaitility.await().atMost(ProgramHost.DEADLINE).until(() -> !process.isAlive());
+        return started(guide, port, launch);
+    }
+
+    /**
+     * nginx with four workers, which add their process ID to the response. The kernel spreads connections across them,
+     * so a stuck worker is noticed.
+     */
     static GuideServer nginx(ProgramHost host) throws IOException {
         Path configuration = host.copy("/etc/nginx").resolve("nginx.conf");
         // sed replaces symbolic links with regular files.
@@ -24,12 +45,14 @@ record GuideServer(Guide guide, Process process) {
         int port = FreePorts.take();
         Guide guide = host.guide("nginx.md")
                 .with("443", port)
-                .with("listen " + port + " ssl", "listen " + port + " ssl reuseport");
+                .with("listen " + port + " ssl", "listen " + port + " ssl reuseport")
+                .with("key of the token\\n", "key of the token by $pid\\n");
         guide.follow(Guide.SET_UP);
         host.grants().keepOnlyUse(guide);
-        return new GuideServer(
+        return started(
                 guide,
-                host.startService(
+                port,
+                () -> host.startService(
                         "etc/systemd/system/nginx.service.d/craton-hsm.conf",
                         "/usr/sbin/nginx",
                         "-c",
@@ -48,14 +71,15 @@ record GuideServer(Guide guide, Process process) {
                 .with("127.0.0.1:993", "127.0.0.1:" + port);
         guide.follow(Guide.SET_UP);
         host.grants().keepOnlyUse(guide);
-        return new GuideServer(guide, host.start("/usr/bin/stunnel4", host.root() + "/etc/stunnel/mail.conf"));
+        return started(guide, port, () -> host.start("/usr/bin/stunnel4", host.root() + "/etc/stunnel/mail.conf"));
     }
 
     static GuideServer java(ProgramHost host) throws IOException {
-        Guide guide = host.guide("java.md").with("8443", FreePorts.take());
+        int port = FreePorts.take();
+        Guide guide = host.guide("java.md").with("8443", port);
         guide.follow(Guide.SET_UP);
         host.grants().keepOnlyUse(guide);
-        return new GuideServer(guide, guide.start("Serve TLS"));
+        return started(guide, port, () -> guide.start("Serve TLS"));
     }
 
     static GuideServer knot(ProgramHost host) throws IOException {
@@ -71,8 +95,10 @@ record GuideServer(Guide guide, Process process) {
                 Files.readString(configuration)
                         .replace("server:\n", "server:\n    listen: 127.0.0.1@" + port + "\n")
                         .replace("target: syslog", "target: stdout"));
-        return new GuideServer(
-                guide, host.start("runuser", "-u", "knot", "--", "/usr/sbin/knotd", "-c", configuration.toString()));
+        return started(
+                guide,
+                port,
+                () -> host.start("runuser", "-u", "knot", "--", "/usr/sbin/knotd", "-c", configuration.toString()));
     }
 
     /** Creates directories owned by a user, and a zone in the last one. */

@@ -2,6 +2,8 @@ package io.craton.hsm.ops.cluster;
 
 import static io.craton.hsm.ops.cluster.Guide.CHECK;
 import static io.craton.hsm.ops.cluster.Guide.SET_UP;
+import static io.craton.hsm.ops.cluster.ProgramHost.needs;
+import static io.craton.hsm.ops.cluster.ProgramHost.needsRoot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -14,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests Debian's packages of third-party programs with the token, set up as in {@code docs/integrate} and run under
- * their usual accounts. Programs that are not installed are skipped.
+ * their usual accounts. Programs that are not installed are skipped. {@link RotationGuidesIT} covers nginx and
+ * OpenSSH.
  */
 @Tag("cluster")
 @Tag("full")
@@ -54,19 +56,6 @@ class GuidesIT {
         return host.guide(page);
     }
 
-    private static void needs(String... programs) {
-        for (String program : programs) {
-            boolean found =
-                    Stream.of("/usr/bin", "/usr/sbin").anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
-            assumeTrue(found, program + " is not installed");
-        }
-    }
-
-    /** For programs that switch users or run as a dedicated user. */
-    private static void needsRoot() {
-        assumeTrue(System.getProperty("user.name").equals("root"), "only root can run a program as another user");
-    }
-
     /** No argument of the command may contain a space. */
     private static void startServer(String command) throws IOException {
         host.start(command.split(" "));
@@ -77,20 +66,6 @@ class GuidesIT {
         Awaitility.await()
                 .atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(guide.follow(CHECK)).contains(answer));
-    }
-
-    @Test
-    void nginxServesTlsAlsoAfterAReload() throws IOException {
-        needs("nginx", "curl");
-        GuideServer nginx = GuideServer.nginx(host);
-        awaitCheck(nginx.guide(), "served with a key of the token");
-
-        List<ProcessHandle> workers = nginx.process().children().toList();
-        host.run("kill -HUP " + nginx.process().pid());
-        Awaitility.await()
-                .atMost(PATIENCE)
-                .until(() -> nginx.process().children().noneMatch(workers::contains));
-        awaitCheck(nginx.guide(), "served with a key of the token");
     }
 
     @Test
@@ -111,30 +86,6 @@ class GuidesIT {
                 echo 'log = stderr' >>etc/craton-hsm/logging.conf
                 ! CRATON_HSM_CONFIG=$PWD/etc/craton-hsm/logging.conf %s --delete-object --type privkey --id 04 2>&1
                 """.formatted(tool))).contains("access denied: destroy-not-granted");
-    }
-
-    @Test
-    void opensshLogsInWithACertifiedKeyOfTheToken() throws IOException, InterruptedException {
-        needs("ssh-agent", "sshd");
-        needsRoot();
-        Path installed = host.copy("/etc/ssh");
-        Files.writeString(root.resolve("ask"), "#!/bin/sh\ncat " + root + "/etc/pin.line\n");
-        // A server for one connection, in place of www.example.org.
-        Files.writeString(root.resolve("ssh_config"), """
-                ProxyCommand /usr/sbin/sshd -i -f %s/sshd_config
-                StrictHostKeyChecking no
-                UserKnownHostsFile /dev/null
-                """.formatted(installed));
-        host.run("chmod 700 ask; mkdir -p /run/sshd");
-        ProgramHost packaged = host.withRealPaths();
-        packaged.start("ssh-agent", "-D", "-a", root + "/agent");
-        Awaitility.await().atMost(PATIENCE).until(() -> Files.exists(root.resolve("agent")));
-
-        Guide guide = packaged.guide("openssh.md").with("ssh -o", "ssh -F ssh_config -o");
-        assertThat(guide.follow("Log in with a key of the token")).contains("ecdsa-sha2-nistp256");
-        guide.follow("Certify keys of users");
-        host.grants().keepOnlyUse(guide);
-        assertThat(guide.follow(CHECK)).contains("logged in");
     }
 
     @Test

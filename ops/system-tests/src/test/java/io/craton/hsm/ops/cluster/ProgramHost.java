@@ -112,6 +112,34 @@ final class ProgramHost {
         return guide;
     }
 
+    /** Runs the arguments of craton-admin in a guide, which may end with {@code >FILE}, and returns the output. */
+    String operate(String command) throws IOException {
+        if (command.startsWith("application grant ")) {
+            grants.add(command);
+            return "";
+        }
+        String[] parts = command.split(" >", 2);
+        String output = AdminProgram.demo(cluster, root).done(parts[0] + " --pin-file " + cluster.pinFile());
+        if (parts.length > 1) {
+            Files.writeString(root.resolve(parts[1]), output);
+        }
+        return output;
+    }
+
+    /** Skips the test unless the programs are installed. */
+    static void needs(String... programs) {
+        for (String program : programs) {
+            boolean found =
+                    Stream.of("/usr/bin", "/usr/sbin").anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
+            assumeTrue(found, program + " is not installed");
+        }
+    }
+
+    /** For programs that switch users or run as a dedicated user. */
+    static void needsRoot() {
+        assumeTrue(System.getProperty("user.name").equals("root"), "only root can run a program as another user");
+    }
+
     GuideGrants grants() {
         return grants;
     }

@@ -1,11 +1,9 @@
 package io.craton.hsm.ops.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.craton.hsm.ops.cluster.ProgramLoad.Outcome;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -58,12 +55,8 @@ class ProgramsUnderFaultsIT {
 
     @BeforeAll
     static void prepare() throws IOException {
-        for (String program : List.of("nginx", "stunnel4", "knotd", "kdig", "curl")) {
-            boolean found =
-                    Stream.of("/usr/bin", "/usr/sbin").anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
-            assumeTrue(found, program + " is not installed");
-        }
-        assumeTrue(System.getProperty("user.name").equals("root"), "only root can run a program as another user");
+        ProgramHost.needs("nginx", "stunnel4", "knotd", "kdig", "curl");
+        ProgramHost.needsRoot();
         cluster = TestCluster.up(3);
         host = ProgramHost.prepared(cluster, root, "www");
         mail = new MailServer();

@@ -139,7 +139,7 @@ public sealed interface TokenMessage extends ClusterMessage {
      * Like {@link FindObjects}, without the objects that the application's grants hide.
      *
      * @param grants the text of each grant
-     * @param showsRetired whether to include the certificates of deactivated versions, which applications do not find
+     * @param showsRetired whether to include the certificates of other versions that applications do not find
      */
     record FindGranted(FindObjects search, List<String> grants, boolean showsRetired) implements Question {
         @Override
