@@ -8,7 +8,10 @@
 @param ShownKey shown
 !{String label = KeyFormat.label(shown.entry());}
 !{String options = shown.selection() + " --reason REASON";}
-!{var reason = @`@template.ui.field(label = "Reason", name = "reason", required = true, hint = "The token and the audit log keep it.")`;}
+!{var reason = @`
+  @template.ui.field(label = "Reason", name = "reason", required = true, hint = "The token and the audit log keep it.")
+  @template.ui.check(label = "All versions", name = "allVersions", value = "true", hint = "After a rotation, other versions of the key can be active too.")
+`;}
 @if(KeyFormat.mayBecome(shown.details(), KeyState.ACTIVE) && frame.may(AdminOperation.KEY_ACTIVATE))
   @template.ui.dialog(frame = frame, label = "Activate", about = label, action = shown.forms() + "/activate", cli = "craton-admin key activate" + options, content = @`
     <p class="muted">Applications can use the key at once.</p>

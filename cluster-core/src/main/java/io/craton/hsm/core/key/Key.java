@@ -188,6 +188,11 @@ public record Key(
                 .orElseGet(this::current);
     }
 
+    /** The same key, with the main part of this version selected. */
+    public Key selecting(Version version) {
+        return new Key(id, versions, version.handle(), schedule, deletion);
+    }
+
     public Optional<Version> version(int number) {
         return versions.stream().filter(version -> version.number() == number).findFirst();
     }

@@ -1,7 +1,6 @@
 package io.craton.hsm.keys;
 
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
@@ -31,7 +30,7 @@ public final class KeyWords {
         List<String> others = key.versions().stream()
                 .filter(it -> it.state() == KeyState.ACTIVE
                         && it.number() != key.selectedVersion().number())
-                .map(it -> Wording.quote(Printable.shortened(it.label())))
+                .map(it -> Integer.toString(it.number()))
                 .toList();
         return others.isEmpty() ? "" : " This does not cover its other active versions: " + list(others) + ".";
     }

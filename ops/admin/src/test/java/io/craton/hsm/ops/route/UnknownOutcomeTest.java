@@ -94,7 +94,7 @@ class UnknownOutcomeTest {
                     List.of(),
                     Optional.of(OLGA),
                     path,
-                    new StateRequest("test"),
+                    new StateRequest("test", false),
                     System.nanoTime() + PATIENCE.toNanos())));
 
             await().atMost(PATIENCE)

@@ -19,6 +19,7 @@ import io.craton.hsm.ops.api.key.StateRequest;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.UnknownOutcome;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -71,11 +72,28 @@ final class KeyStateResource {
 
     private static ChangeSummary summary(KeyCall<StateRequest> call, Key key, KeyState to, String verb, String how) {
         String reason = Wording.quote(call.request().reason());
+        String all = isForAll(call) ? "all versions of " : "";
+        List<String> basis = covered(call, key, to).stream()
+                .map(it -> it.selected() + "@"
+                        + (to == KeyState.ACTIVE ? it.selectedVersion().changedMillis() : 0))
+                .toList();
         return call.summary(token ->
-                        verb + KeyWords.of(key.selectedVersion()) + " in " + token + how + ", because " + reason)
-                .basedOn(key.selected())
-                .basedOn(to == KeyState.ACTIVE ? key.selectedVersion().changedMillis() : 0)
+                        verb + all + KeyWords.of(key.selectedVersion()) + " in " + token + how + ", because " + reason)
+                .basedOn(basis)
                 .decidedByBasis();
+    }
+
+    private static boolean isForAll(KeyCall<StateRequest> call) {
+        return KeyCall.isSet(call.request().allVersions());
+    }
+
+    /** The key once for each version that the request changes. If none can change, the token says why. */
+    private static List<Key> covered(KeyCall<StateRequest> call, Key key, KeyState to) {
+        List<Key> all = key.versions().stream()
+                .filter(it -> isForAll(call) && (it.state() == to || it.state().mayBecome(to)))
+                .map(key::selecting)
+                .toList();
+        return all.isEmpty() ? List.of(key) : all;
     }
 
     private static Key target(KeyCall<StateRequest> call) {
@@ -89,22 +107,35 @@ final class KeyStateResource {
 
     private StateChanged change(KeyCall<StateRequest> call, Key key, KeyState to) {
         String name = KeyWords.capitalized(call.keys().inWords(key));
-        UnknownOutcome.checkBy(
-                call.api(),
-                later -> routes.open(later)
-                        .keys()
-                        .states()
-                        .status(key.selected())
-                        .record()
-                        .last()
-                        .filter(last -> last.to() == to)
-                        .isPresent());
-        List<ObjectHandle> changed =
-                call.keys().states().set(key, to, call.request().reason());
+        List<Key> covered = covered(call, key, to);
+        UnknownOutcome.checkBy(call.api(), later -> {
+            KeyStateChanges states = routes.open(later).keys().states();
+            return covered.stream()
+                    .allMatch(it -> states.status(it.selected())
+                            .record()
+                            .last()
+                            .filter(last -> last.to() == to)
+                            .isPresent());
+        });
+        List<ObjectHandle> changed = new ArrayList<>();
+        for (Key version : covered) {
+            changed.addAll(call.keys().states().set(version, to, call.request().reason()));
+        }
         return new StateChanged(
                 to.word(),
                 changed.stream().map(KeyWords::handle).collect(Collectors.joining(",")),
-                name + " is " + to.word() + " on all nodes."
-                        + (to == KeyState.ACTIVE ? "" : KeyWords.otherActiveVersions(key)));
+                name + " is " + to.word() + " on all nodes" + scope(call, key, covered, to));
+    }
+
+    /** The end of the answer, which must not let anyone believe that a key has stopped while a version still works. */
+    private static String scope(KeyCall<StateRequest> call, Key key, List<Key> covered, KeyState to) {
+        if (isForAll(call)) {
+            List<String> numbers = covered.stream()
+                    .map(it -> Integer.toString(it.selectedVersion().number()))
+                    .toList();
+            return (numbers.size() == 1 ? ", in version " : ", in versions ") + KeyWords.list(numbers) + ".";
+        }
+        String others = to == KeyState.ACTIVE ? "" : KeyWords.otherActiveVersions(key);
+        return "." + (others.isEmpty() ? "" : others + " To include them, repeat this with --all-versions.");
     }
 }

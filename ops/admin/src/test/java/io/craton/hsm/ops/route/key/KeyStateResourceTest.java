@@ -14,6 +14,7 @@ import io.craton.hsm.ops.route.RouteResult;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -53,13 +54,36 @@ class KeyStateResourceTest {
         assertThat(KeyFixture.done(keys.call(AdminOperation.KEY_SUSPEND, "signing", REASON))
                         .path("words")
                         .asText())
-                .endsWith("other active versions: \"signing.v1\".");
+                .contains("other active versions: 1.", "--all-versions");
+    }
+
+    @Test
+    void changesAllVersionsThatCanGetTheState() {
+        Map<String, String> all = Map.of("reason", "incident 42", "allVersions", "true");
+        KeyFixture.done(keys.call(AdminOperation.KEY_ROTATE, "signing", Map.of()));
+        KeyFixture.done(keys.call(AdminOperation.KEY_ROTATE, "signing", Map.of()));
+        KeyFixture.done(keys.call(AdminOperation.KEY_DEACTIVATE, "signing.v1", REASON));
+        KeyFixture.done(keys.call(AdminOperation.KEY_SUSPEND, "signing", REASON));
+
+        assertThat(KeyFixture.done(keys.call(AdminOperation.KEY_SUSPEND, "signing", all))
+                        .path("words")
+                        .asText())
+                .endsWith("in versions 2 and 3.");
+        assertThat(states()).containsExactly("deactivated", "suspended", "suspended");
+        KeyFixture.done(keys.call(AdminOperation.KEY_ACTIVATE, "signing", all));
+        assertThat(states()).containsExactly("deactivated", "active", "active");
+    }
+
+    private List<String> states() {
+        return Stream.of("signing.v1", "signing.v2", "signing")
+                .map(name -> keys.show(name).at("/key/state").asText())
+                .toList();
     }
 
     @Test
     void doesNotExecuteAnApprovalOnAnotherKeyOfTheSameName() {
         Supplier<RouteResult<?>> compromise =
-                keys.approve(AdminOperation.KEY_COMPROMISE, "signing", new StateRequest("leaked"));
+                keys.approve(AdminOperation.KEY_COMPROMISE, "signing", new StateRequest("leaked", null));
         Supplier<RouteResult<?>> destroy =
                 keys.approve(AdminOperation.KEY_DESTROY, "signing", new Deletion.Destroy(false));
         Fixture.value(destroy.get(), Object.class);

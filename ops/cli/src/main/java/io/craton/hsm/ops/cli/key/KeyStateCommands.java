@@ -111,9 +111,16 @@ final class KeyStateCommands {
                 description = "Why the state changes. The token and the audit log keep it.")
         private String reason = "";
 
+        @Option(names = "--all-versions", description = "Change the other versions of a rotated key too.")
+        private boolean allVersions;
+
         final int change(Endpoint<StateRequest, StateChanged> endpoint, Target target) throws CliException {
-            Response<StateChanged> changed =
-                    target.client().call(endpoint, new StateRequest(reason), target.slot(), target.handle());
+            Response<StateChanged> changed = target.client()
+                    .call(
+                            endpoint,
+                            new StateRequest(reason, allVersions ? true : null),
+                            target.slot(),
+                            target.handle());
             if (target.entry().isEmpty() && !changed.value().objects().contains(",")) {
                 note("If this key has a public key, repeat the command with --pin-file to change that too.");
             }
