@@ -22,9 +22,9 @@ public enum KeyRefusal {
     NOT_CURRENT("This is not the current version of the key. It may have just been rotated."),
     ALREADY_STAGED("The next version is staged. Complete that rotation, or destroy the staged version."),
     NOT_STAGED("The key has no staged version."),
-    NO_CERTIFICATE("The staged version has no certificate yet. Import it, or force the completion."),
+    NO_CERTIFICATE("The staged version has no certificate yet. Import it, or force the completion (--force)."),
     NOT_TRUSTED(
-            "The security officer has not marked the staged version as trusted. Have it marked, or force the completion."),
+            "The security officer has not marked the staged version as trusted. Have it marked, or force the completion (--force)."),
     WRONG_STATE(
             "The state of the key does not allow this. A suspended or pre-active key is not rotated, and a schedule rotates only active keys."),
     LABEL_IN_USE("Another object has the label that a version would get, such as NAME.v1. Rename that object."),
@@ -36,7 +36,7 @@ public enum KeyRefusal {
     DELETION_HELD("The key was restored after its deletion was scheduled. Cancel the deletion, or schedule it again."),
     AMBIGUOUS_LABEL(
             "The label of the key ends like the suffix of the staged version, which would confuse grants. Rename the key."),
-    NO_LIMITS("The staged version lacks usage limits of the current one. Set them, or force the completion.");
+    NO_LIMITS("The staged version lacks usage limits of the current one. Set them, or force the completion (--force).");
 
     private final Fault fault;
     private final String text;

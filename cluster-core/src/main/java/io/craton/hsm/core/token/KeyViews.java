@@ -23,6 +23,7 @@ import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.limit.LimitedKey;
+import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
@@ -201,6 +202,12 @@ public final class KeyViews {
         if (part.attributes().size() > 0 && (isMain || isDetailed)) {
             int longest = !isDetailed ? SHORT_VALUE_BYTES : isMain ? LONG_VALUE_BYTES : NAME_BYTES;
             shorten(keys.effective(part), longest, shown);
+        } else {
+            // Lists show the usages of every version, which include those of its public key.
+            Stream.of(LimitedOperation.values())
+                    .flatMap(operation -> operation.flags().stream())
+                    .filter(part.attributes()::flag)
+                    .forEach(usage -> shown.put(usage, true));
         }
         return new Part(part.handle(), shown.build(), limits);
     }

@@ -82,6 +82,10 @@ public final class KeyLimitChanges {
         if (!key.is(ObjectClass.SECRET_KEY) && !key.is(operation.halfOfPair())) {
             throw refused("The other key of the pair is used to " + operation.label() + ". Select it by its handle.");
         }
+        // A limit that an application has set must stay changeable, or a restore would block it for ever.
+        if (!operation.isPermittedBy(key.attributes()) && !status.limits().restrict(operation)) {
+            throw refused("The key cannot " + operation.label() + ", so this limit would have no effect.");
+        }
         Optional<String> problem = change.problem(status);
         if (problem.isPresent()) {
             throw refused(problem.get());

@@ -51,6 +51,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Entry point of {@code craton-admin}, the operators' command line. */
 @Command(
@@ -190,7 +191,7 @@ public final class AdminCli implements GlobalOptions {
         if (all) {
             line.addSubcommand(new CommandLine(new GenerateCompletion()).setCommandName(COMPLETION));
         }
-        line.setParameterExceptionHandler(suggestingCommands(line.getParameterExceptionHandler()));
+        line.setParameterExceptionHandler(briefErrors(line.getParameterExceptionHandler()));
         return line.setCaseInsensitiveEnumValuesAllowed(true).setExecutionExceptionHandler((failure, command, _) -> {
             command.getErr().println("craton-admin: " + messageOf(failure) + options.adviceOnDenial(failure));
             command.getErr().flush();
@@ -198,16 +199,21 @@ public final class AdminCli implements GlobalOptions {
         });
     }
 
-    private static IParameterExceptionHandler suggestingCommands(IParameterExceptionHandler standard) {
+    /** The whole help would scroll the error away. Only a group without a command shows it, as a list of commands. */
+    private static IParameterExceptionHandler briefErrors(IParameterExceptionHandler standard) {
         return (failure, arguments) -> {
-            Optional<String> message = UnknownCommand.message(failure, COMMANDS.keySet());
-            if (message.isEmpty()) {
+            String error = String.valueOf(failure.getMessage());
+            if (error.startsWith("Missing required subcommand")) {
                 return standard.handleParseException(failure, arguments);
             }
+            Optional<String> unknown = UnknownCommand.message(failure, COMMANDS.keySet());
             CommandLine command = failure.getCommandLine();
             command.getErr()
-                    .println("craton-admin: " + message.get() + " (see "
+                    .println("craton-admin: " + unknown.orElse(error) + " (see "
                             + command.getCommandSpec().qualifiedName() + " --help)");
+            if (unknown.isEmpty()) {
+                UnmatchedArgumentException.printSuggestions(failure, command.getErr());
+            }
             command.getErr().flush();
             return ExitCode.USAGE;
         };

@@ -9,11 +9,13 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.NewObjects;
 import io.craton.hsm.keys.TokenAccess;
 import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.certificate.KeyCertificates;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,6 +58,21 @@ final class ImportedKey {
     boolean replacesCertificates() {
         return !certificates.isEmpty()
                 && known.filter(it -> !it.certificates().isEmpty()).isPresent();
+    }
+
+    /** Compares the certificates that it replaces with the new ones, in sentences after a space. */
+    String expiry(KeyService service) {
+        Key.Version version = known.orElseThrow();
+        Instant next = lastExpiry(certificates.stream()).orElseThrow();
+        return lastExpiry(new KeyCertificates(service)
+                        .of(version).stream().flatMap(it -> ParsedCertificate.of(it).stream()))
+                .map(old -> " Expiry for " + KeyWords.of(version) + ": old certificate " + old + ", new certificate "
+                        + next + "." + (next.isBefore(old) ? " Warning: the new certificate expires earlier." : ""))
+                .orElse("");
+    }
+
+    private static Optional<Instant> lastExpiry(Stream<ParsedCertificate> all) {
+        return all.map(it -> it.x509().getNotAfter().toInstant()).max(Instant::compareTo);
     }
 
     /** Makes the changes, and adds the new objects to {@code created}. */

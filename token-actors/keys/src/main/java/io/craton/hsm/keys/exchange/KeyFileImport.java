@@ -63,6 +63,9 @@ public final class KeyFileImport {
     private final Map<Octets, ImportedKey> byPublicKey = new HashMap<>();
     private final List<Item> items = new ArrayList<>();
 
+    /** Whether the file has only certificates, and the token has a key for none of them. */
+    private boolean matchesNoKey;
+
     private KeyFileImport(KeyService keys, ImportOptions options, KeyFile file) {
         this.keys = keys;
         this.options = options;
@@ -225,6 +228,7 @@ public final class KeyFileImport {
             TokenNames.holder(names.versionsWith(leaf, given), given)
                     .ifPresent(version -> byPublicKey.put(leaf, certified(version)));
         }
+        matchesNoKey = byPublicKey.isEmpty();
         int meant = byPublicKey.isEmpty() ? leaves.size() : byPublicKey.size();
         if (options.isNamed() && meant != 1) {
             throw Refusal.malformed("The file has the certificates of several keys, so it takes no label or ID.");
@@ -235,6 +239,7 @@ public final class KeyFileImport {
                     .findFirst()
                     .orElseThrow();
             String label = options.label().orElseGet(() -> labelOf(leaf));
+            names.requireNoKey(label);
             List<Key.Version> same = names.versionsWith(leaf.publicKey(), label);
             byPublicKey.put(
                     leaf.publicKey(),
@@ -313,8 +318,7 @@ public final class KeyFileImport {
     /** @param same the public keys and certificates of the new key that the token already has */
     private ImportedKey created(String label, List<Key.Version> same) {
         if (label.isEmpty()) {
-            throw Refusal.malformed(
-                    "A new key needs a label, and the file has none for it. Give one (craton-admin: --label).");
+            throw Refusal.malformed("A new key needs a label, and the file has none for it. Give one with --label.");
         }
         names.requireFree(KeySelector.name(label), "named " + Wording.quote(Printable.shortened(label)), same);
         Optional<Octets> id = options.properties().id();
@@ -358,9 +362,19 @@ public final class KeyFileImport {
                 .map(it -> it.size() > MAX_NAMED ? it.size() + " keys" : KeyWords.list(it));
     }
 
+    /** Sentences on the certificates, each after a space. Call this before {@link #run}. */
+    public String remarks() {
+        return planned.stream()
+                        .filter(ImportedKey::replacesCertificates)
+                        .map(it -> it.expiry(keys))
+                        .collect(Collectors.joining())
+                + (matchesNoKey ? " No key in the token matches, so no key gets a new certificate." : "");
+    }
+
     /** Makes the changes. New keys come first, and a certificate is renewed only when its issuers are there. */
     public Result run() {
         String token = Wording.quote(keys.tokenLabel());
+        String remarks = remarks();
         List<TokenObject> created = new ArrayList<>();
         try {
             planned.stream()
@@ -374,7 +388,7 @@ public final class KeyFileImport {
                             refusal.detail().orElseGet(() -> "The token answered " + refusal.getMessage() + ".")
                                     + " Some objects were imported. Repeat the import for the rest.");
         }
-        return new Result(created.stream().map(TokenObject::handle).toList(), summary(created, token));
+        return new Result(created.stream().map(TokenObject::handle).toList(), summary(created, token) + remarks);
     }
 
     private String summary(List<TokenObject> created, String token) {

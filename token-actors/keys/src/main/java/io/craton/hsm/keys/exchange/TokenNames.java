@@ -79,6 +79,16 @@ record TokenNames(KeyService keys) {
         }
     }
 
+    /** Refuses the label of a key for a certificate that matches no key. */
+    void requireNoKey(String label) {
+        keys.lookUp(KeySelector.name(label))
+                .filter(key -> key.selectedVersion().main().isKey())
+                .ifPresent(key -> {
+                    throw Refusal.conflict("The certificate does not match " + keys.inWords(key)
+                            + ": it was issued for another public key. Nothing was imported.");
+                });
+    }
+
     /**
      * The public key and the newest certificate that came before a key and lack its label or ID. Only an operator's
      * objects qualify: any application can store a certificate for a public key that it knows, and programs must not be

@@ -198,7 +198,7 @@ final class KeyFileResource {
                         + plan.renewed()
                                 .map(keys -> " and replace the certificate of " + keys)
                                 .orElse("")
-                        + ". Nothing was changed.");
+                        + "." + plan.remarks() + " Nothing was changed.");
     }
 
     private static List<KeyFiles.ImportedEntry> entries(List<KeyFileImport.Item> items) {

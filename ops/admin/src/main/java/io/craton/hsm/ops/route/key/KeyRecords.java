@@ -54,7 +54,10 @@ final class KeyRecords {
                 properties(key),
                 version.certificates().size(),
                 created.map(KeyRecords::time).orElse(null),
-                created.map(it -> it.user().name()).orElse(null),
+                created.map(it -> it.user().name())
+                        // A node has no name, and adds versions only when a rotation is due.
+                        .map(name -> name.isEmpty() && version.number() > 1 ? "the schedule" : name)
+                        .orElse(null),
                 used.map(it -> time(it.last())).orElse(null),
                 used.map(it -> it.last().user().name()).orElse(null),
                 used.map(UseCount::uses).orElse(0L));

@@ -23,6 +23,7 @@ import io.craton.hsm.ops.route.Periods;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.key.KeyRoutes.Plan;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,9 @@ final class KeyResource {
     private static final Duration MIN_DELAY = Duration.ofHours(1);
 
     private static final Duration MAX_DELAY = Duration.ofDays(3_660);
+
+    /** The versions that an answer names. */
+    private static final int MAX_NAMED = 5;
 
     private final KeyRoutes routes;
 
@@ -58,6 +62,7 @@ final class KeyResource {
         boolean isExtractable = KeyCall.isSet(request.extractable());
         KeyProperties properties = properties(request)
                 .withExposure(isExtractable ? KeyProperties.Exposure.WRAPPED : KeyProperties.Exposure.NONE);
+        requireNotExpired(request.validUntil(), call.keys().time().today());
         String key = "the " + (spec.type().isStateful() ? "stateful " : "") + spec + " key "
                 + Wording.quote(request.label());
         return new Plan<>(
@@ -79,6 +84,14 @@ final class KeyResource {
                 });
     }
 
+    /** The dates of a key can never be extended. */
+    private static void requireNotExpired(@Nullable String validUntil, LocalDate today) {
+        if (validUntil != null && LocalDate.parse(validUntil).isBefore(today)) {
+            throw Refusal.malformed(
+                    "The last day of use, " + validUntil + ", is in the past. Today is " + today + " in UTC.");
+        }
+    }
+
     /** A size that does not apply is refused, because the caller would get a weaker or another key than expected. */
     private static KeySpec spec(GenerateRequest request) {
         KeySpec named = KeySpec.named(request.type());
@@ -90,7 +103,10 @@ final class KeyResource {
         String size = family.name().equalsIgnoreCase(request.type()) ? given.remove(family.option()) : null;
         if (!given.isEmpty()) {
             throw Refusal.malformed("The type " + request.type() + " takes no "
-                    + KeyWords.word(given.keySet().iterator().next()) + ".");
+                    + KeyWords.word(given.keySet().iterator().next()) + "."
+                    + (family.option() == KeySpec.Option.CURVE && !given.containsKey(KeySpec.Option.CURVE)
+                            ? " Its curve sets the size (--curve)."
+                            : ""));
         }
         return size == null ? named : family.spec(size);
     }
@@ -148,8 +164,24 @@ final class KeyResource {
         String name = call.keys().inWords(key);
         return new Plan<>(token -> "Destroy " + objects + " in " + token, parts, () -> {
             call.keys().destroy(key, isAll);
-            return new KeyChanged("Destroyed " + name + versions + ".");
+            return new KeyChanged("Destroyed " + name + versions + "." + (isAll ? "" : remaining(key)));
         });
+    }
+
+    /** The versions other than the selected one, newest first, in sentences after a space. */
+    private static String remaining(Key key) {
+        int destroyed = key.selectedVersion().number();
+        List<String> others = key.versions().reversed().stream()
+                .filter(it -> it.number() != destroyed)
+                .map(it -> KeyWords.of(it) + " (" + it.state().word() + ")")
+                .toList();
+        return others.isEmpty()
+                ? ""
+                : " This was only version " + destroyed + ". The token still has "
+                        + Wording.count(others.size(), "other version")
+                        + (others.size() > MAX_NAMED ? ", including " : ": ")
+                        + KeyWords.list(others.stream().limit(MAX_NAMED).toList())
+                        + ". To destroy all of them, name one and add --all-versions.";
     }
 
     private static Plan<KeyChanged> scheduleDeletion(KeyCall<Deletion.Schedule> call) {
@@ -174,7 +206,10 @@ final class KeyResource {
         String name = KeyWords.capitalized(call.keys().inWords(key));
         return Plan.of(key, "Cancel the deletion of " + KeyWords.of(key.selectedVersion()), () -> {
             call.keys().cancelDeletion(key);
-            return new KeyChanged(name + " is not scheduled for deletion now.");
+            return new KeyChanged(name
+                    + (key.deletion().isPresent()
+                            ? " will not be destroyed: its deletion is cancelled."
+                            : " was not scheduled for deletion."));
         });
     }
 }

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.route.key;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -136,7 +137,7 @@ final class RotationResource {
         boolean force = KeyCall.isSet(call.request().force());
         List<String> losing = grants(call).losingStagedVersion(key);
         if (!losing.isEmpty() && !force) {
-            throw Refusal.conflict(notGranted(losing) + " Change the grants, or force the completion.");
+            throw Refusal.conflict(notGranted(losing) + " Change the grants, or force the completion (--force).");
         }
         Duration overlap = overlap(key, call.request().overlap());
         return new Plan<>(
@@ -213,7 +214,7 @@ final class RotationResource {
         String name = " of the key " + Wording.quote(before.name()) + " in token "
                 + Wording.quote(call.keys().tokenLabel());
         String warning = warning(call, before).map(it -> " " + it).orElse("");
-        Key after = change.get();
+        Key after = namingTheState(before, change);
         List<Key.Version> versions = after.versions();
         Key.Version newest = versions.getLast();
         Optional<Key.Version> previous = versions.reversed().stream().skip(1).findFirst();
@@ -228,6 +229,26 @@ final class RotationResource {
                         + " When it is ready, complete the rotation (craton-admin key rotation complete)."
                 : " is now current." + previous.map(RotationResource::fate).orElse("") + grants;
         return result(call, after, "Version " + newest.number() + name + fate + deletion + warning);
+    }
+
+    /** The token's refusal does not say which version is in which state. */
+    private static Key namingTheState(Key key, Supplier<Key> change) {
+        try {
+            return change.get();
+        } catch (Refusal refusal) {
+            throw key.versions().stream()
+                    .filter(_ -> refusal.detail().equals(Optional.of(KeyRefusal.WRONG_STATE.text())))
+                    .filter(it -> it.stage() != Key.Stage.PREVIOUS)
+                    .filter(it -> it.state() == KeyState.SUSPENDED || it.state() == KeyState.PRE_ACTIVE)
+                    .findFirst()
+                    .map(
+                            it -> Refusal.of(
+                                    KeyRefusal.WRONG_STATE.fault(),
+                                    KeyWords.capitalized(KeyWords.of(it)) + " is "
+                                            + it.state().word()
+                                            + ", which prevents the rotation. To activate it, use 'craton-admin key activate'."))
+                    .orElse(refusal);
+        }
     }
 
     /** What the successor of this version must get before it can replace it. */

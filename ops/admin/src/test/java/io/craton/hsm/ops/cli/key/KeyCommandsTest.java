@@ -90,7 +90,8 @@ class KeyCommandsTest {
     @Test
     void showsThatALimitIsUsedUpAndNamesTheKeyInMessages() {
         key("generate --type ec --label once");
-        assertThat(key("limit set once --operation sign --total 1")).contains("key \"once\" in token \"demo\"");
+        assertThat(key("limit set once --operation sign --total 1"))
+                .contains("key \"once\" in token \"demo\"", "sign=1");
         key("csr once --subject CN=a");
 
         assertThat(key("limit show once")).contains("reached");

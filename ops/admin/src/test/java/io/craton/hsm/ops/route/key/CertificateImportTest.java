@@ -82,6 +82,25 @@ class CertificateImportTest {
     }
 
     @Test
+    void warnsOfACertificateThatExpiresEarlierOrMatchesNoKey() {
+        store(run("certificate leaf - -days 30; cat leaf.key leaf.pem"), "web");
+
+        assertThat(store(run("certificate leaf - -days 365; cat leaf.pem"))
+                        .path("words")
+                        .asText())
+                .containsPattern("old certificate \\d{4}-.*, new certificate \\d{4}-")
+                .doesNotContain("Warning", "No key");
+        assertThat(store(run("certificate leaf - -days 20; cat leaf.pem"))
+                        .path("words")
+                        .asText())
+                .contains("the new certificate expires earlier");
+        assertThat(store(run("SUBJECT=leaf certificate other -; cat other.pem"))
+                        .path("words")
+                        .asText())
+                .contains("No key in the token matches");
+    }
+
+    @Test
     void findsTheKeyOfAChainThatListsTheRootFirst() {
         store(run("certificate root -; certificate issuing root; certificate leaf issuing; cat leaf.key"), "web");
 
@@ -188,7 +207,8 @@ class CertificateImportTest {
                 .contains("already has a key with this ID");
         assertThat(refusal(
                         keys.call(AdminOperation.KEY_IMPORT, "", Map.of("pem", run("cat leaf.pem"), "label", "web"))))
-                .contains("already has a key named");
+                .contains("does not match the key \"web\"")
+                .doesNotContain("rotate");
         assertThat(labels()).containsExactly("web");
     }
 

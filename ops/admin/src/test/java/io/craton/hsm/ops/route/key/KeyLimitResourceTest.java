@@ -53,6 +53,7 @@ class KeyLimitResourceTest {
         assertThat(refusal(set("{'operation':'sign'}"))).contains("Give a total limit");
         assertThat(refusal(set("{'operation':'sign','total':-1}"))).contains("between 0 and");
         assertThat(refusal(set("{'operation':'sign','used':1}"))).contains("no limit for sign");
+        assertThat(refusal(set("{'operation':'derive','total':1}"))).contains("cannot derive");
         assertThat(refusal(set("{'operation':'verify','total':1}"))).contains("other key of the pair");
         assertThat(refusal(keys.call(AdminOperation.KEY_LIMIT_REMOVE, key, Map.of("operation", "sign"))))
                 .contains("no such limit");

@@ -63,11 +63,13 @@ class KeyNamesTest {
                 .extracting(JsonNode::asText)
                 .containsExactly("pre-active", "2999-01-01", "2999-12-31");
         assertThat(refusal(generate(Map.of("validUntil", "tomorrow")))).contains("YYYY-MM-DD");
+        assertThat(refusal(generate(Map.of("label", "old", "validUntil", "2020-12-31"))))
+                .contains("in the past");
     }
 
     @Test
     void refusesASizeThatDoesNotApplyToTheType() {
-        assertThat(refusal(generate(Map.of("bits", 384)))).contains("takes no bits");
+        assertThat(refusal(generate(Map.of("bits", 384)))).contains("takes no bits", "--curve");
     }
 
     @Test
@@ -126,7 +128,14 @@ class KeyNamesTest {
         done(keys.call(AdminOperation.KEY_ROTATE, "web", Map.of()));
         done(keys.call(AdminOperation.KEY_ROTATE, "web", Map.of()));
 
-        done(keys.call(AdminOperation.KEY_DESTROY, "web.v1", Map.of()));
+        assertThat(keys.list(Map.of()).findValues("usages"))
+                .hasSize(3)
+                .containsOnly(keys.show("web").at("/key/usages"));
+
+        assertThat(done(keys.call(AdminOperation.KEY_DESTROY, "web.v1", Map.of()))
+                        .path("words")
+                        .asText())
+                .contains("only version 1", "2 other versions: the key \"web\" (active) and the key \"web.v2\"");
         assertThat(keys.list(Map.of()).findValuesAsText("label")).containsExactly("web", "web.v2");
         done(keys.call(AdminOperation.KEY_DESTROY, "web", Map.of("allVersions", "true")));
         assertThat(done(keys.call(AdminOperation.OBJECT_LIST, "", Map.of())).path("objects"))
@@ -144,7 +153,12 @@ class KeyNamesTest {
                 .asText();
         assertThat(words)
                 .contains(" at " + keys.show("web").at("/key/deletionAt").asText("never"));
-        done(keys.call(AdminOperation.KEY_DELETION_CANCEL, "web", Map.of()));
+        for (String answer : List.of("its deletion is cancelled", "was not scheduled")) {
+            assertThat(done(keys.call(AdminOperation.KEY_DELETION_CANCEL, "web", Map.of()))
+                            .path("words")
+                            .asText())
+                    .contains(answer);
+        }
         assertThat(keys.show("web").path("key").has("deletionAt")).isFalse();
     }
 

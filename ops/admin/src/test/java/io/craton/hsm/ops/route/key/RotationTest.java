@@ -146,7 +146,7 @@ class RotationTest {
         assertThat(column(first, "label")).containsExactly("www", "www.v2");
         assertThat(refusal(AdminOperation.KEY_ROTATE, first, Map.of())).contains("is staged");
         assertThat(refusal(AdminOperation.KEY_ROTATION_COMPLETE, first, Map.of()))
-                .contains("no certificate");
+                .contains("no certificate", "--force");
 
         ObjectHandle newCertificate = certify(second, "www.v2");
         KeyFixture.done(keys.call(AdminOperation.KEY_ROTATION_COMPLETE, first, Map.of()));
@@ -257,6 +257,7 @@ class RotationTest {
         assertThat(scheduler.overdue()).isEmpty();
         keys.logIn();
         assertThat(column(key, "state")).containsExactly("active", "active");
+        assertThat(keys.show("data").at("/key/createdBy").asText()).isEqualTo("the schedule");
     }
 
     @Test
@@ -365,7 +366,7 @@ class RotationTest {
         String key = keys.generate("aes", "data");
         KeyFixture.done(keys.call(AdminOperation.KEY_ROTATION_SET, key, Map.of("every", "30d", "first", "0")));
         changeState(AdminOperation.KEY_SUSPEND, key);
-        assertThat(refusal(AdminOperation.KEY_ROTATE, key, Map.of())).contains("suspended");
+        assertThat(refusal(AdminOperation.KEY_ROTATE, key, Map.of())).contains("\"data\" is suspended", "key activate");
 
         changeState(AdminOperation.KEY_COMPROMISE, key);
         poll();

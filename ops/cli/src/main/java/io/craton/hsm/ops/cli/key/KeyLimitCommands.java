@@ -2,6 +2,7 @@ package io.craton.hsm.ops.cli.key;
 
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.KeyChanged;
 import io.craton.hsm.ops.api.key.KeyLimitView;
 import io.craton.hsm.ops.api.key.LimitRemoval;
 import io.craton.hsm.ops.api.key.LimitRequest;
@@ -84,7 +85,7 @@ final class KeyLimitCommands {
             }
             return report(
                     key.call(KeyApi.SET_LIMIT, new LimitRequest(operation, total, perDay, used, usedToday)),
-                    _ -> "Limit set for the " + key.words() + ".");
+                    KeyChanged::words);
         }
 
         @Override

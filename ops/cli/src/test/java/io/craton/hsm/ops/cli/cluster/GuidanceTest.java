@@ -39,6 +39,14 @@ class GuidanceTest {
     }
 
     @Test
+    void aUsageErrorPointsToTheHelpInsteadOfPrintingIt() {
+        assertThat(run(ExitCode.USAGE, "key", "generate", "--tags", "a=b", "--tags", "c=d"))
+                .contains("--tags", "(see craton-admin key generate --help)")
+                .hasLineCount(1);
+        assertThat(run(ExitCode.USAGE, "key")).contains("generate", "rotate");
+    }
+
+    @Test
     void doesNotSuggestTheOppositeOfWhatWasTyped() {
         assertThat(run(ExitCode.USAGE, "key", "reactivate")).contains("did you mean 'activate'?");
         assertThat(run(ExitCode.USAGE, "key", "deactivat")).contains("did you mean 'deactivate'?");
