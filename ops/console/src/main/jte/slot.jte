@@ -1,5 +1,5 @@
-@import com.fasterxml.jackson.databind.JsonNode
 @import io.craton.hsm.core.admin.AdminOperation
+@import io.craton.hsm.ops.api.token.SlotView
 @import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.TokenRow
@@ -7,7 +7,7 @@
 @import java.util.Map
 @param Frame frame
 @param TokenRow row
-!{JsonNode token = row.token();}
+!{SlotView.Token token = row.token();}
 @template.layout(frame = frame, actions = @`
   @if(row.exists() && frame.may(AdminOperation.OBJECT_LIST))
     <a class="button quiet" href="/slots/${row.slot()}/keys">Keys</a>
@@ -25,45 +25,45 @@
       <dl class="facts">
         @template.ui.fact(name = "State", content = @`@template.ui.badge(text = row.state().text(), tone = row.state().tone())`)
         @template.ui.fact(name = "Slot", value = row.slot())
-        @template.ui.fact(name = "Serial number", content = @`@template.ui.code(value = token.path("serial").asText(), what = "serial number")`)
-        @template.ui.fact(name = "Contents", value = row.contents())
-        @template.ui.fact(name = "Sessions", content = @`<a href="/sessions?slot=${row.slot()}">${Format.count(token.path("sessions").asLong())} open</a>`)
+        @template.ui.fact(name = "Serial number", content = @`@template.ui.code(value = row.serial(), what = "serial number")`)
+        @template.ui.fact(name = "Contents", value = token.contentsInWords())
+        @template.ui.fact(name = "Sessions", content = @`<a href="/sessions?slot=${row.slot()}">${Format.count(token.sessions())} open</a>`)
       </dl>
     </section>
     <section aria-labelledby="access">
       <h2 id="access">Access</h2>
       <dl class="facts">
-        @template.ui.fact(name = "Mode", value = row.isUnattended() ? "Unattended. Keys rotate on schedule while nobody is logged in, and each application can have its own PIN. The cluster key with a disk or a backup opens its keys without a PIN." : "Attended. Its private keys can be read and rotated only while somebody is logged in.")
-        @template.ui.fact(name = "User PIN", value = token.at("/userPin/words").asText())
-        @template.ui.fact(name = "SO PIN", value = token.at("/soPin/words").asText())
-        @template.ui.fact(name = "New PINs", value = "at least " + token.path("minPinLength").asText() + " bytes")
+        @template.ui.fact(name = "Mode", value = token.unattended() ? "Unattended. Keys rotate on schedule while nobody is logged in, and each application can have its own PIN. The cluster key with a disk or a backup opens its keys without a PIN." : "Attended. Its private keys can be read and rotated only while somebody is logged in.")
+        @template.ui.fact(name = "User PIN", value = token.userPin().words())
+        @template.ui.fact(name = "SO PIN", value = token.soPin().words())
+        @template.ui.fact(name = "New PINs", value = "at least " + token.minPinLength() + " bytes")
         @template.ui.fact(name = "Applications", content = @`
-          @for(String name : row.applications().stream().limit(10).toList())
+          @for(String name : token.grants().all().stream().limit(10).toList())
             <a href="/applications/${name}">${name}</a><br>
           @else
             none
           @endfor
-          @if(row.applications().size() > 10)
-            <a href="/applications">and ${row.applications().size() - 10} more</a>
+          @if(token.grants().all().size() > 10)
+            <a href="/applications">and ${token.grants().all().size() - 10} more</a>
           @endif
         `)
       </dl>
     </section>
   </div>
-  @if(!row.applicationPins().isEmpty())
+  @if(!token.applicationPins().isEmpty())
     <section aria-labelledby="pins">
       <h2 id="pins">PINs of applications</h2>
       <table class="stack">
         <thead><tr><th scope="col">Application</th><th scope="col">PIN</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
         <tbody>
-          @for(JsonNode pin : row.applicationPins().stream().limit(20).toList())
-            !{String name = pin.path("application").asText();}
+          @for(SlotView.ApplicationPin pin : token.applicationPins().stream().limit(20).toList())
+            !{String name = pin.application();}
             !{String path = "/slots/" + row.slot() + "/application-pin";}
             <tr>
               <th scope="row">${name}</th>
-              <td>${pin.path("words").asText()}</td>
+              <td>${pin.words()}</td>
               <td class="do">
-                @if(frame.may(AdminOperation.PIN_REVOKE) && !pin.path("revoked").asBoolean())
+                @if(frame.may(AdminOperation.PIN_REVOKE) && !pin.revoked())
                   @template.ui.confirm(frame = frame, label = "Revoke", about = "the PIN of " + name, action = path + "/revoke", loss = "Its logins end on all nodes. It cannot log in again until it has a new PIN.", cli = row.cli("pin revoke", name), fields = Map.of("application", name))
                 @endif
                 @if(frame.may(AdminOperation.PIN_REMOVE))
@@ -74,31 +74,31 @@
           @endfor
         </tbody>
       </table>
-      @if(row.applicationPins().size() > 20)
+      @if(token.applicationPins().size() > 20)
         <p class="muted">There are more. The command at the top of the page lists all.</p>
       @endif
     </section>
   @endif
-  @if(!token.at("/userPin/owners").isEmpty() || !token.at("/soPin/owners").isEmpty())
+  @if(!token.userPin().owners().isEmpty() || !token.soPin().owners().isEmpty())
     <section aria-labelledby="failures">
       <h2 id="failures">Wrong PINs since the last login</h2>
       <table class="stack">
         <thead><tr><th scope="col">Entered by</th><th scope="col">PIN</th><th scope="col">Failed</th><th scope="col">Attempts left</th><th scope="col">Next attempt</th></tr></thead>
         <tbody>
-          @for(String pin : List.of("userPin", "soPin"))
-            @for(JsonNode owner : token.path(pin).path("owners").valueStream().limit(8).toList())
+          @for(boolean isUser : List.of(true, false))
+            @for(SlotView.PinOwner owner : (isUser ? token.userPin() : token.soPin()).owners().stream().limit(8).toList())
               <tr>
-                <th scope="row">${owner.path("name").asText()}</th>
-                <td>${pin.equals("userPin") ? "User PIN" : "SO PIN"}</td>
-                <td data-label="Failed">${owner.path("failures").asText()}</td>
-                <td data-label="Attempts left">${owner.path("attemptsLeft").asText()}</td>
+                <th scope="row">${owner.name()}</th>
+                <td>${isUser ? "User PIN" : "SO PIN"}</td>
+                <td data-label="Failed">${owner.failures()}</td>
+                <td data-label="Attempts left">${owner.attemptsLeft()}</td>
                 <td data-label="Next attempt">${TokenRow.nextAttempt(owner)}</td>
               </tr>
             @endfor
           @endfor
         </tbody>
       </table>
-      @if(token.at("/userPin/owners").size() > 8 || token.at("/soPin/owners").size() > 8)
+      @if(token.userPin().owners().size() > 8 || token.soPin().owners().size() > 8)
         <p class="muted">There are more. The command at the top of the page lists all.</p>
       @endif
     </section>

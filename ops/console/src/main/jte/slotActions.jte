@@ -7,13 +7,13 @@
 @param TokenRow row
 !{String path = "/slots/" + row.slot();}
 !{String about = "token " + row.name();}
-!{String minimum = "At least " + row.token().path("minPinLength").asText() + " bytes.";}
-!{Map<String, String> serial = Map.of("serial", row.token().path("serial").asText());}
+!{String minimum = "At least " + row.token().minPinLength() + " bytes.";}
+!{Map<String, String> serial = Map.of("serial", row.serial());}
 @if(frame.may(Permission.MANAGE_TOKENS))
-  @if(row.hasFailures("userPin"))
+  @if(row.hasUserPinFailures())
     @template.ui.action(frame = frame, label = "Unlock user PIN", action = path + "/unlock", style = row.state().text().contains("locked") ? "primary" : "quiet", fields = Map.of("pin", "user"))
   @endif
-  @if(row.hasFailures("soPin"))
+  @if(row.hasSoPinFailures())
     @template.ui.action(frame = frame, label = "Unlock SO PIN", action = path + "/unlock", fields = Map.of("pin", "security-officer"))
   @endif
   @template.ui.menu(about = about, label = "Manage", content = @`
@@ -31,9 +31,9 @@
       @template.ui.field(label = "New SO PIN", name = "newPin", type = "password", required = true, hint = minimum)
     `)
     @template.ui.dialog(frame = frame, label = "Set minimum PIN length", submit = "Save", action = path + "/pin-policy", cli = row.cli("pin policy") + " --min-length BYTES", content = @`
-      @template.ui.field(label = "Minimum length", name = "minPinLength", type = "number", value = row.token().path("minPinLength").asText(), required = true, hint = "6 to 64 bytes. The current PINs stay valid.")
+      @template.ui.field(label = "Minimum length", name = "minPinLength", type = "number", value = String.valueOf(row.token().minPinLength()), required = true, hint = "6 to 64 bytes. The current PINs stay valid.")
     `)
-    @if(row.isUnattended())
+    @if(row.token().unattended())
       @template.ui.dialog(frame = frame, label = "Set PIN of an application", submit = "Set PIN", action = path + "/application-pin", cli = row.cli("pin set") + " --application NAME", content = @`
         <p>The application then logs in only with this PIN. Its current logins stay.</p>
         @template.ui.field(label = "Application", name = "application", required = true, hint = "The name of a registered application.")

@@ -27,9 +27,9 @@
           <th scope="row"><a href="/slots/${row.slot()}">${row.name()}</a></th>
           <td>@template.ui.badge(text = row.state().text(), tone = row.state().tone())</td>
           <td data-label="Slot">${row.slot()}</td>
-          <td>${row.exists() ? row.contents() : "Its leader does not answer."}</td>
-          <td class="wide-only">${row.exists() ? Format.count(row.applications().size()) : ""}</td>
-          <td data-label="Sessions">${row.exists() ? Format.count(row.token().path("sessions").asLong()) : "unknown"}</td>
+          <td>${row.exists() ? row.token().contentsInWords() : "Its leader does not answer."}</td>
+          <td class="wide-only">${row.exists() ? Format.count(row.token().grants().all().size()) : ""}</td>
+          <td data-label="Sessions">${row.exists() ? Format.count(row.token().sessions()) : "unknown"}</td>
         </tr>
       @endfor
     </tbody>

@@ -157,9 +157,7 @@ final class OpenApi {
 
     private static String nameOf(Class<?> record) {
         Class<?> enclosing = record.getEnclosingClass();
-        String outer = enclosing == null
-                ? ""
-                : enclosing.getSimpleName().replace("Resource", "").replace("View", "");
+        String outer = enclosing == null ? "" : enclosing.getSimpleName().replaceAll("Resource|View|Api", "");
         return outer + record.getSimpleName();
     }
 

@@ -217,7 +217,7 @@ class RoutePermissionTest {
                         reference -> assertThat(api.at(reference.substring(1)).isMissingNode())
                                 .as(reference)
                                 .isFalse());
-        assertThat(api.at("/components/schemas/SlotInitRequest/properties/soPin/format")
+        assertThat(api.at("/components/schemas/TokenInitRequest/properties/soPin/format")
                         .asText())
                 .isEqualTo("password");
     }

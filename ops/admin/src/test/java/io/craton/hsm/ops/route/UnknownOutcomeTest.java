@@ -10,6 +10,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.key.StateRequest;
+import io.craton.hsm.ops.api.token.TokenApi.CreateRequest;
 import io.craton.hsm.ops.audit.MemoryTrail;
 import io.craton.hsm.ops.route.key.KeyRoutes;
 import io.craton.hsm.ops.route.token.TokenResource;
@@ -54,8 +55,8 @@ class UnknownOutcomeTest {
                 .problem();
     }
 
-    private static TokenResource.CreateRequest newToken() {
-        return new TokenResource.CreateRequest(
+    private static CreateRequest newToken() {
+        return new CreateRequest(
                 "late", new Pin("officer-pin".toCharArray()), new Pin("user-pin-1".toCharArray()), null, null);
     }
 

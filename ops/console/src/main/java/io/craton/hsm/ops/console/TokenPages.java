@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.console;
 
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
@@ -66,8 +67,9 @@ final class TokenPages implements Area {
         Frame frame = writer.frame(request, Section.TOKENS, "Tokens", CommandLines.TOKENS);
         return writer.answered(
                 api.get(request.caller(), AdminOperation.TOKEN_LIST, Map.of(), Map.of()), frame, value -> {
-                    List<TokenRow> all =
-                            value.path("slots").valueStream().map(TokenRow::new).toList();
+                    List<TokenRow> all = Change.read(TokenApi.LIST, value).slots().stream()
+                            .map(TokenRow::new)
+                            .toList();
                     List<TokenRow> tokens =
                             all.stream().filter(row -> !row.isEmpty()).toList();
                     return writer.page(
@@ -85,7 +87,7 @@ final class TokenPages implements Area {
         Frame frame = writer.frame(request, Section.TOKENS, "Token", CommandLines.TOKENS);
         return writer.answered(
                 api.get(request.caller(), AdminOperation.TOKEN_SHOW, Map.of("slot", slot), Map.of()), frame, value -> {
-                    TokenRow row = new TokenRow(value);
+                    TokenRow row = new TokenRow(Change.read(TokenApi.SHOW, value));
                     return writer.page("slot.jte", frame.titled(row.name(), row.cli("token show")), Map.of("row", row));
                 });
     }

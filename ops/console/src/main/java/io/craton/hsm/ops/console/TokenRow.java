@@ -1,34 +1,39 @@
 package io.craton.hsm.ops.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.console.page.CommandLines;
-import io.craton.hsm.ops.console.page.Format;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** A slot of the API, with the texts that the pages for tokens show. */
-public record TokenRow(JsonNode view) {
+public record TokenRow(SlotView view) {
     /** @param tone of a badge */
     public record State(String text, String tone) {}
 
     public String slot() {
-        return view.path("slot").asText();
+        return String.valueOf(view.slot());
     }
 
-    public JsonNode token() {
-        return view.path("token");
+    /** Only for a slot that answers. */
+    public SlotView.Token token() {
+        return Objects.requireNonNull(view.token());
     }
 
     public boolean exists() {
-        return token().path("initialized").asBoolean();
+        return view.hasToken();
     }
 
     public boolean isEmpty() {
-        return view.path("answers").asBoolean() && !exists();
+        return view.answers() && !exists();
     }
 
     public String label() {
-        return token().path("label").asText();
+        return view.label();
+    }
+
+    public String serial() {
+        return Objects.requireNonNullElse(token().serial(), "");
     }
 
     public String name() {
@@ -36,40 +41,33 @@ public record TokenRow(JsonNode view) {
     }
 
     public State state() {
-        if (!view.path("answers").asBoolean()) {
+        if (!view.answers()) {
             return new State("unavailable", "bad");
         }
-        if (token().at("/userPin/locked").asBoolean()
-                || token().at("/soPin/locked").asBoolean()) {
+        SlotView.Token token = token();
+        if (token.userPin().locked() || token.soPin().locked()) {
             return new State("PIN locked", "bad");
         }
-        if (Stream.concat(owners("userPin"), owners("soPin"))
-                        .anyMatch(owner -> owner.path("attemptsLeft").asInt() == 0)
-                || applicationPins().stream().anyMatch(pin -> pin.path("locked").asBoolean())) {
+        if (Stream.concat(token.userPin().owners().stream(), token.soPin().owners().stream())
+                        .anyMatch(owner -> owner.attemptsLeft() == 0)
+                || token.applicationPins().stream().anyMatch(SlotView.ApplicationPin::locked)) {
             return new State("PIN locked for some", "warn");
         }
-        return token().at("/userPin/set").asBoolean() ? new State("ready", "good") : new State("no user PIN", "warn");
+        return token.userPin().set() ? new State("ready", "good") : new State("no user PIN", "warn");
     }
 
-    private Stream<JsonNode> owners(String pin) {
-        return token().path(pin).path("owners").valueStream();
+    /** Includes the PINs of applications, which are unlocked with it. */
+    public boolean hasUserPinFailures() {
+        return hasFailures(token().userPin())
+                || token().applicationPins().stream().anyMatch(own -> own.failures() > 0);
     }
 
-    /** @param pin {@code userPin} or {@code soPin} */
-    public boolean hasFailures(String pin) {
-        return token().path(pin).path("failures").asInt() > 0
-                || owners(pin).findAny().isPresent()
-                || (pin.equals("userPin")
-                        && applicationPins().stream()
-                                .anyMatch(own -> own.path("failures").asInt() > 0));
+    public boolean hasSoPinFailures() {
+        return hasFailures(token().soPin());
     }
 
-    public boolean isUnattended() {
-        return token().path("unattended").asBoolean();
-    }
-
-    public List<JsonNode> applicationPins() {
-        return token().path("applicationPins").valueStream().toList();
+    private static boolean hasFailures(SlotView.Pin pin) {
+        return pin.failures() > 0 || !pin.owners().isEmpty();
     }
 
     /** A command for the PIN of an application. */
@@ -77,34 +75,18 @@ public record TokenRow(JsonNode view) {
         return cli(command) + " --application " + CommandLines.quoted(application);
     }
 
-    public String contents() {
-        return token().path("objects").asInt() == 0
-                ? "no objects"
-                : token().path("contents").asText();
-    }
-
-    /** The applications with a grant for this slot or for all slots. */
-    public List<String> applications() {
-        return Stream.concat(
-                        token().at("/grants/named").valueStream(),
-                        token().at("/grants/allSlots").valueStream())
-                .map(JsonNode::asText)
-                .distinct()
-                .toList();
-    }
-
     /** What initialising or deleting the token destroys. */
     public String loss() {
-        int sessions = token().path("sessions").asInt();
-        return (token().path("objects").asInt() == 0
+        int sessions = token().sessions();
+        return (token().objects() == 0
                         ? "The token has no objects."
-                        : "This permanently destroys " + contents() + ".")
+                        : "This permanently destroys " + token().contentsInWords() + ".")
                 + (sessions == 0 ? "" : " Close its open sessions first (" + sessions + ").");
     }
 
     public String lossOfGrants() {
-        JsonNode named = token().at("/grants/named");
-        return named.isEmpty() ? "" : " These applications lose their grants for it: " + Format.joined(named) + ".";
+        List<String> named = token().grants().named();
+        return named.isEmpty() ? "" : " These applications lose their grants for it: " + String.join(", ", named) + ".";
     }
 
     /** A command for this token. */
@@ -112,9 +94,9 @@ public record TokenRow(JsonNode view) {
         return "craton-admin " + command + CommandLines.token(label(), slot());
     }
 
-    public static String nextAttempt(JsonNode owner) {
-        long delayMillis = owner.path("delayMillis").asLong();
-        if (owner.path("attemptsLeft").asInt() == 0) {
+    public static String nextAttempt(SlotView.PinOwner owner) {
+        long delayMillis = owner.delayMillis();
+        if (owner.attemptsLeft() == 0) {
             return "after an operator unlocks the PIN";
         }
         return delayMillis == 0 ? "now" : "in " + Math.ceilDiv(delayMillis, 1_000) + " s";

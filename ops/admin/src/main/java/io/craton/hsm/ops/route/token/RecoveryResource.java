@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.route.token;
 
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Refusal;
@@ -8,7 +7,10 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.ops.api.Done;
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.token.SlotView;
+import io.craton.hsm.ops.api.token.TokenApi;
+import io.craton.hsm.ops.api.token.TokenApi.BlankRequest;
+import io.craton.hsm.ops.api.token.TokenApi.UnlockRequest;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.FaultText;
 import io.craton.hsm.ops.route.NodeAccess;
@@ -21,12 +23,6 @@ import java.util.List;
 
 /** Recovers tokens whose PINs are locked or lost. */
 public final class RecoveryResource {
-    /** @param pin {@code user} or {@code security-officer} */
-    public record UnlockRequest(String pin) implements OnRecord {}
-
-    /** @param serial the token's serial number, as a confirmation */
-    public record BlankRequest(String serial) implements OnRecord {}
-
     private final NodeAccess access;
 
     public RecoveryResource(NodeAccess access) {
@@ -35,13 +31,13 @@ public final class RecoveryResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(AdminOperation.PIN_UNLOCK, UnlockRequest.class, Done.class, this::unlock)
+                Route.of(TokenApi.UNLOCK_PIN, this::unlock)
                         .describedBy(call -> TokenWords.describe(
                                 access,
                                 call,
                                 token -> "Unlock the " + (call.request().pin().equals("user") ? "user" : "SO")
                                         + " PIN of " + token.name())),
-                new Route<>(AdminOperation.TOKEN_DESTROY, BlankRequest.class, Done.class, this::blank)
+                Route.of(TokenApi.DESTROY, this::blank)
                         .describedBy(call -> TokenWords.describe(
                                 access,
                                 call,

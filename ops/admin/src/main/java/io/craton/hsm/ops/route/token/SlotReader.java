@@ -5,6 +5,8 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.TokenSlots;
+import io.craton.hsm.ops.api.token.SlotGrants;
+import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.ServingNode;
@@ -86,6 +88,6 @@ public final class SlotReader {
     private Outcome<SlotView> read(AdminService admin, SlotId slot, ApiCall<?> call, long deadlineNanos) {
         SlotGrants grants = applications.grants(slot);
         var names = applications.ownerNames(call.caller().id());
-        return admin.tokenManager().inspect(slot, deadlineNanos).map(details -> SlotView.of(details, grants, names));
+        return admin.tokenManager().inspect(slot, deadlineNanos).map(details -> SlotViews.of(details, grants, names));
     }
 }

@@ -1,7 +1,6 @@
 package io.craton.hsm.ops.route.token;
 
 import io.craton.hsm.core.Wording;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Refusal;
@@ -13,9 +12,13 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.ops.api.Done;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.token.SlotView;
+import io.craton.hsm.ops.api.token.TokenApi;
+import io.craton.hsm.ops.api.token.TokenApi.InitRequest;
+import io.craton.hsm.ops.api.token.TokenApi.Slots;
+import io.craton.hsm.ops.api.token.TokenApi.SoPinRequest;
+import io.craton.hsm.ops.api.token.TokenApi.UserPinRequest;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.FaultText;
 import io.craton.hsm.ops.route.NodeAccess;
@@ -28,15 +31,6 @@ import java.util.function.BiFunction;
 
 /** Slots and tokens. */
 public final class SlotResource {
-    public record Slots(List<SlotView> slots) {}
-
-    public record InitRequest(String label, Pin soPin) implements OnRecord {}
-
-    public record UserPinRequest(Pin soPin, Pin newPin) {}
-
-    /** @param soPin the current one */
-    public record SoPinRequest(Pin soPin, Pin newPin) {}
-
     private final NodeAccess access;
     private final SlotReader slots;
 
@@ -47,24 +41,20 @@ public final class SlotResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(AdminOperation.TOKEN_LIST, Nothing.class, Slots.class, call -> new Slots(slots.all(call))),
-                new Route<>(
-                        AdminOperation.TOKEN_SHOW,
-                        Nothing.class,
-                        SlotView.class,
-                        call -> slots.one(Parameters.slot(call), call)),
-                new Route<>(AdminOperation.TOKEN_INIT, InitRequest.class, Done.class, this::init)
+                Route.of(TokenApi.LIST, call -> new Slots(slots.all(call))),
+                Route.of(TokenApi.SHOW, call -> slots.one(Parameters.slot(call), call)),
+                Route.of(TokenApi.INIT, this::init)
                         .describedBy(call -> TokenWords.describe(
                                 access,
                                 call,
                                 token -> describeInit(token, call.request().label()))),
-                new Route<>(AdminOperation.PIN_RESET, UserPinRequest.class, Done.class, this::userPin)
+                Route.of(TokenApi.RESET_PIN, this::userPin)
                         .describedBy(call -> TokenWords.describe(
                                 access,
                                 call,
                                 token -> "Set a new user PIN for " + token.name()
                                         + ": the current user PIN stops working")),
-                new Route<>(AdminOperation.PIN_CHANGE_SO, SoPinRequest.class, Done.class, this::soPin)
+                Route.of(TokenApi.CHANGE_SO_PIN, this::soPin)
                         .describedBy(call -> TokenWords.describe(
                                 access,
                                 call,

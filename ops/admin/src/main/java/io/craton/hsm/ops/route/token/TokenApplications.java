@@ -10,6 +10,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.ops.api.token.SlotGrants;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;

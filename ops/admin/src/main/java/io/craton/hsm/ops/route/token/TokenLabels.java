@@ -3,6 +3,7 @@ package io.craton.hsm.ops.route.token;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.token.TokenLimits;
+import io.craton.hsm.ops.api.token.SlotView;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;

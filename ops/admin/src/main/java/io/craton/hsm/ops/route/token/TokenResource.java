@@ -4,7 +4,6 @@ import static io.craton.hsm.core.Wording.quote;
 
 import io.craton.hsm.actors.admin.NewToken;
 import io.craton.hsm.actors.admin.TokenManager;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Refusal;
@@ -13,9 +12,15 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenLimits;
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.Pin;
-import io.craton.hsm.ops.api.ResultOnRecord;
+import io.craton.hsm.ops.api.token.SlotView;
+import io.craton.hsm.ops.api.token.TokenApi;
+import io.craton.hsm.ops.api.token.TokenApi.CreateRequest;
+import io.craton.hsm.ops.api.token.TokenApi.ForceInitRequest;
+import io.craton.hsm.ops.api.token.TokenApi.PinPolicyRequest;
+import io.craton.hsm.ops.api.token.TokenApi.RenameRequest;
+import io.craton.hsm.ops.api.token.TokenApi.TokenChanged;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
@@ -24,36 +29,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Creates tokens and changes their settings. Each route first determines its token and checks the request. Approvers
  * are then told about the same token that the handler changes.
  */
 public final class TokenResource {
-    /**
-     * @param slot by default the first empty one
-     * @param minPinLength in bytes; applies to these PINs too
-     */
-    public record CreateRequest(
-            String label,
-            Pin soPin,
-            Pin userPin,
-            @Nullable Integer slot,
-            @Nullable Integer minPinLength) implements OnRecord {}
-
-    /** @param serial the token's serial number, as a confirmation */
-    record ForceInitRequest(String serial, Pin soPin, Pin userPin) implements OnRecord {}
-
-    record RenameRequest(String label) implements OnRecord {}
-
-    /** @param minPinLength in bytes */
-    record PinPolicyRequest(Integer minPinLength) implements OnRecord {}
-
-    /** @param words the result, for people */
-    record TokenChanged(int slot, String label, String words) implements ResultOnRecord {}
-
     private final NodeAccess node;
     private final SlotReader slots;
 
@@ -65,8 +46,7 @@ public final class TokenResource {
     public List<Route<?, ?>> routes() {
         return List.of(
                 route(
-                        AdminOperation.TOKEN_CREATE,
-                        CreateRequest.class,
+                        TokenApi.CREATE,
                         this::emptySlot,
                         this::create,
                         (token, request) -> "Create token " + quote(request.label()) + " in slot " + token.slot()
@@ -75,22 +55,19 @@ public final class TokenResource {
                                         : " with PINs of at least " + request.minPinLength() + " bytes")
                                 + TokenWords.clause("existing grants give access to", permitted(token))),
                 route(
-                        AdminOperation.TOKEN_FORCE_INIT,
-                        ForceInitRequest.class,
+                        TokenApi.FORCE_INIT,
                         this::confirmed,
                         this::forceInit,
                         (token, _) -> "Initialise " + token.name() + " without its SO PIN and set new PINs: "
                                 + token.loss() + TokenWords.clause("access remains for", permitted(token))),
                 route(
-                        AdminOperation.TOKEN_RENAME,
-                        RenameRequest.class,
+                        TokenApi.RENAME,
                         this::renamable,
                         this::rename,
                         (token, request) -> "Rename " + token.name() + " to " + quote(request.label())
                                 + ": applications no longer find it under the old label"),
                 route(
-                        AdminOperation.PIN_SET_POLICY,
-                        PinPolicyRequest.class,
+                        TokenApi.SET_PIN_POLICY,
                         this::withValidPolicy,
                         this::setPolicy,
                         (token, request) -> "Change the minimum PIN length of " + token.name() + " to "
@@ -98,8 +75,7 @@ public final class TokenResource {
     }
 
     private <Q extends Record> Route<Q, TokenChanged> route(
-            AdminOperation operation,
-            Class<Q> request,
+            Endpoint<Q, TokenChanged> endpoint,
             Function<ApiCall<Q>, TokenWords> target,
             BiFunction<TokenWords, ApiCall<Q>, TokenChanged> change,
             BiFunction<TokenWords, Q, String> words) {
@@ -107,15 +83,12 @@ public final class TokenResource {
             var _ = ServingNode.admin(node);
             return target.apply(call);
         };
-        return new Route<>(operation, request, TokenChanged.class, call -> change.apply(checked.apply(call), call))
+        return Route.of(endpoint, call -> change.apply(checked.apply(call), call))
                 .describedBy(call -> checked.apply(call).summary(token -> words.apply(token, call.request())));
     }
 
     public static List<String> permitted(TokenWords token) {
-        SlotGrants grants = token.token().grants();
-        return Stream.concat(grants.named().stream(), grants.allSlots().stream())
-                .distinct()
-                .toList();
+        return token.token().grants().all();
     }
 
     private static void checkLength(int bytes) {

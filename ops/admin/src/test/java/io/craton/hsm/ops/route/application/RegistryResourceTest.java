@@ -34,6 +34,8 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.token.SlotView;
+import io.craton.hsm.ops.api.token.TokenApi.BlankRequest;
 import io.craton.hsm.ops.api.token.UnattendedApi;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.audit.MemoryTrail;
@@ -51,7 +53,6 @@ import io.craton.hsm.ops.route.application.RegistryResource.NewApplication;
 import io.craton.hsm.ops.route.application.RegistryResource.RegisteredApplications;
 import io.craton.hsm.ops.route.token.RecoveryResource;
 import io.craton.hsm.ops.route.token.SlotResource;
-import io.craton.hsm.ops.route.token.SlotView;
 import io.craton.hsm.ops.route.token.UnattendedResource;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -131,14 +132,10 @@ class RegistryResourceTest {
         String serial = fixture.node.token(new SlotId(1)).view().serial();
 
         Fixture.assertRefused(
-                fixture.call(recovery, "POST", path, new RecoveryResource.BlankRequest("00"), "slot", "1"),
-                422,
-                "ARGUMENTS_BAD");
+                fixture.call(recovery, "POST", path, new BlankRequest("00"), "slot", "1"), 422, "ARGUMENTS_BAD");
         assertThat(first.read().find("payer").orElseThrow().policy().sees(new SlotId(1)))
                 .isTrue();
-        Fixture.value(
-                fixture.call(recovery, "POST", path, new RecoveryResource.BlankRequest(serial), "slot", "1"),
-                Done.class);
+        Fixture.value(fixture.call(recovery, "POST", path, new BlankRequest(serial), "slot", "1"), Done.class);
 
         assertThat(first.read().find("payer").orElseThrow().policy().grants())
                 .containsExactly(Grant.parse("slot=0 keys=all allow=use"));

@@ -17,6 +17,13 @@ import io.craton.hsm.ops.api.key.KeyChanged;
 import io.craton.hsm.ops.api.key.ObjectList;
 import io.craton.hsm.ops.api.key.ObjectSearch;
 import io.craton.hsm.ops.api.key.ObjectView;
+import io.craton.hsm.ops.api.token.SlotView;
+import io.craton.hsm.ops.api.token.TokenApi.BlankRequest;
+import io.craton.hsm.ops.api.token.TokenApi.InitRequest;
+import io.craton.hsm.ops.api.token.TokenApi.Slots;
+import io.craton.hsm.ops.api.token.TokenApi.SoPinRequest;
+import io.craton.hsm.ops.api.token.TokenApi.UnlockRequest;
+import io.craton.hsm.ops.api.token.TokenApi.UserPinRequest;
 import io.craton.hsm.ops.route.Cursor;
 import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.Route;
@@ -30,13 +37,7 @@ import io.craton.hsm.ops.route.application.TokenSessionResource.OpenRequest;
 import io.craton.hsm.ops.route.application.TokenSessionResource.Opened;
 import io.craton.hsm.ops.route.key.KeyRoutes;
 import io.craton.hsm.ops.route.token.RecoveryResource;
-import io.craton.hsm.ops.route.token.RecoveryResource.BlankRequest;
-import io.craton.hsm.ops.route.token.RecoveryResource.UnlockRequest;
 import io.craton.hsm.ops.route.token.SlotResource;
-import io.craton.hsm.ops.route.token.SlotResource.InitRequest;
-import io.craton.hsm.ops.route.token.SlotResource.Slots;
-import io.craton.hsm.ops.route.token.SlotResource.UserPinRequest;
-import io.craton.hsm.ops.route.token.SlotView;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -103,12 +104,7 @@ class TokenResourcesTest {
     }
 
     private RouteResult<?> soPin(String current, String next) {
-        return call(
-                "PUT",
-                "/api/v1/slots/{slot}/so-pin",
-                new SlotResource.SoPinRequest(pin(current), pin(next)),
-                "slot",
-                "0");
+        return call("PUT", "/api/v1/slots/{slot}/so-pin", new SoPinRequest(pin(current), pin(next)), "slot", "0");
     }
 
     @Test

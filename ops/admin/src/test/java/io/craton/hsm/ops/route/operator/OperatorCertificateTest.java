@@ -13,6 +13,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.craton.hsm.actors.agreed.AgreedState;
+import io.craton.hsm.actors.agreed.AgreedState.Change;
 import io.craton.hsm.actors.edge.AgreedCluster;
 import io.craton.hsm.auth.Authenticator.Identification;
 import io.craton.hsm.auth.Credentials;
@@ -20,6 +21,7 @@ import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.certificate.CertificateEvent;
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.ops.config.NodeFiles;
@@ -38,6 +40,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -124,6 +127,21 @@ class OperatorCertificateTest {
         Path replacement = selfSigned("/CN=monitor/OU=viewers");
         assertStatus(200, enrol(BREAK_GLASS, "monitor", replacement));
         assertThat(isAccepted(replacement)).isTrue();
+    }
+
+    @Test
+    void decidesAgainWithTheLatestRegistryBeforeItRefuses() throws Exception {
+        assertStatus(200, enrol(olga(), "early", selfSigned("/CN=early/OU=viewers")));
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+
+        var changed = OperatorCertificateResource.change(node.settings, _ -> {
+            if (isFirst.getAndSet(false)) {
+                throw Refusal.conflict("Decided with the registry that this node remembers.");
+            }
+            return new Change<>(List.of(), "Decided again.");
+        });
+
+        assertThat(changed.words()).isEqualTo("Decided again.");
     }
 
     @Test

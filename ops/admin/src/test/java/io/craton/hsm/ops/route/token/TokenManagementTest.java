@@ -22,6 +22,15 @@ import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.key.GenerateRequest;
 import io.craton.hsm.ops.api.key.Generated;
+import io.craton.hsm.ops.api.token.SlotView;
+import io.craton.hsm.ops.api.token.TokenApi.BlankRequest;
+import io.craton.hsm.ops.api.token.TokenApi.CreateRequest;
+import io.craton.hsm.ops.api.token.TokenApi.ForceInitRequest;
+import io.craton.hsm.ops.api.token.TokenApi.InitRequest;
+import io.craton.hsm.ops.api.token.TokenApi.PinPolicyRequest;
+import io.craton.hsm.ops.api.token.TokenApi.RenameRequest;
+import io.craton.hsm.ops.api.token.TokenApi.TokenChanged;
+import io.craton.hsm.ops.api.token.TokenApi.UserPinRequest;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.OperatorApplication;
@@ -31,11 +40,6 @@ import io.craton.hsm.ops.route.application.TokenSessionResource;
 import io.craton.hsm.ops.route.application.TokenSessionResource.OpenRequest;
 import io.craton.hsm.ops.route.application.TokenSessionResource.Opened;
 import io.craton.hsm.ops.route.key.KeyRoutes;
-import io.craton.hsm.ops.route.token.TokenResource.CreateRequest;
-import io.craton.hsm.ops.route.token.TokenResource.ForceInitRequest;
-import io.craton.hsm.ops.route.token.TokenResource.PinPolicyRequest;
-import io.craton.hsm.ops.route.token.TokenResource.RenameRequest;
-import io.craton.hsm.ops.route.token.TokenResource.TokenChanged;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -87,9 +91,7 @@ class TokenManagementTest {
     void refusesLabelsThatAreTakenInvalidOrCannotBeChecked() {
         assertThat(reason(create("payments", null))).contains("slot 0 already has the label");
         assertRefused(
-                call(AdminOperation.TOKEN_INIT, new SlotResource.InitRequest("payments", pin(SO_PIN)), "slot", "1"),
-                409,
-                null);
+                call(AdminOperation.TOKEN_INIT, new InitRequest("payments", pin(SO_PIN)), "slot", "1"), 409, null);
         for (String label : List.of("", "payments ", "a\nb", "x".repeat(33))) {
             assertRefused(create(label, null), 400, null);
         }
@@ -131,10 +133,7 @@ class TokenManagementTest {
         assertThat(tokenInfo().minPinBytes()).isEqualTo(12);
 
         assertThat(reason(call(
-                        AdminOperation.PIN_RESET,
-                        new SlotResource.UserPinRequest(pin(SO_PIN), pin("x".repeat(11))),
-                        "slot",
-                        "0")))
+                        AdminOperation.PIN_RESET, new UserPinRequest(pin(SO_PIN), pin("x".repeat(11))), "slot", "0")))
                 .isEqualTo("A new PIN must have 12 to 255 bytes.");
         assertRefused(init(), 422, "PIN_LEN_RANGE");
         assertRefused(forceInit(token().serial(), USER_PIN), 422, "PIN_LEN_RANGE");
@@ -162,7 +161,7 @@ class TokenManagementTest {
         String session = value(logIn(USER_PIN), Opened.class).tokenSession();
         generate(session, "aes");
         generate(session, "ec");
-        assertThat(describe(AdminOperation.TOKEN_INIT, new SlotResource.InitRequest("payments", pin(SO_PIN))))
+        assertThat(describe(AdminOperation.TOKEN_INIT, new InitRequest("payments", pin(SO_PIN))))
                 .isEqualTo("Initialise token \"payments\" (slot 0): destroys 2 keys and 1 other object");
         assertRefused(forceInit(serial, "another-pin"), 409, "SESSION_EXISTS");
         value(call(AdminOperation.TOKEN_SESSION_CLOSE, new Nothing(), "token-session", session), Done.class);
@@ -199,15 +198,12 @@ class TokenManagementTest {
     }
 
     private RouteResult<?> init() {
-        return call(AdminOperation.TOKEN_INIT, new SlotResource.InitRequest("payments", pin(SO_PIN)), "slot", "0");
+        return call(AdminOperation.TOKEN_INIT, new InitRequest("payments", pin(SO_PIN)), "slot", "0");
     }
 
     private RouteResult<?> delete() {
         return call(
-                AdminOperation.TOKEN_DESTROY,
-                new RecoveryResource.BlankRequest(Objects.requireNonNull(token().serial())),
-                "slot",
-                "0");
+                AdminOperation.TOKEN_DESTROY, new BlankRequest(Objects.requireNonNull(token().serial())), "slot", "0");
     }
 
     private RouteResult<?> rename(String label) {

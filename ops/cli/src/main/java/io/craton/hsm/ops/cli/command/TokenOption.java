@@ -1,8 +1,9 @@
 package io.craton.hsm.ops.cli.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Wording;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.token.SlotView;
+import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.PlainText;
@@ -30,7 +31,7 @@ public class TokenOption {
     /** The selected slot. A label is looked up once. */
     public final int slot(AdminClient client) throws CliException {
         if (label != null && slot == null) {
-            slot = slotOf(client.call(AdminOperation.TOKEN_LIST), label);
+            slot = slotOf(client, label);
             knownLabel = label;
             label = null;
         }
@@ -44,21 +45,20 @@ public class TokenOption {
     public final String describe(AdminClient client) throws CliException {
         int selected = slot(client);
         if (knownLabel == null) {
-            knownLabel = client.call(AdminOperation.TOKEN_SHOW, selected)
-                    .at("/token/label")
-                    .asText();
+            knownLabel =
+                    client.call(TokenApi.SHOW, new Nothing(), selected).value().label();
         }
         return knownLabel.isEmpty() ? Wording.token("", selected) : "token " + Wording.quote(knownLabel);
     }
 
-    /** @param slots the response of {@code token.list} */
-    public static int slotOf(JsonNode slots, String label) throws CliException {
+    /** The slot of the only token with this label. */
+    public static int slotOf(AdminClient client, String label) throws CliException {
         List<Integer> found = new ArrayList<>();
         boolean complete = true;
-        for (JsonNode slot : slots.path("slots")) {
-            complete &= slot.path("answers").asBoolean();
-            if (label.equals(slot.path("token").path("label").textValue())) {
-                found.add(slot.path("slot").asInt());
+        for (SlotView slot : client.call(TokenApi.LIST, new Nothing()).value().slots()) {
+            complete &= slot.answers();
+            if (slot.hasToken() && slot.label().equals(label)) {
+                found.add(slot.slot());
             }
         }
         String name = "the label \"" + PlainText.of(label) + "\"";

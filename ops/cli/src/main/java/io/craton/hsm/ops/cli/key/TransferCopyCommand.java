@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.cli.key;
 
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.key.KeyApi;
@@ -55,7 +54,7 @@ final class TransferCopyCommand extends AdminCommand {
     public Integer call() throws CliException {
         key.check();
         AdminClient client = client();
-        int targetSlot = TokenOption.slotOf(client.call(AdminOperation.TOKEN_LIST), target);
+        int targetSlot = TokenOption.slotOf(client, target);
         if (targetSlot == source.slot(client)) {
             throw new CliException(ExitCode.USAGE, "the source and the target are the same token");
         }

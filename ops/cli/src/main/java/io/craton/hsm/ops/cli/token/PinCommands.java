@@ -1,15 +1,23 @@
 package io.craton.hsm.ops.cli.token;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.token.TokenApi;
+import io.craton.hsm.ops.api.token.TokenApi.PinPolicyRequest;
+import io.craton.hsm.ops.api.token.TokenApi.SoPinRequest;
+import io.craton.hsm.ops.api.token.TokenApi.TokenChanged;
+import io.craton.hsm.ops.api.token.TokenApi.UserPinRequest;
+import io.craton.hsm.ops.api.token.UnattendedApi;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
-import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.OperationCommand;
 import io.craton.hsm.ops.cli.command.SecretSource;
 import io.craton.hsm.ops.cli.command.TokenOption;
-import java.util.Arrays;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,18 +54,15 @@ public final class PinCommands {
         }
 
         /** @param done the start of the success message */
-        final int set(String prompt, String done) throws CliException {
+        final <Q extends Record> int set(
+                Endpoint<Q, Done> endpoint, BiFunction<Pin, Pin, Q> request, String prompt, String done)
+                throws CliException {
             int slot = token.slot(client());
-            char[] soPin = SecretSource.read(soPinFile, "SO PIN", "--so-pin-file");
-            char[] newPin = {};
-            try (RequestBody body = new RequestBody()) {
-                newPin = SecretSource.readNew(newPinFile, prompt, "--new-pin-file");
-                body.secret("soPin", soPin).secret("newPin", newPin);
+            try (Pin soPin = new Pin(SecretSource.read(soPinFile, "SO PIN", "--so-pin-file"));
+                    Pin newPin = new Pin(SecretSource.readNew(newPinFile, prompt, "--new-pin-file"))) {
                 String where = token.describe(client());
-                return done(send(body, slot), done + " for " + where + ".");
-            } finally {
-                Arrays.fill(soPin, '\0');
-                Arrays.fill(newPin, '\0');
+                return report(
+                        client().call(endpoint, request.apply(soPin, newPin), slot), _ -> done + " for " + where + ".");
             }
         }
     }
@@ -70,7 +75,7 @@ public final class PinCommands {
 
         @Override
         public Integer call() throws CliException {
-            return set("New user PIN", "User PIN set");
+            return set(TokenApi.RESET_PIN, UserPinRequest::new, "New user PIN", "User PIN set");
         }
     }
 
@@ -84,7 +89,7 @@ public final class PinCommands {
 
         @Override
         public Integer call() throws CliException {
-            return set("New SO PIN", "SO PIN changed");
+            return set(TokenApi.CHANGE_SO_PIN, SoPinRequest::new, "New SO PIN", "SO PIN changed");
         }
     }
 
@@ -105,10 +110,8 @@ public final class PinCommands {
         @Override
         public Integer call() throws CliException {
             AdminClient client = client();
-            try (RequestBody body = new RequestBody().put("minPinLength", minLength)) {
-                JsonNode changed = client.send(AdminOperation.PIN_SET_POLICY, body, token.slot(client));
-                return done(changed, changed.path("words").asText());
-            }
+            var request = new PinPolicyRequest(minLength);
+            return report(client.call(TokenApi.SET_PIN_POLICY, request, token.slot(client)), TokenChanged::words);
         }
     }
 
@@ -128,16 +131,11 @@ public final class PinCommands {
             super(operation);
         }
 
-        void addPins(RequestBody body) throws CliException {}
+        abstract Response<UnattendedApi.Changed> change(String name, int slot) throws CliException;
 
         @Override
         public final Integer call() throws CliException {
-            int slot = token.slot(client());
-            try (RequestBody body = new RequestBody().put("application", application)) {
-                addPins(body);
-                JsonNode changed = send(body, slot);
-                return done(changed, changed.path("words").asText());
-            }
+            return report(change(application, token.slot(client())), UnattendedApi.Changed::words);
         }
     }
 
@@ -159,9 +157,13 @@ public final class PinCommands {
         }
 
         @Override
-        void addPins(RequestBody body) throws CliException {
-            body.take("userPin", SecretSource.read(userPinFile, "User PIN", "--user-pin-file"));
-            body.take("newPin", SecretSource.readNew(newPinFile, "New PIN of the application", "--new-pin-file"));
+        Response<UnattendedApi.Changed> change(String name, int slot) throws CliException {
+            try (Pin userPin = new Pin(SecretSource.read(userPinFile, "User PIN", "--user-pin-file"));
+                    Pin newPin =
+                            new Pin(SecretSource.readNew(newPinFile, "New PIN of the application", "--new-pin-file"))) {
+                return client().call(
+                                UnattendedApi.SET_PIN, new UnattendedApi.NewPinRequest(name, userPin, newPin), slot);
+            }
         }
     }
 
@@ -172,6 +174,11 @@ public final class PinCommands {
         Revoke() {
             super(AdminOperation.PIN_REVOKE);
         }
+
+        @Override
+        Response<UnattendedApi.Changed> change(String name, int slot) throws CliException {
+            return client().call(UnattendedApi.REVOKE_PIN, new UnattendedApi.ApplicationRequest(name), slot);
+        }
     }
 
     @Command(
@@ -180,6 +187,11 @@ public final class PinCommands {
     static final class Remove extends OfApplication {
         Remove() {
             super(AdminOperation.PIN_REMOVE);
+        }
+
+        @Override
+        Response<UnattendedApi.Changed> change(String name, int slot) throws CliException {
+            return client().call(UnattendedApi.REMOVE_PIN, new UnattendedApi.ApplicationRequest(name), slot);
         }
     }
 }

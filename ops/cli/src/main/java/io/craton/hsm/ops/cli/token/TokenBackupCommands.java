@@ -7,6 +7,10 @@ import io.craton.hsm.core.shares.Share;
 import io.craton.hsm.core.shares.ShareSet;
 import io.craton.hsm.formats.file.FileDigest;
 import io.craton.hsm.formats.file.PrivateFile;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.token.SlotView;
+import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.FileErrors;
@@ -189,7 +193,10 @@ final class TokenBackupCommands {
             try (RequestBody body = new RequestBody()) {
                 String digest = FileDigest.sha256(file);
                 addSecret(body.put("digest", digest));
-                pins.addTo(body);
+                try (Pin soPin = pins.soPin();
+                        Pin userPin = pins.userPin()) {
+                    body.take("soPin", soPin.copy()).take("userPin", userPin.copy());
+                }
                 if (label != null) {
                     body.put("label", label);
                 }
@@ -203,11 +210,9 @@ final class TokenBackupCommands {
         }
 
         private static int firstEmptySlot(AdminClient client) throws CliException {
-            return client.call(AdminOperation.TOKEN_LIST)
-                    .path("slots")
-                    .valueStream()
-                    .filter(it -> !it.at("/token/initialized").asBoolean(true))
-                    .map(it -> it.path("slot").asInt())
+            return client.call(TokenApi.LIST, new Nothing()).value().slots().stream()
+                    .filter(it -> it.answers() && !it.hasToken())
+                    .map(SlotView::slot)
                     .findFirst()
                     .orElseThrow(() -> new CliException(
                             ExitCode.FAILED, "no slot is empty; restore the token in another cluster"));

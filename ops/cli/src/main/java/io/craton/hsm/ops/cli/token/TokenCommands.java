@@ -1,17 +1,24 @@
 package io.craton.hsm.ops.cli.token;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.token.SlotView;
+import io.craton.hsm.ops.api.token.TokenApi;
+import io.craton.hsm.ops.api.token.TokenApi.BlankRequest;
+import io.craton.hsm.ops.api.token.TokenApi.ForceInitRequest;
+import io.craton.hsm.ops.api.token.TokenApi.RenameRequest;
+import io.craton.hsm.ops.api.token.TokenApi.TokenChanged;
+import io.craton.hsm.ops.api.token.TokenApi.UnlockRequest;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
-import io.craton.hsm.ops.cli.client.RequestBody;
 import io.craton.hsm.ops.cli.command.AdminCommand;
-import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.OperationCommand;
 import io.craton.hsm.ops.cli.command.SecretSource;
 import io.craton.hsm.ops.cli.command.TokenOption;
 import io.craton.hsm.ops.program.ExitCode;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -48,9 +55,12 @@ public final class TokenCommands {
                 description = "Read the new user PIN" + SecretSource.HELP)
         private @Nullable String userPinFile;
 
-        void addTo(RequestBody body) throws CliException {
-            body.take("soPin", SecretSource.readNew(soPinFile, "New SO PIN", "--so-pin-file"));
-            body.take("userPin", SecretSource.readNew(userPinFile, "New user PIN", "--user-pin-file"));
+        Pin soPin() throws CliException {
+            return new Pin(SecretSource.readNew(soPinFile, "New SO PIN", "--so-pin-file"));
+        }
+
+        Pin userPin() throws CliException {
+            return new Pin(SecretSource.readNew(userPinFile, "New user PIN", "--user-pin-file"));
         }
     }
 
@@ -62,9 +72,7 @@ public final class TokenCommands {
 
         @Override
         public Integer call() throws CliException {
-            JsonNode slots = request();
-            print(slots, () -> TokenText.table(slots));
-            return ExitCode.OK;
+            return show(client().call(TokenApi.LIST, new Nothing()), TokenText::table);
         }
     }
 
@@ -85,12 +93,17 @@ public final class TokenCommands {
             return token.describe(client);
         }
 
-        static JsonNode existing(AdminClient client, int slot) throws CliException {
-            JsonNode found = client.call(AdminOperation.TOKEN_SHOW, slot);
-            if (!found.at("/token/initialized").asBoolean()) {
+        static SlotView existing(AdminClient client, int slot) throws CliException {
+            SlotView found = client.call(TokenApi.SHOW, new Nothing(), slot).value();
+            if (!found.hasToken()) {
                 throw new CliException(ExitCode.FAILED, "slot " + slot + " has no token");
             }
             return found;
+        }
+
+        static String serialOf(SlotView existing) {
+            return Objects.requireNonNull(
+                    Objects.requireNonNull(existing.token()).serial());
         }
     }
 
@@ -104,9 +117,7 @@ public final class TokenCommands {
     static final class Show extends OfToken {
         @Override
         int call(AdminClient client, int slot) throws CliException {
-            JsonNode found = client.call(AdminOperation.TOKEN_SHOW, slot);
-            print(found, () -> TokenText.details(found));
-            return ExitCode.OK;
+            return show(client.call(TokenApi.SHOW, new Nothing(), slot), TokenText::details);
         }
     }
 
@@ -123,10 +134,7 @@ public final class TokenCommands {
 
         @Override
         int call(AdminClient client, int slot) throws CliException {
-            try (RequestBody body = new RequestBody().put("label", label)) {
-                JsonNode renamed = client.send(AdminOperation.TOKEN_RENAME, body, slot);
-                return done(renamed, renamed.path("words").asText());
-            }
+            return report(client.call(TokenApi.RENAME, new RenameRequest(label), slot), TokenChanged::words);
         }
     }
 
@@ -147,14 +155,13 @@ public final class TokenCommands {
 
         @Override
         int call(AdminClient client, int slot) throws CliException {
-            JsonNode found = existing(client, slot);
+            SlotView found = existing(client, slot);
             confirmation.require(
                     () -> TokenText.holds(found) + " This destroys all its objects and replaces both PINs.");
-            try (RequestBody body =
-                    new RequestBody().put("serial", found.at("/token/serial").asText())) {
-                pins.addTo(body);
-                JsonNode changed = client.send(AdminOperation.TOKEN_FORCE_INIT, body, slot);
-                return done(changed, changed.path("words").asText());
+            try (Pin soPin = pins.soPin();
+                    Pin userPin = pins.userPin()) {
+                var request = new ForceInitRequest(serialOf(found), soPin, userPin);
+                return report(client.call(TokenApi.FORCE_INIT, request, slot), TokenChanged::words);
             }
         }
     }
@@ -174,11 +181,9 @@ public final class TokenCommands {
         @Override
         int call(AdminClient client, int slot) throws CliException {
             String where = describe(client);
-            try (RequestBody body = new RequestBody().put("pin", pin)) {
-                return done(
-                        client.send(AdminOperation.PIN_UNLOCK, body, slot),
-                        "The " + pin + " PIN of " + where + " is unlocked.");
-            }
+            return report(
+                    client.call(TokenApi.UNLOCK_PIN, new UnlockRequest(pin), slot),
+                    _ -> "The " + pin + " PIN of " + where + " is unlocked.");
         }
     }
 
@@ -204,18 +209,16 @@ public final class TokenCommands {
         int call(AdminClient client, int slot) throws CliException {
             String confirmed = serial;
             if (confirmed == null) {
-                JsonNode found = existing(client, slot);
-                JsonNode grants = found.at("/token/grants/named");
+                SlotView found = existing(client, slot);
+                var grants = Objects.requireNonNull(found.token()).grants().named();
                 confirmation.require(() -> TokenText.holds(found) + " This deletes it permanently"
-                        + (grants.isEmpty() ? "." : ", and removes the grants of " + ClusterText.joined(grants) + "."));
-                confirmed = found.at("/token/serial").asText();
+                        + (grants.isEmpty() ? "." : ", and removes the grants of " + String.join(" ", grants) + "."));
+                confirmed = serialOf(found);
             }
             String where = describe(client);
-            try (RequestBody body = new RequestBody().put("serial", confirmed)) {
-                return done(
-                        client.send(AdminOperation.TOKEN_DESTROY, body, slot),
-                        "Deleted " + where + " and the grants for its slot.");
-            }
+            return report(
+                    client.call(TokenApi.DESTROY, new BlankRequest(confirmed), slot),
+                    _ -> "Deleted " + where + " and the grants for its slot.");
         }
     }
 }

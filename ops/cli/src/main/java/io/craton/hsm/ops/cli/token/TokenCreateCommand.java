@@ -1,19 +1,25 @@
 package io.craton.hsm.ops.cli.token;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.craton.hsm.core.Wording;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.token.SlotView;
+import io.craton.hsm.ops.api.token.TokenApi;
+import io.craton.hsm.ops.api.token.TokenApi.CreateRequest;
+import io.craton.hsm.ops.api.token.TokenApi.InitRequest;
+import io.craton.hsm.ops.api.token.TokenApi.TokenChanged;
+import io.craton.hsm.ops.api.token.TokenApi.UserPinRequest;
+import io.craton.hsm.ops.api.token.UnattendedApi;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.PlainText;
-import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.SecretSource;
 import io.craton.hsm.ops.cli.command.TokenOption;
 import io.craton.hsm.ops.program.ExitCode;
-import java.util.Arrays;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -74,35 +80,24 @@ final class TokenCreateCommand extends AdminCommand {
         }
         AdminClient client = client();
         OptionalInt replaced = replace ? confirmedSlot(client) : OptionalInt.empty();
-        char[] soPin = replaced.isPresent()
-                ? SecretSource.read(soPinFile, "SO PIN", "--so-pin-file")
-                : SecretSource.readNew(soPinFile, "New SO PIN", "--so-pin-file");
-        char[] userPin = {};
-        try {
-            userPin = SecretSource.readNew(userPinFile, "New user PIN", "--user-pin-file");
+        try (Pin soPin = new Pin(
+                        replaced.isPresent()
+                                ? SecretSource.read(soPinFile, "SO PIN", "--so-pin-file")
+                                : SecretSource.readNew(soPinFile, "New SO PIN", "--so-pin-file"));
+                Pin userPin = new Pin(SecretSource.readNew(userPinFile, "New user PIN", "--user-pin-file"))) {
             progress("Creating the token...");
-            JsonNode created = replaced.isPresent()
+            Response<TokenChanged> created = replaced.isPresent()
                     ? replace(client, replaced.getAsInt(), soPin, userPin)
-                    : create(client, soPin, userPin);
-            String words = created.path("words").asText();
+                    : client.call(TokenApi.CREATE, new CreateRequest(label, soPin, userPin, slot, minPinLength));
+            String words = created.value().words();
             if (unattended) {
-                try (RequestBody body =
-                        new RequestBody().put("unattended", true).secret("userPin", userPin)) {
-                    words += " "
-                            + finish(
-                                            client,
-                                            AdminOperation.TOKEN_SET_UNATTENDED,
-                                            body,
-                                            created.path("slot").asInt(),
-                                            "token unattended on")
-                                    .path("words")
-                                    .asText();
-                }
+                var request = new UnattendedApi.ModeRequest(true, userPin);
+                int at = created.value().slot();
+                words += " "
+                        + finish(client, UnattendedApi.SET_MODE, request, at, "token unattended on")
+                                .words();
             }
-            return done(created, words);
-        } finally {
-            Arrays.fill(soPin, '\0');
-            Arrays.fill(userPin, '\0');
+            return done(created.document(), words);
         }
     }
 
@@ -112,11 +107,9 @@ final class TokenCreateCommand extends AdminCommand {
             throw new CliException(
                     ExitCode.USAGE, "--replace keeps the minimum PIN length; change it with 'pin policy'");
         }
-        int chosen = slot != null
-                ? slot
-                : TokenOption.slotOf(client.call(AdminOperation.TOKEN_LIST), former != null ? former : label);
-        JsonNode found = client.call(AdminOperation.TOKEN_SHOW, chosen);
-        if (!found.at("/token/initialized").asBoolean()) {
+        int chosen = slot != null ? slot : TokenOption.slotOf(client, former != null ? former : label);
+        SlotView found = client.call(TokenApi.SHOW, new Nothing(), chosen).value();
+        if (!found.hasToken()) {
             return OptionalInt.empty();
         }
         confirmation.require(
@@ -124,42 +117,22 @@ final class TokenCreateCommand extends AdminCommand {
         return OptionalInt.of(chosen);
     }
 
-    private JsonNode create(AdminClient client, char[] soPin, char[] userPin) throws CliException {
-        try (RequestBody body = new RequestBody().put("label", label)) {
-            if (slot != null) {
-                body.put("slot", slot);
-            }
-            if (minPinLength != null) {
-                body.put("minPinLength", minPinLength);
-            }
-            return client.send(
-                    AdminOperation.TOKEN_CREATE, body.secret("soPin", soPin).secret("userPin", userPin));
-        }
-    }
-
-    /** Returns the same fields as {@link #create}. */
-    private JsonNode replace(AdminClient client, int replaced, char[] soPin, char[] userPin) throws CliException {
-        try (RequestBody body = new RequestBody().put("label", label).secret("soPin", soPin)) {
-            var _ = client.send(AdminOperation.TOKEN_INIT, body, replaced);
-        }
-        try (RequestBody body = new RequestBody().secret("soPin", soPin).secret("newPin", userPin)) {
-            var _ = finish(client, AdminOperation.PIN_RESET, body, replaced, "pin reset");
-        }
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("slot", replaced)
-                .put("label", label)
-                .put(
-                        "words",
-                        "Token \"" + PlainText.of(label) + "\" has replaced the token in slot " + replaced
-                                + ". The grants stay.");
+    private Response<TokenChanged> replace(AdminClient client, int replaced, Pin soPin, Pin userPin)
+            throws CliException {
+        var _ = client.call(TokenApi.INIT, new InitRequest(label, soPin), replaced);
+        var _ = finish(client, TokenApi.RESET_PIN, new UserPinRequest(soPin, userPin), replaced, "pin reset");
+        return Response.of(new TokenChanged(
+                replaced,
+                label,
+                "Token \"" + PlainText.of(label) + "\" has replaced the token in slot " + replaced
+                        + ". The grants stay."));
     }
 
     /** A step after the token exists. It can need an approval of its own, and this command must then not be repeated. */
-    private JsonNode finish(AdminClient client, AdminOperation operation, RequestBody body, int created, String command)
-            throws CliException {
+    private <Q extends Record, R extends Record> R finish(
+            AdminClient client, Endpoint<Q, R> endpoint, Q request, int created, String command) throws CliException {
         try {
-            return client.send(operation, body, created);
+            return client.call(endpoint, request, created).value();
         } catch (CliException e) {
             note("Token " + Wording.quote(label) + " exists. Do not repeat this command; finish with 'craton-admin "
                     + command + " --slot " + created + "'.");

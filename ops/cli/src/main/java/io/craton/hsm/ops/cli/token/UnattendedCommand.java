@@ -1,10 +1,11 @@
 package io.craton.hsm.ops.cli.token;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.token.TokenApi;
+import io.craton.hsm.ops.api.token.UnattendedApi;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
-import io.craton.hsm.ops.cli.client.RequestBody;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.SecretSource;
@@ -46,14 +47,15 @@ final class UnattendedCommand extends AdminCommand {
         }
         AdminClient client = client();
         int slot = token.slot(client);
-        confirmation.require(() -> TokenText.holds(client.call(AdminOperation.TOKEN_SHOW, slot))
-                + (isOn
-                        ? " From now on, the cluster key with a disk or a backup opens its keys without a PIN."
-                        : " This removes the PINs of all applications, also revoked ones, and ends their logins."));
-        try (RequestBody body = new RequestBody().put("unattended", isOn)) {
-            body.take("userPin", SecretSource.read(userPinFile, "User PIN", "--user-pin-file"));
-            JsonNode changed = client.send(AdminOperation.TOKEN_SET_UNATTENDED, body, slot);
-            return done(changed, changed.path("words").asText());
+        confirmation.require(
+                () -> TokenText.holds(
+                                client.call(TokenApi.SHOW, new Nothing(), slot).value())
+                        + (isOn
+                                ? " From now on, the cluster key with a disk or a backup opens its keys without a PIN."
+                                : " This removes the PINs of all applications, also revoked ones, and ends their logins."));
+        try (Pin userPin = new Pin(SecretSource.read(userPinFile, "User PIN", "--user-pin-file"))) {
+            var request = new UnattendedApi.ModeRequest(isOn, userPin);
+            return report(client.call(UnattendedApi.SET_MODE, request, slot), UnattendedApi.Changed::words);
         }
     }
 }

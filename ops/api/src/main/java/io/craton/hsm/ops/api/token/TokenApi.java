@@ -1,0 +1,76 @@
+package io.craton.hsm.ops.api.token;
+
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Done;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.ResultOnRecord;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The operations on tokens and their PINs. All but {@link #LIST} and {@link #CREATE} have the path variable {@code slot}. */
+public final class TokenApi {
+    public static final Endpoint<Nothing, Slots> LIST =
+            new Endpoint<>(AdminOperation.TOKEN_LIST, Nothing.class, Slots.class);
+    public static final Endpoint<Nothing, SlotView> SHOW =
+            new Endpoint<>(AdminOperation.TOKEN_SHOW, Nothing.class, SlotView.class);
+    public static final Endpoint<CreateRequest, TokenChanged> CREATE =
+            new Endpoint<>(AdminOperation.TOKEN_CREATE, CreateRequest.class, TokenChanged.class);
+    public static final Endpoint<InitRequest, Done> INIT =
+            new Endpoint<>(AdminOperation.TOKEN_INIT, InitRequest.class, Done.class);
+    public static final Endpoint<ForceInitRequest, TokenChanged> FORCE_INIT =
+            new Endpoint<>(AdminOperation.TOKEN_FORCE_INIT, ForceInitRequest.class, TokenChanged.class);
+    public static final Endpoint<RenameRequest, TokenChanged> RENAME =
+            new Endpoint<>(AdminOperation.TOKEN_RENAME, RenameRequest.class, TokenChanged.class);
+    public static final Endpoint<BlankRequest, Done> DESTROY =
+            new Endpoint<>(AdminOperation.TOKEN_DESTROY, BlankRequest.class, Done.class);
+    public static final Endpoint<UserPinRequest, Done> RESET_PIN =
+            new Endpoint<>(AdminOperation.PIN_RESET, UserPinRequest.class, Done.class);
+    public static final Endpoint<SoPinRequest, Done> CHANGE_SO_PIN =
+            new Endpoint<>(AdminOperation.PIN_CHANGE_SO, SoPinRequest.class, Done.class);
+    public static final Endpoint<PinPolicyRequest, TokenChanged> SET_PIN_POLICY =
+            new Endpoint<>(AdminOperation.PIN_SET_POLICY, PinPolicyRequest.class, TokenChanged.class);
+    public static final Endpoint<UnlockRequest, Done> UNLOCK_PIN =
+            new Endpoint<>(AdminOperation.PIN_UNLOCK, UnlockRequest.class, Done.class);
+
+    public record Slots(List<SlotView> slots) {}
+
+    public record InitRequest(String label, Pin soPin) implements OnRecord {}
+
+    public record UserPinRequest(Pin soPin, Pin newPin) {}
+
+    /** @param soPin the current one */
+    public record SoPinRequest(Pin soPin, Pin newPin) {}
+
+    /**
+     * @param slot by default the first empty one
+     * @param minPinLength in bytes; applies to these PINs too
+     */
+    public record CreateRequest(
+            String label,
+            Pin soPin,
+            Pin userPin,
+            @Nullable Integer slot,
+            @Nullable Integer minPinLength) implements OnRecord {}
+
+    /** @param serial the token's serial number, as a confirmation */
+    public record ForceInitRequest(String serial, Pin soPin, Pin userPin) implements OnRecord {}
+
+    public record RenameRequest(String label) implements OnRecord {}
+
+    /** @param minPinLength in bytes */
+    public record PinPolicyRequest(Integer minPinLength) implements OnRecord {}
+
+    /** @param words the result, for people */
+    public record TokenChanged(int slot, String label, String words) implements ResultOnRecord {}
+
+    /** @param pin {@code user} or {@code security-officer} */
+    public record UnlockRequest(String pin) implements OnRecord {}
+
+    /** @param serial the token's serial number, as a confirmation */
+    public record BlankRequest(String serial) implements OnRecord {}
+
+    private TokenApi() {}
+}
