@@ -70,9 +70,13 @@ public final class SlotResource {
 
     /** The refusal of a new PIN that is too short or too long. */
     public static Refusal wrongLength(int minPinBytes) {
+        return wrongLength("A new PIN", minPinBytes);
+    }
+
+    static Refusal wrongLength(String pin, int minPinBytes) {
         return Refusal.of(
                 Fault.PIN_LEN_RANGE,
-                "A new PIN must have " + minPinBytes + " to " + TokenLimits.MAX_PIN_BYTES + " bytes.");
+                pin + " must have " + minPinBytes + " to " + TokenLimits.MAX_PIN_BYTES + " bytes.");
     }
 
     private Refusal refused(Fault fault, String detail, SlotId slot, ApiCall<?> call) {

@@ -25,6 +25,7 @@ import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.ServingNode;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
@@ -172,14 +173,22 @@ public final class TokenResource {
     }
 
     private void initialise(TokenWords slot, ApiCall<?> call, String label, int minPinBytes, Pin soPin, Pin userPin) {
+        int minimum = Math.max(minPinBytes, slot.token().minPinLength());
+        String wrong = fits(soPin, minimum) ? "The user PIN" : fits(userPin, minimum) ? "The SO PIN" : "Both PINs";
         slots.expectNewToken(slot.id(), call, slot.serial(), label);
         HsmService hsm = ServingNode.hsm(node);
         try (NewToken token = new NewToken(
                 slot.serial(), label, minPinBytes, soPin.into(hsm.secrets()), userPin.into(hsm.secrets()))) {
             require(
                     tokens().create(slot.id(), token, RecoveryResource.request(node, call), call.deadlineNanos()),
-                    Math.max(minPinBytes, slot.token().minPinLength()));
+                    wrong, minimum);
         }
+    }
+
+    private static boolean fits(Pin pin, int minBytes) {
+        byte[] bytes = pin.utf8();
+        Arrays.fill(bytes, (byte) 0);
+        return bytes.length >= minBytes && bytes.length <= TokenLimits.MAX_PIN_BYTES;
     }
 
     private TokenChanged rename(TokenWords token, ApiCall<RenameRequest> call) {
@@ -201,17 +210,17 @@ public final class TokenResource {
     private void configure(TokenWords token, ApiCall<?> call, String label, int minPinBytes) {
         RequestId by = RecoveryResource.request(node, call);
         var command = new TokenCommand.ConfigureToken(token.serial(), label, minPinBytes, by);
-        require(tokens().configure(token.id(), command, call.deadlineNanos()), minPinBytes);
+        require(tokens().configure(token.id(), command, call.deadlineNanos()), "A new PIN", minPinBytes);
     }
 
     private TokenManager tokens() {
         return ServingNode.admin(node).tokenManager();
     }
 
-    private static void require(Outcome<Outcome.Unit> outcome, int minPinBytes) {
+    private static void require(Outcome<Outcome.Unit> outcome, String pin, int minPinBytes) {
         if (outcome instanceof Outcome.Refused<Outcome.Unit>(Fault fault)) {
             throw fault == Fault.PIN_LEN_RANGE
-                    ? SlotResource.wrongLength(minPinBytes)
+                    ? SlotResource.wrongLength(pin, minPinBytes)
                     : RecoveryResource.refused(fault);
         }
     }

@@ -125,7 +125,8 @@ class TokenManagementTest {
 
     @Test
     void enforcesTheMinimumPinLengthOnEveryPath() {
-        assertThat(reason(create("web", 11))).isEqualTo("A new PIN must have 11 to 255 bytes.");
+        assertThat(reason(create("web", 11))).isEqualTo("The user PIN must have 11 to 255 bytes.");
+        assertThat(reason(create("web", 12))).startsWith("Both PINs must have 12");
         assertRefused(policy(5), 400, null);
         assertRefused(policy(65), 400, null);
         value(policy(64), TokenChanged.class);

@@ -180,10 +180,12 @@ public final class TokenCommands {
 
         @Override
         int call(AdminClient client, int slot) throws CliException {
+            SlotView.Token token = client.call(TokenApi.SHOW, new Nothing(), slot).value().token();
+            String revoked = token != null && pin.equals("user") ? TokenText.stillRevoked(token.applicationPins()) : "";
             String where = describe(client);
             return report(
                     client.call(TokenApi.UNLOCK_PIN, new UnlockRequest(pin), slot),
-                    _ -> "The " + pin + " PIN of " + where + " is unlocked.");
+                    _ -> "The " + pin + " PIN of " + where + " is unlocked." + revoked);
         }
     }
 

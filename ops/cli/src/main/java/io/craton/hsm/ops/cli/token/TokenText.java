@@ -3,6 +3,7 @@ package io.craton.hsm.ops.cli.token;
 import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.api.token.TokenApi.Slots;
 import io.craton.hsm.ops.cli.command.TextTable;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
@@ -102,5 +103,14 @@ final class TokenText {
     static String holds(SlotView slot) {
         return "Token \"" + slot.label() + "\" (slot " + slot.slot() + ") has "
                 + Objects.requireNonNull(slot.token()).contentsInWords() + ".";
+    }
+
+    /** What unlocking does not cure, in sentences after a space; empty if no PIN is revoked. */
+    static String stillRevoked(List<SlotView.ApplicationPin> pins) {
+        List<String> names = pins.stream().filter(SlotView.ApplicationPin::revoked).map(SlotView.ApplicationPin::application).toList();
+        return names.isEmpty()
+                ? ""
+                : " These applications still get CKR_PIN_LOCKED, because their PINs are revoked: "
+                        + String.join(", ", names) + ". Give them new ones with 'craton-admin pin set'.";
     }
 }
