@@ -59,14 +59,14 @@ public record Grant(SlotSet slots, List<KeyCondition> keys, Set<Right> rights) {
     /**
      * For example {@code Use keys with label "web" in token "payments" (slot 0)}.
      *
-     * @param tokens names the token in a slot; it is asked for the {@link #namedSlots} only
+     * @param tokens names the token in a slot; it is asked only for the first few
      */
     public String describe(IntFunction<String> tokens) {
         return GrantText.describe(this, tokens);
     }
 
     /** The slots whose tokens the description names. Further slots are only listed, which bounds its length. */
-    public List<Integer> namedSlots() {
+    List<Integer> namedSlots() {
         return slots.isAll()
                 ? List.of()
                 : slots.numbers().stream().limit(MAX_NAMED_TOKENS).toList();

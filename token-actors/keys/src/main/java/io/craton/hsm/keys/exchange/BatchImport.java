@@ -82,14 +82,14 @@ public final class BatchImport implements AutoCloseable {
      * @throws Refusal if the token or the session fails
      */
     public List<Result> run(List<byte[]> batch, boolean isDryRun) {
-        batch.forEach(text -> results.add(examine(text)));
+        batch.forEach(text -> results.add(examine(text, isDryRun)));
         for (int from = 0; !isDryRun && from < missing.size(); from += NewObjects.MAX_PER_CHANGE) {
             create(missing.subList(from, Math.min(missing.size(), from + NewObjects.MAX_PER_CHANGE)));
         }
         return List.copyOf(results);
     }
 
-    private Result examine(byte[] text) {
+    private Result examine(byte[] text, boolean isDryRun) {
         Template template;
         Attributes expected;
         try {
@@ -101,6 +101,12 @@ public final class BatchImport implements AutoCloseable {
             expected = objects.check(template);
         } catch (Refusal refusal) {
             return refused(NewObjects.reason(refusal).orElseThrow(() -> refusal));
+        }
+        if (isDryRun && expected.objectClass().equals(Optional.of(ObjectClass.DATA))) {
+            // A dry run needs no approval, so it must not confirm a guess of a secret.
+            return claim(token.find(only(expected, NAME, List.of())))
+                    .map(named -> new Result(Fate.PRESENT, Optional.of(named), "a dry run does not compare the values", ""))
+                    .orElseGet(() -> new Result(Fate.IMPORTABLE, Optional.empty(), "", ""));
         }
         List<ObjectHandle> same = token.find(only(expected, NAME, content(expected)));
         Optional<ObjectHandle> known = claim(same).or(() -> claim(renamed(expected)));

@@ -30,11 +30,15 @@ record GrantedTokens(Map<Integer, TokenView> bySlot) {
 
     static GrantedTokens read(NodeAccess node, List<Grant> grants, long deadlineNanos) {
         return new GrantedTokens(grants.stream()
-                .flatMap(grant -> grant.namedSlots().stream())
+                .flatMap(grant -> listedSlots(grant).stream())
                 .distinct()
                 .gather(Gatherers.mapConcurrent(SlotId.MAX_SLOTS, slot -> view(node, new SlotId(slot), deadlineNanos)))
                 .flatMap(Optional::stream)
                 .collect(Collectors.toMap(token -> token.slot().value(), token -> token)));
+    }
+
+    static List<Integer> listedSlots(Grant grant) {
+        return grant.slots().isAll() ? List.of() : grant.slots().numbers();
     }
 
     private static Optional<TokenView> view(NodeAccess node, SlotId slot, long deadlineNanos) {
@@ -57,7 +61,7 @@ record GrantedTokens(Map<Integer, TokenView> bySlot) {
 
     /** The serial numbers of the tokens that a grant names; empty unless all of them have answered. */
     Optional<List<String>> serials(Grant grant) {
-        return Optional.of(grant.namedSlots())
+        return Optional.of(listedSlots(grant))
                 .filter(bySlot.keySet()::containsAll)
                 .map(slots ->
                         slots.stream().map(bySlot::get).map(TokenView::serial).toList());

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.route.application;
 
 import static io.craton.hsm.core.Wording.quote;
 
+import io.craton.hsm.ops.route.ServingNode;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.application.ApplicationCommand;
@@ -38,8 +39,14 @@ final class RegistryWords {
                         .basedOn(find(registry, name).policy().grants().stream()
                                 .map(Grant::text)
                                 .toList());
-            case ApplicationCommand.AddGrant(String name, Grant grant) ->
-                grant(registry, name, grant, GrantedTokens.read(node, List.of(grant), deadlineNanos));
+            case ApplicationCommand.AddGrant(String name, Grant grant) -> {
+                for (int slot : GrantedTokens.listedSlots(grant)) {
+                    if (slot >= ServingNode.hsm(node).slots()) {
+                        throw Refusal.conflict("There is no slot " + slot + ".");
+                    }
+                }
+                yield grant(registry, name, grant, GrantedTokens.read(node, List.of(grant), deadlineNanos));
+            }
             // Taking access away must not depend on the token's answer.
             case ApplicationCommand.RemoveGrant(String name, Grant grant) ->
                 about(

@@ -202,6 +202,8 @@ class RegistryResourceTest {
         ChangeSummary removal = summary(remove);
         assertThat(removal.words()).endsWith(" and the token in slot 1");
         assertThatThrownBy(() -> summary(add)).hasMessageContaining("does not answer");
+        assertThatThrownBy(() -> summary(new ApplicationCommand.AddGrant("named", Grant.parse("slot=63 keys=all"))))
+                .hasMessage("There is no slot 63.");
 
         fixture.admin.allSlotsAnswer = true;
         ChangeSummary ofEmptySlot = summary(add);
