@@ -114,7 +114,8 @@ EOF
 # contain the tree.
 describe_contents() {
     local components own_artifacts
-    own_artifacts=$(sed -n 's|.*<module>\(.*\)</module>.*|\1|p' "$repo/pom.xml" | tr / -)
+    own_artifacts=$(cd "$repo" && sed -n 's|.*<module>\(.*\)</module>.*|\1/pom.xml|p' pom.xml |
+        xargs sed -n 's|^  <artifactId>\(.*\)</artifactId>$|\1|p')
     components=$(list_components "$1")
     mkdir -p "$2"
     print_notices "$components" >"$2/THIRD-PARTY-NOTICES"

@@ -105,7 +105,8 @@ public final class BatchImport implements AutoCloseable {
         if (isDryRun && expected.objectClass().equals(Optional.of(ObjectClass.DATA))) {
             // A dry run needs no approval, so it must not confirm a guess of a secret.
             return claim(token.find(only(expected, NAME, List.of())))
-                    .map(named -> new Result(Fate.PRESENT, Optional.of(named), "a dry run does not compare the values", ""))
+                    .map(named ->
+                            new Result(Fate.PRESENT, Optional.of(named), "a dry run does not compare the values", ""))
                     .orElseGet(() -> new Result(Fate.IMPORTABLE, Optional.empty(), "", ""));
         }
         List<ObjectHandle> same = token.find(only(expected, NAME, content(expected)));

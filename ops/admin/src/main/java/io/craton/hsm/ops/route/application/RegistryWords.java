@@ -2,7 +2,6 @@ package io.craton.hsm.ops.route.application;
 
 import static io.craton.hsm.core.Wording.quote;
 
-import io.craton.hsm.ops.route.ServingNode;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.application.ApplicationCommand;
@@ -15,6 +14,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.ServingNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -90,7 +90,8 @@ final class KeyStateResource {
     /** The key once for each version that the request changes. If none can change, the token says why. */
     private static List<Key> covered(KeyCall<StateRequest> call, Key key, KeyState to) {
         List<Key> all = key.versions().stream()
-                .filter(it -> isForAll(call) && (it.state().mayBecome(to) || (it.state() == to && to != KeyState.ACTIVE)))
+                .filter(it ->
+                        isForAll(call) && (it.state().mayBecome(to) || (it.state() == to && to != KeyState.ACTIVE)))
                 .map(key::selecting)
                 .toList();
         return all.isEmpty() ? List.of(key) : all;

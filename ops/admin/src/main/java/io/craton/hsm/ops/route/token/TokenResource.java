@@ -181,7 +181,8 @@ public final class TokenResource {
                 slot.serial(), label, minPinBytes, soPin.into(hsm.secrets()), userPin.into(hsm.secrets()))) {
             require(
                     tokens().create(slot.id(), token, RecoveryResource.request(node, call), call.deadlineNanos()),
-                    wrong, minimum);
+                    wrong,
+                    minimum);
         }
     }
 

@@ -205,7 +205,10 @@ class MigrationTest {
         assertRestrictionsWereKept("dated-public");
         // Both sources yield the same keys.
         assertThat(rows(migrate(read(SoftHsmSource.open(old.tokens(), null)), true)))
-                .contains("present private-key rsa public-key", "present secret-key aes check-value", "present data note  a dry run does not compare the values");
+                .contains(
+                        "present private-key rsa public-key",
+                        "present secret-key aes check-value",
+                        "present data note  a dry run does not compare the values");
     }
 
     private void assertRestrictionsWereKept(String label) {

@@ -99,7 +99,7 @@ class KeyNamesTest {
                         .path("words")
                         .asText())
                 .isEqualTo(
-                        "The key \"web\" in token \"demo\" is suspended on all nodes. This does not cover its other active versions: \"web.v1\".");
+                        "The key \"web\" in token \"demo\" is suspended on all nodes. This does not cover its other active versions: 1. To include them, repeat this with --all-versions.");
     }
 
     @Test

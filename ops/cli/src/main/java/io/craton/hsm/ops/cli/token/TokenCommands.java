@@ -180,7 +180,8 @@ public final class TokenCommands {
 
         @Override
         int call(AdminClient client, int slot) throws CliException {
-            SlotView.Token token = client.call(TokenApi.SHOW, new Nothing(), slot).value().token();
+            SlotView.Token token =
+                    client.call(TokenApi.SHOW, new Nothing(), slot).value().token();
             String revoked = token != null && pin.equals("user") ? TokenText.stillRevoked(token.applicationPins()) : "";
             String where = describe(client);
             return report(

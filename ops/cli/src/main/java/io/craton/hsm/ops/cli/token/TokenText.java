@@ -107,7 +107,10 @@ final class TokenText {
 
     /** What unlocking does not cure, in sentences after a space; empty if no PIN is revoked. */
     static String stillRevoked(List<SlotView.ApplicationPin> pins) {
-        List<String> names = pins.stream().filter(SlotView.ApplicationPin::revoked).map(SlotView.ApplicationPin::application).toList();
+        List<String> names = pins.stream()
+                .filter(SlotView.ApplicationPin::revoked)
+                .map(SlotView.ApplicationPin::application)
+                .toList();
         return names.isEmpty()
                 ? ""
                 : " These applications still get CKR_PIN_LOCKED, because their PINs are revoked: "
