@@ -29,6 +29,7 @@ public final class TrainingServer implements AutoCloseable {
     private static final String STATUS = """
             {"name": "training", "answeredBy": "n1", "level": 1, "approvedOnly": false, "alerts": [],
              "failureTolerance": {"quorum": true, "nodes": 0, "words": "no further node may fail"},
+             "slots": [{"slot": 0, "answers": false}],
              "groups": [{"name": "meta", "leader": "n1", "term": 1, "committedIndex": 1,
                "members": [{"name": "n1", "role": "leader", "lagEntries": 0, "lastContactMillis": 0}]}],
              "nodes": [{"name": "n1", "answers": true, "version": "1", "level": 1, "uptimeSeconds": 1,

@@ -114,7 +114,7 @@ class AttestationIT {
     @Test
     void everyCommandOfThePageOnTransferWorks() throws IOException {
         assertThat(shell(DocumentedPage.blocks("docs/operate/key-transfer.md", "")))
-                .contains("Imported the key \"invoices\"", "Token \"standby\" has the key");
+                .contains("Imported the key \"invoices\"", "Token \"standby\" has a copy of the key");
     }
 
     private static void assertRejected(String authority, String options, String reason) {
