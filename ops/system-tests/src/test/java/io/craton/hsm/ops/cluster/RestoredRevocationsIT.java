@@ -42,7 +42,7 @@ class RestoredRevocationsIT {
                     cluster.craton("restore", "--config", DisasterIT.configuration(cluster, "n1"), backup.toString());
             cluster.craton("start", "n1");
 
-            assertThat(said).contains("key.compromise", "DestroyObject", "application.revoke", "role.revoke");
+            assertThat(said).contains("key.compromise", "DestroyKey", "application.revoke", "role.revoke");
             admin.doneWhenAvailable("key list" + token);
             assertThat(admin.done("key show leaked" + token)).containsIgnoringCase("compromised");
             assertThat(admin.done("key show destroyed" + token)).containsIgnoringCase("suspended");
