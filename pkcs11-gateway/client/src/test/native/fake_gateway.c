@@ -25,6 +25,7 @@
  *   sessions=N      allows N open sessions
  *   approved=1      reports approved mode
  *   absent=1        slot 0 reports that its token is not present
+ *   grows=1         the first list of slots lacks slot 1
  *   closes=TYPE     closes the connection on every request of this type
  *   holds=TYPE      answers requests of this type only once the file SOCKET.released exists
  *   receipts=N      answers DestroyObject with a receipt of N bytes, whose version is the object's handle
@@ -78,7 +79,8 @@ static FILE *notes;
 static atomic_uint requests;
 static unsigned silent, drop_at, retry, denies, inactive, forget, garble, new_identity, blank, minority, majority = ~0U, late, named, approved, absent, closes;
 static unsigned holds, receipts, uncommitted, restarts;
-static unsigned busy, cold;
+static unsigned busy, cold, grows;
+static atomic_uint slot_lists;
 static atomic_uint presences, handshakes;
 static unsigned parks, max_sessions;
 static atomic_uint open_sessions;
@@ -342,7 +344,8 @@ static struct ch_attribute_result value_of(uint64_t object, uint64_t type) {
 static CK_RV answer_slots(struct exchange *x) {
     struct ch_slot_entry entries[2] = {slot_entry(0), slot_entry(1)};
     if (x->type == CH_TYPE_SLOT_LIST) {
-        struct ch_slot_list_reply reply = {.slots = {.count = 2, .items = entries}};
+        uint32_t count = grows && atomic_fetch_add(&slot_lists, 1) == 0 ? 1 : 2;
+        struct ch_slot_list_reply reply = {.slots = {.count = count, .items = entries}};
         ch_put_slot_list_reply(&x->body, &reply);
         return CKR_OK;
     }
@@ -851,7 +854,7 @@ static void option(const char *text_of) {
         {"denies=", &denies}, {"inactive=", &inactive}, {"forget=", &forget}, {"garble=", &garble}, {"new-identity=", &new_identity},
         {"parks=", &parks}, {"sessions=", &max_sessions},
         {"blank=", &blank}, {"minority=", &minority}, {"majority=", &majority}, {"late=", &late}, {"named=", &named},
-        {"approved=", &approved}, {"absent=", &absent}, {"closes=", &closes},
+        {"approved=", &approved}, {"absent=", &absent}, {"grows=", &grows}, {"closes=", &closes},
         {"holds=", &holds}, {"receipts=", &receipts},
         {"uncommitted=", &uncommitted}, {"restarts=", &restarts}, {"busy=", &busy}, {"cold=", &cold},
     };

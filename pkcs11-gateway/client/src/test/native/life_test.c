@@ -109,6 +109,21 @@ static void hands_out_truthful_interfaces(void) {
     }
 }
 
+static void gives_the_slots_that_it_has_counted_although_a_token_was_added(void) {
+    start_node(0, "grows=1");
+    configure(1, NULL);
+    OK(initialize());
+    CK_SLOT_ID slots[2] = {7, 7};
+    CK_ULONG count = 0;
+    OK(p11->C_GetSlotList(CK_TRUE, NULL, &count));
+    OK(p11->C_GetSlotList(CK_TRUE, slots, &count));
+    CHECK(count == 1 && slots[0] == 0 && slots[1] == 7);
+    CHECK_RV(p11->C_GetSlotList(CK_TRUE, slots, &count), CKR_BUFFER_TOO_SMALL);
+    OK(p11->C_GetSlotList(CK_TRUE, slots, &count));
+    CHECK(count == 2 && slots[1] == 1);
+    OK(p11->C_Finalize(NULL));
+}
+
 static void lists_slots_tokens_and_mechanisms(void) {
     start_node(0, NULL);
     configure(1, NULL);
@@ -364,6 +379,7 @@ const struct test life_tests[] = {
     {"judges_the_arguments_of_initialize", judges_the_arguments_of_initialize},
     {"answers_not_initialized_from_every_function", answers_not_initialized_from_every_function},
     {"hands_out_truthful_interfaces", hands_out_truthful_interfaces},
+    {"gives_the_slots_that_it_has_counted_although_a_token_was_added", gives_the_slots_that_it_has_counted_although_a_token_was_added},
     {"lists_slots_tokens_and_mechanisms", lists_slots_tokens_and_mechanisms},
     {"leaves_out_half_a_character_at_the_end_of_a_label", leaves_out_half_a_character_at_the_end_of_a_label},
     {"refuses_null_pointers", refuses_null_pointers},

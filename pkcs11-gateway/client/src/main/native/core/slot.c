@@ -86,6 +86,24 @@ static CK_RV fetch_slots(struct ch_library *library) {
     return rv;
 }
 
+/*
+ * Programs ask for the length first, and few ask again if the list has grown by then. A buffer of exactly that length
+ * therefore gets the list that was counted (PKCS#11 3.2, section 5.5.1). The caller holds the lock.
+ */
+static CK_RV give_slots(struct ch_slots *slots, uint32_t found, CK_SLOT_ID *list, CK_ULONG *count) {
+    bool has_grown = list != NULL && slots->has_counted && *count == slots->counted_count && *count < found;
+    slots->has_counted = list == NULL || (*count < found && !has_grown);
+    if (slots->has_counted) {
+        memcpy(slots->counted, slots->known, found * sizeof *slots->known);
+        slots->counted_count = found;
+        *count = found;
+        return list == NULL ? CKR_OK : CKR_BUFFER_TOO_SMALL;
+    }
+    *count = has_grown ? slots->counted_count : found;
+    memcpy(list, has_grown ? slots->counted : slots->known, *count * sizeof *list);
+    return CKR_OK;
+}
+
 /* Without a gateway, returns the last known slots and treats their tokens as not present. */
 static CK_RV slot_list(struct ch_library *library, CK_BBOOL present, CK_SLOT_ID *list, CK_ULONG *count) {
     if (count == NULL) {
@@ -96,15 +114,7 @@ static CK_RV slot_list(struct ch_library *library, CK_BBOOL present, CK_SLOT_ID 
         return rv;
     }
     (void)pthread_mutex_lock(&library->slots.lock);
-    CK_ULONG found = rv == CKR_OK || present == CK_FALSE ? library->slots.known_count : 0;
-    CK_ULONG room = *count;
-    *count = found;
-    rv = CKR_OK;
-    if (list != NULL && room < found) {
-        rv = CKR_BUFFER_TOO_SMALL;
-    } else if (list != NULL) {
-        memcpy(list, library->slots.known, found * sizeof *list);
-    }
+    rv = give_slots(&library->slots, rv == CKR_OK || present == CK_FALSE ? library->slots.known_count : 0, list, count);
     (void)pthread_mutex_unlock(&library->slots.lock);
     return rv;
 }

@@ -29,6 +29,9 @@ struct ch_slots {
     struct ch_mechanism_table tables[CH_MAX_SLOTS];
     CK_SLOT_ID known[CH_MAX_SLOTS]; /* slots of the last list */
     uint32_t known_count;
+    CK_SLOT_ID counted[CH_MAX_SLOTS]; /* the list of which a caller has only been told the length */
+    uint32_t counted_count;
+    bool has_counted;
 };
 
 void ch_slots_init(struct ch_slots *slots);
