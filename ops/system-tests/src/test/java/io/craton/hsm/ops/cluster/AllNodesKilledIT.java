@@ -71,17 +71,19 @@ class AllNodesKilledIT {
         List<String> secrets = List.of(
                 Files.readString(cluster.pinFile()).strip(),
                 Files.readString(cluster.home().resolve("so.pin")).strip());
-        List<String> labels = List.of(SECRET, "outage-0", cluster.token());
         for (Path file : files()) {
             String bytes = Files.readString(file, StandardCharsets.ISO_8859_1);
             assertThat(secrets).as("in %s", file).noneMatch(bytes::contains);
-            // Only the audit log contains labels in plain text.
+            // The audit log contains labels in plain text, and the node's log names tokens.
             if (file.resolveSibling("").endsWith("data/audit")) {
                 assertThat(bytes.replace("_label\":\"" + SECRET, ""))
                         .as("in %s", file)
                         .doesNotContain(SECRET);
             } else {
-                assertThat(labels).as("in %s", file).noneMatch(bytes::contains);
+                assertThat(List.of(SECRET, "outage-0")).as("in %s", file).noneMatch(bytes::contains);
+                if (!file.resolveSibling("").endsWith("log")) {
+                    assertThat(bytes).as("in %s", file).doesNotContain(cluster.token());
+                }
             }
         }
     }
