@@ -7,6 +7,7 @@ import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.Anchor;
 import io.craton.hsm.core.audit.AuditEntry;
+import io.craton.hsm.core.audit.Checkpoint;
 import io.craton.hsm.core.audit.NoteKey;
 import io.craton.hsm.formats.query.CopiedLogs;
 import io.craton.hsm.formats.query.KeyQuery;
@@ -219,6 +220,36 @@ class VerifiedUsageTest {
                 .isEmpty();
         assertThat(new Verification(moreKeys, _ -> {}).check(List.of(directory)).findings())
                 .anyMatch(it -> it.toString().contains("signed by only"));
+    }
+
+    /** The first node of a cluster signs alone until the others have joined. */
+    @Test
+    void needsAMajorityOnlyForTheLatestCheckpoint() throws Exception {
+        List<String> lines =
+                Files.readAllLines(SegmentFiles.tree(cluster.directory("n1")).getFirst());
+        List<String> checkpoints =
+                lines.stream().filter(it -> it.startsWith("{\"checkpoint\"")).toList();
+        assertThat(checkpoints).hasSizeGreaterThan(1);
+
+        assertThat(findingsWithOneSigner(lines, checkpoints.getFirst())).isEmpty();
+        assertThat(findingsWithOneSigner(lines, checkpoints.getLast()))
+                .singleElement()
+                .asString()
+                .endsWith("signed by only 1 of 3 keys");
+    }
+
+    private List<?> findingsWithOneSigner(List<String> lines, String checkpoint) throws Exception {
+        Checkpoint.Signed all =
+                ((TreeLine.Head) TreeLine.parse(checkpoint.getBytes(StandardCharsets.UTF_8))).checkpoint();
+        byte[] alone = new TreeLine.Head(
+                        new Checkpoint.Signed(all.checkpoint(), all.signatures().subList(0, 1)))
+                .text();
+        Path file = Files.write(
+                cluster.directory("changed-tree"),
+                lines.stream()
+                        .map(it -> it.equals(checkpoint) ? new String(alone, StandardCharsets.UTF_8).strip() : it)
+                        .toList());
+        return new Verification(cluster.keys(), _ -> {}).check(List.of(file)).findings();
     }
 
     @Test

@@ -26,8 +26,11 @@ final class TreeCheck {
     /** Used in place of a node name in findings about the tree. */
     static final String TREE = "tree";
 
-    /** @param before the tree without the anchors of this file */
-    private record Copy(Path file, CompactRange before, long end) {
+    /**
+     * @param before the tree without the anchors of this file
+     * @param lines its valid lines when it was first read; a running node appends more
+     */
+    private record Copy(Path file, CompactRange before, long end, long lines) {
         long begin() {
             return before.size();
         }
@@ -42,6 +45,9 @@ final class TreeCheck {
 
     private Optional<Checkpoint.Signed> latest = Optional.empty();
 
+    /** The size of the largest checkpoint that a majority has signed. */
+    private long confirmed;
+
     /** @param keys the nodes' public keys; if empty, signatures are not checked */
     TreeCheck(List<NoteKey> keys, Consumer<Finding> findings) {
         this.keys = keys;
@@ -53,9 +59,15 @@ final class TreeCheck {
         for (Path file : files) {
             noteBorders(file);
         }
-        for (Path file : files) {
-            follow(file, heads(file));
+        for (Copy copy : copies) {
+            follow(copy, heads(copy));
         }
+        // A cluster that starts or grows has checkpoints of few nodes. A later one of a majority covers their anchors.
+        latest.filter(head -> !keys.isEmpty() && head.checkpoint().size() > confirmed)
+                .ifPresent(head -> report(
+                        confirmed,
+                        head.checkpoint().size() - 1,
+                        "signed by only " + head.signers(keys).size() + " of " + keys.size() + " keys"));
         copies.sort(Comparator.comparingLong(Copy::begin).thenComparing(Copy::end, Comparator.reverseOrder()));
         long size = omitted().size();
         for (Copy copy : copies) {
@@ -83,10 +95,12 @@ final class TreeCheck {
     private void noteBorders(Path file) throws IOException {
         CompactRange range = CompactRange.EMPTY;
         CompactRange before = range;
+        long count = 0;
         try (Lines lines = Lines.of(file)) {
             for (Optional<byte[]> line = lines.next(); line.isPresent(); line = lines.next()) {
                 TreeLine next = TreeLine.parse(line.get());
                 range = next.after(range);
+                count++;
                 if (next instanceof TreeLine.Begin) {
                     before = range;
                     agree(before.size(), before.root());
@@ -96,12 +110,13 @@ final class TreeCheck {
             report(range.size(), range.size(), file + ": " + e.getMessage());
         }
         agree(range.size(), range.root());
-        for (Checkpoint.Signed head : heads(file).values()) {
+        Copy copy = new Copy(file, before, range.size(), count);
+        for (Checkpoint.Signed head : heads(copy).values()) {
             if (head.checkpoint().size() < before.size() || head.checkpoint().size() > range.size()) {
                 agree(head.checkpoint().size(), head.checkpoint().root());
             }
         }
-        copies.add(new Copy(file, before, range.size()));
+        copies.add(copy);
     }
 
     private void agree(long size, Octets root) {
@@ -112,38 +127,45 @@ final class TreeCheck {
     }
 
     /** Collects a file's checkpoints in advance, because they appear after the anchors that they cover. */
-    private Map<Long, Checkpoint.Signed> heads(Path file) throws IOException {
+    private static Map<Long, Checkpoint.Signed> heads(Copy copy) throws IOException {
         Map<Long, Checkpoint.Signed> heads = new HashMap<>();
-        try (Lines lines = Lines.of(file)) {
-            for (Optional<byte[]> line = lines.next(); line.isPresent(); line = lines.next()) {
-                if (!Anchor.isAnchor(line.get())
-                        && TreeLine.parse(line.get()) instanceof TreeLine.Head(Checkpoint.Signed head)) {
+        try (Lines lines = Lines.of(copy.file())) {
+            for (long i = 0; i < copy.lines(); i++) {
+                byte[] line = again(lines, copy);
+                if (!Anchor.isAnchor(line) && TreeLine.parse(line) instanceof TreeLine.Head(Checkpoint.Signed head)) {
                     heads.put(head.checkpoint().size(), head);
                 }
             }
         } catch (CorruptRecordException e) {
-            // Reported by noteBorders().
-            return heads;
+            throw new IOException(changed(copy), e);
         }
         return heads;
     }
 
-    private void follow(Path file, Map<Long, Checkpoint.Signed> heads) throws IOException {
+    private void follow(Copy copy, Map<Long, Checkpoint.Signed> heads) throws IOException {
         CompactRange range = CompactRange.EMPTY;
-        try (Lines lines = Lines.of(file)) {
-            for (Optional<byte[]> line = lines.next(); line.isPresent(); line = lines.next()) {
-                TreeLine next = TreeLine.parse(line.get());
+        try (Lines lines = Lines.of(copy.file())) {
+            for (long i = 0; i < copy.lines(); i++) {
+                TreeLine next = TreeLine.parse(again(lines, copy));
                 if (next instanceof TreeLine.Leaf(Anchor.Signed anchor)) {
                     signed(anchor, range.size());
                 }
                 range = next.after(range);
                 reached(range, heads);
             }
-        } catch (CorruptRecordException _) {
-            // Already reported by noteBorders().
+        } catch (CorruptRecordException e) {
+            throw new IOException(changed(copy), e);
         }
         // The anchors of these checkpoints are in other files, which are compared with them as borders.
-        heads.values().forEach(this::accept);
+        heads.values().forEach(this::keep);
+    }
+
+    private static byte[] again(Lines lines, Copy copy) throws IOException {
+        return lines.next().orElseThrow(() -> new IOException(changed(copy)));
+    }
+
+    private static String changed(Copy copy) {
+        return copy.file() + " was changed while it was verified";
     }
 
     private void reached(CompactRange range, Map<Long, Checkpoint.Signed> heads) {
@@ -156,25 +178,18 @@ final class TreeCheck {
         }
         if (!head.checkpoint().root().equals(range.root())) {
             report(0, range.size() - 1, "the tree does not match the signed checkpoint of this size");
-            keep(head);
-        } else {
-            accept(head);
-        }
-    }
-
-    private void accept(Checkpoint.Signed head) {
-        if (!keys.isEmpty() && head.signers(keys).size() <= keys.size() / 2) {
-            report(
-                    0,
-                    head.checkpoint().size() - 1,
-                    "signed by only " + head.signers(keys).size() + " of " + keys.size() + " keys");
         }
         keep(head);
     }
 
     private void keep(Checkpoint.Signed head) {
-        if (latest.isEmpty()
-                || latest.get().checkpoint().size() < head.checkpoint().size()) {
+        if (head.signers(keys).size() > keys.size() / 2) {
+            confirmed = Math.max(confirmed, head.checkpoint().size());
+        }
+        Comparator<Checkpoint.Signed> strength = Comparator.<Checkpoint.Signed>comparingLong(
+                        it -> it.checkpoint().size())
+                .thenComparingInt(it -> it.signers(keys).size());
+        if (latest.isEmpty() || strength.compare(latest.get(), head) < 0) {
             latest = Optional.of(head);
         }
     }

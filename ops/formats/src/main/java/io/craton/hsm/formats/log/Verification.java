@@ -75,8 +75,8 @@ public final class Verification {
     private Instant omittedUntil = Instant.MIN;
 
     /**
-     * @param keys the nodes' public keys, a majority of which must have signed each checkpoint; if empty, signatures
-     *     are not checked
+     * @param keys the nodes' public keys, a majority of which must have signed the latest checkpoint; if empty,
+     *     signatures are not checked
      * @param progress called periodically with the number of records read
      */
     public Verification(List<NoteKey> keys, LongConsumer progress) {
