@@ -33,6 +33,7 @@
     <module>ops/cli</module>
     <module>ops/cluster</module>
     <module>ops/listener</module>
+    <module>ops/kms</module>
     <module>ops/admin</module>
     <module>ops/console</module>
     <module>ops/certification</module>
@@ -162,6 +163,11 @@
       <dependency>
         <groupId>io.craton.hsm</groupId>
         <artifactId>ops-listener</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.craton.hsm</groupId>
+        <artifactId>ops-kms</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -37,6 +37,10 @@
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
+      <artifactId>ops-kms</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.craton.hsm</groupId>
       <artifactId>pkcs11-gateway</artifactId>
     </dependency>
     <dependency>

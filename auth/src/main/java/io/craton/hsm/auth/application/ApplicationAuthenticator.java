@@ -1,0 +1,52 @@
+package io.craton.hsm.auth.application;
+
+import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.Peer;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which application sent a request. Every request is checked again, so revocations apply at once. Thread-safe. */
+public interface ApplicationAuthenticator {
+    /** What a client presents. */
+    sealed interface Proof {
+        /** An API token, a JWT, or a {@link SignInToken}. */
+        record Bearer(String token) implements Proof {
+            @Override
+            public String toString() {
+                return "a bearer token";
+            }
+        }
+
+        /** The chain that the TLS handshake has verified, starting with the client's certificate. */
+        record Certificate(List<X509Certificate> chain) implements Proof {}
+    }
+
+    /** @param expires when the proof stops being valid; null if it does not say */
+    record Authenticated(
+            Peer.Named peer, AccessPolicy policy, @Nullable Instant expires) {}
+
+    /** A short-lived bearer token that every node accepts while the credential that obtained it stays valid. */
+    record SignInToken(String token, Authenticated application, Instant expires) {
+        @Override
+        public String toString() {
+            return "a sign-in token";
+        }
+    }
+
+    /**
+     * @param address the client's IP address
+     * @throws Refusal NOT_SIGNED_IN whatever is wrong with the proof, TOO_MANY_ATTEMPTS after many failures, and
+     *     UNAVAILABLE if this node may have missed a revocation
+     */
+    Authenticated authenticate(Proof proof, String address);
+
+    /**
+     * Exchanges a proof for a token, for protocols whose clients sign in first.
+     *
+     * @throws Refusal as {@link #authenticate}, and if the proof is itself a sign-in token
+     */
+    SignInToken signIn(Proof proof, String address);
+}
