@@ -1,0 +1,92 @@
+package io.craton.hsm.ops.kms.vault.adapter;
+
+import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.kms.KmsAccess;
+import io.craton.hsm.ops.kms.KmsAdapter;
+import io.craton.hsm.ops.kms.KmsNode;
+import io.craton.hsm.ops.kms.KmsRequest;
+import io.craton.hsm.ops.kms.KmsResponse;
+import io.craton.hsm.ops.kms.vault.Mount;
+import io.craton.hsm.ops.kms.vault.Reply;
+import io.craton.hsm.ops.kms.vault.Routes;
+import io.craton.hsm.ops.kms.vault.VaultErrors;
+import io.craton.hsm.ops.kms.vault.VaultRequest;
+import java.util.List;
+import java.util.Optional;
+
+/** The HTTP API of Vault and OpenBao (docs/reference/vault-api.md). */
+public final class VaultAdapter implements KmsAdapter {
+    private final KmsAccess access;
+    private final Routes transit = transit();
+    private final Routes kv = new Routes("kv");
+
+    /** The only paths that need no credential. */
+    private final Routes open = new Routes("");
+
+    private final List<Routes> system;
+
+    public VaultAdapter(KmsAccess access, KmsNode node) {
+        this.access = access;
+        this.system = List.of();
+    }
+
+    private static Routes transit() {
+        Routes routes = new Routes("transit");
+        return routes;
+    }
+
+    @Override
+    public String protocol() {
+        return "vault";
+    }
+
+    @Override
+    public boolean serves(KmsRequest request) {
+        return request.path().startsWith(VaultRequest.PREFIX);
+    }
+
+    @Override
+    public KmsResponse handle(KmsRequest http) {
+        VaultRequest request = VaultRequest.of(http);
+        String first = request.path().getFirst();
+        if (first.equals("sys") || first.equals("auth")) {
+            return open.answer(request, null, null).orElseGet(() -> system(request));
+        }
+        Authenticated application = access.authenticate(http, request.token());
+        return Mount.find(access, http, application, first)
+                .map(mount -> mounted(request, application, mount))
+                .orElseGet(() -> VaultErrors.response(404, "no handler for route. " + Mount.missing(first)));
+    }
+
+    private KmsResponse system(VaultRequest request) {
+        Authenticated application = access.authenticate(request.http(), request.token());
+        for (Routes routes : system) {
+            Optional<KmsResponse> response = routes.answer(request, application, null);
+            if (response.isPresent()) {
+                return response.get();
+            }
+        }
+        return VaultErrors.response(
+                404, "unsupported path. Operators manage tokens, applications and grants with craton-admin.");
+    }
+
+    private KmsResponse mounted(VaultRequest request, Authenticated application, Mount mount) {
+        Optional<KmsResponse> response = switch (mount.engines()) {
+            case TRANSIT -> transit.answer(request, application, mount);
+            case KV -> kv.answer(request, application, mount);
+            case BOTH -> transit.answer(request, application, mount).or(() -> kv.answer(request, application, mount));
+        };
+        return response.orElseGet(() -> VaultErrors.response(404, "unsupported path"));
+    }
+
+    @Override
+    public KmsResponse refused(KmsRequest request, Refusal refusal) {
+        // As in Vault, a missing key is 404 only for a read. Anything that needs the key is a bad request.
+        return refusal.kind() == ProblemKind.NOT_FOUND
+                        && List.of("GET", "HEAD", "LIST").contains(request.method())
+                ? Reply.notFound().response("", List.of())
+                : VaultErrors.response(VaultErrors.status(refusal), VaultErrors.message(refusal));
+    }
+}
