@@ -1,5 +1,7 @@
 package io.craton.hsm.core.fault;
 
+import java.util.Locale;
+
 /** Why a request fails. Each protocol maps these kinds to its own error codes. */
 public enum ProblemKind {
     MALFORMED_REQUEST("Malformed request"),
@@ -37,6 +39,31 @@ public enum ProblemKind {
 
     public String title() {
         return title;
+    }
+
+    /** The type of its problem document. */
+    public String urn() {
+        return "urn:craton-hsm:problem:" + name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** The status of its problem document (RFC 9457). */
+    public int httpStatus() {
+        return switch (this) {
+            case MALFORMED_REQUEST -> 400;
+            case NOT_SIGNED_IN, CODE_NEEDED -> 401;
+            case CROSS_ORIGIN, NOT_ALLOWED -> 403;
+            case NOT_FOUND -> 404;
+            case METHOD_NOT_ALLOWED -> 405;
+            case CONFLICT, AMBIGUOUS_NAME, NAME_TAKEN -> 409;
+            case TOO_LARGE -> 413;
+            case WRONG_CONTENT_TYPE -> 415;
+            case KEY_REUSED, REFUSED, PASSWORD_NEEDED, WRONG_PIN, WRONG_SECRET -> 422;
+            case PIN_LOCKED -> 423;
+            case TOO_MANY_REQUESTS, TOO_MANY_ATTEMPTS -> 429;
+            case DEFECT -> 500;
+            case UNAVAILABLE, OUTCOME_UNKNOWN, STORAGE_FAILED, SEALED -> 503;
+            case FULL -> 507;
+        };
     }
 
     /** Maps a token's fault to a kind of problem. */

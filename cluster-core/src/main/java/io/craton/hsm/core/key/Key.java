@@ -13,6 +13,7 @@ import io.craton.hsm.core.usage.KeyTotals;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -209,6 +210,11 @@ public record Key(
     /** The state of the current version. */
     public KeyState state() {
         return current().state();
+    }
+
+    /** The overlap of a rotation whose caller chooses none. */
+    public Duration defaultOverlap() {
+        return schedule.map(it -> Duration.ofMillis(it.overlapMillis())).orElse(Duration.ofDays(7));
     }
 
     /** All parts of all versions. */

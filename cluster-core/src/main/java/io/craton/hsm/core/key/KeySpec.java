@@ -266,6 +266,11 @@ public record KeySpec(Family family, String size, KeyType type, Attributes param
                 .orElse("");
     }
 
+    /** As {@link #describe}, in the form of {@link #name}. */
+    public static String nameOf(Attributes key) {
+        return describe(key).toLowerCase(Locale.ROOT).replace(' ', '-').replaceFirst("^secret", "generic-secret");
+    }
+
     /** Lists show neither the modulus of a private key nor its size, but its public key. */
     private static Optional<Long> modulusBits(Attributes key) {
         return key.bytes(AttributeType.MODULUS)

@@ -9,7 +9,6 @@ import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
-import io.craton.hsm.ops.route.Problem;
 import io.craton.hsm.ops.route.Route;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -122,11 +121,10 @@ final class ClusterOperations {
     private static RuntimeException exception(Reply.Refused refused) {
         String message = refused.detail() + " (request " + refused.requestId() + ")";
         int status = refused.status();
-        if (status == Problem.status(ProblemKind.NOT_ALLOWED)) {
+        if (status == ProblemKind.NOT_ALLOWED.httpStatus()) {
             return new SecurityException(message);
         }
-        return status == Problem.status(ProblemKind.MALFORMED_REQUEST)
-                        || status == Problem.status(ProblemKind.NOT_FOUND)
+        return status == ProblemKind.MALFORMED_REQUEST.httpStatus() || status == ProblemKind.NOT_FOUND.httpStatus()
                 ? new IllegalArgumentException(message)
                 : new IllegalStateException(message);
     }

@@ -1,10 +1,10 @@
 package io.craton.hsm.ops.monitor;
 
 import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.keys.FaultText;
 import io.craton.hsm.keys.RotationScheduler.Overdue;
 import io.craton.hsm.keys.RotationScheduler.OverdueKey;
 import io.craton.hsm.ops.alerts.AlertKind;
-import io.craton.hsm.ops.route.FaultText;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.keys.FaultText;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -27,53 +28,30 @@ public record Problem(
         @Nullable String fault) {
     public static final String CONTENT_TYPE = "application/problem+json";
 
-    private static final String TYPE = "urn:craton-hsm:problem:";
-
     private static final String ROTATE_INSTEAD =
             " Choose another label or ID, or replace that key with 'craton-admin key rotate'.";
 
     /** @param detail one sentence for people; must not contain secrets */
     public static Problem of(ProblemKind kind, String detail) {
-        return new Problem(typeOf(kind), kind.title(), status(kind), detail, null, null);
+        return new Problem(kind.urn(), kind.title(), kind.httpStatus(), detail, null, null);
     }
 
     /** The problem for a thrown refusal. */
     public static Problem of(Refusal refusal) {
         ProblemKind kind = refusal.kind();
-        String detail =
-                refusal.detail().or(() -> refusal.fault().map(FaultText::of)).orElse(kind.title());
+        String detail = FaultText.of(refusal);
         return new Problem(
-                typeOf(kind),
+                kind.urn(),
                 kind.title(),
-                status(kind),
+                kind.httpStatus(),
                 kind == ProblemKind.NAME_TAKEN ? detail + ROTATE_INSTEAD : detail,
                 null,
                 refusal.fault().map(Fault::name).orElse(null));
     }
 
-    /** The HTTP status of a kind of problem. */
-    public static int status(ProblemKind kind) {
-        return switch (kind) {
-            case MALFORMED_REQUEST -> 400;
-            case NOT_SIGNED_IN, CODE_NEEDED -> 401;
-            case CROSS_ORIGIN, NOT_ALLOWED -> 403;
-            case NOT_FOUND -> 404;
-            case METHOD_NOT_ALLOWED -> 405;
-            case CONFLICT, AMBIGUOUS_NAME, NAME_TAKEN -> 409;
-            case TOO_LARGE -> 413;
-            case WRONG_CONTENT_TYPE -> 415;
-            case KEY_REUSED, REFUSED, PASSWORD_NEEDED, WRONG_PIN, WRONG_SECRET -> 422;
-            case PIN_LOCKED -> 423;
-            case TOO_MANY_REQUESTS, TOO_MANY_ATTEMPTS -> 429;
-            case DEFECT -> 500;
-            case UNAVAILABLE, OUTCOME_UNKNOWN, STORAGE_FAILED, SEALED -> 503;
-            case FULL -> 507;
-        };
-    }
-
     /** A problem of another kind, with the same fault. */
     Problem as(ProblemKind kind, String newDetail) {
-        return new Problem(typeOf(kind), kind.title(), status(kind), newDetail, instance, fault);
+        return new Problem(kind.urn(), kind.title(), kind.httpStatus(), newDetail, instance, fault);
     }
 
     public Problem about(String requestId) {
@@ -83,10 +61,8 @@ public record Problem(
     /** The name of its {@link ProblemKind}. */
     @JsonIgnore
     public String kind() {
-        return type.substring(TYPE.length()).toUpperCase(Locale.ROOT).replace('-', '_');
-    }
-
-    static String typeOf(ProblemKind kind) {
-        return TYPE + kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return type.substring(type.lastIndexOf(':') + 1)
+                .toUpperCase(Locale.ROOT)
+                .replace('-', '_');
     }
 }

@@ -29,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Lists the versions of keys, rotates them, and manages their rotation schedules. */
 final class RotationResource {
-    private static final Duration DEFAULT_OVERLAP = Duration.ofDays(7);
-
     /** A key has a limited number of versions, and shorter intervals would soon use them up. */
     private static final Duration MIN_INTERVAL = Duration.ofHours(1);
 
@@ -190,11 +188,7 @@ final class RotationResource {
     }
 
     private static Duration overlap(Key key, @Nullable String text) {
-        return text == null
-                ? key.schedule()
-                        .map(it -> Duration.ofMillis(it.overlapMillis()))
-                        .orElse(DEFAULT_OVERLAP)
-                : Periods.parse("overlap", text, Duration.ZERO, MAX_PERIOD);
+        return text == null ? key.defaultOverlap() : Periods.parse("overlap", text, Duration.ZERO, MAX_PERIOD);
     }
 
     private static String name(Key key) {

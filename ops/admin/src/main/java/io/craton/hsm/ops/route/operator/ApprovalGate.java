@@ -214,7 +214,7 @@ public final class ApprovalGate {
                 route.handle(call.approvedAs(summary, stored.request().needed()));
         if (!(result instanceof RouteResult.Refused<R>(Problem problem))) {
             approvals.finish(stored, call.requestId(), true);
-        } else if (problem.status() < Problem.status(ProblemKind.DEFECT)) {
+        } else if (problem.status() < ProblemKind.DEFECT.httpStatus()) {
             approvals.finish(stored, call.requestId(), false);
         }
         return new RouteResult.Approved<>(

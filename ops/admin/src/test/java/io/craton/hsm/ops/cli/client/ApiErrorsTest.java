@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.ops.program.ExitCode;
-import io.craton.hsm.ops.route.Problem;
 import java.util.Locale;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -40,7 +39,7 @@ class ApiErrorsTest {
         JsonNode problem = JSON.readTree(
                 "{\"type\":\"urn:craton-hsm:problem:" + type + "\",\"title\":\"t\",\"detail\":\"what is wrong.\"}");
 
-        CliException refused = ApiErrors.of(Problem.status(kind), problem);
+        CliException refused = ApiErrors.of(kind.httpStatus(), problem);
 
         assertThat(refused.exitCode()).isEqualTo(expected);
         assertThat(refused).hasMessageStartingWith("what is wrong.");

@@ -1,6 +1,7 @@
-package io.craton.hsm.ops.route;
+package io.craton.hsm.keys;
 
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.limit.StatefulSigning;
 
 /**
@@ -13,6 +14,13 @@ public record FaultText(String cause, String nextStep) {
     public static String of(Fault fault) {
         FaultText text = explain(fault);
         return text.cause() + " (" + fault + "). " + text.nextStep();
+    }
+
+    /** The refusal's own message, or else that of its fault. */
+    public static String of(Refusal refusal) {
+        return refusal.detail()
+                .or(() -> refusal.fault().map(FaultText::of))
+                .orElse(refusal.kind().title());
     }
 
     private static FaultText explain(Fault fault) {
