@@ -56,6 +56,10 @@ missing_packages() {
             knot-dnsutils) command -v kdig >/dev/null || echo "knot-dnsutils kdig" ;;
             pdns-server) [ -x /usr/sbin/pdns_server ] || echo "pdns-server pdns_server" ;;
             pdns-backend-bind) ls /usr/lib/*/pdns/libbindbackend.so >/dev/null 2>&1 || echo "pdns-backend-bind PowerDNS's backend for zone files" ;;
+            haproxy) [ -x /usr/sbin/haproxy ] || echo "haproxy haproxy" ;;
+            python3-hvac) [ -d /usr/lib/python3/dist-packages/hvac ] || echo "python3-hvac hvac" ;;
+            mariadb-server) [ -x /usr/sbin/mariadbd ] || echo "mariadb-server mariadbd" ;;
+            mariadb-plugin-hashicorp-key-management) [ -e /usr/lib/mysql/plugin/hashicorp_key_management.so ] || echo "mariadb-plugin-hashicorp-key-management MariaDB's plugin for Vault" ;;
             valgrind) command -v valgrind >/dev/null || echo "valgrind valgrind" ;;
             prometheus) command -v promtool >/dev/null || echo "prometheus promtool" ;;
             p11-kit) command -v p11-kit >/dev/null || echo "p11-kit p11-kit" ;;
@@ -96,7 +100,7 @@ update_package_lists() {
 # Installs the given packages that are missing, if it has permission. Does not report the packages that are still
 # missing.
 install_missing() {
-    local packages root apt log
+    local packages root apt log server
     packages=$(missing_packages "$@" | cut -d' ' -f1 | tr '\n' ' ')
     [ -n "$packages" ] || return 0
     command -v apt-get >/dev/null && root=$(as_root) || return 0
@@ -105,10 +109,11 @@ install_missing() {
     log=$(mktemp)
     # shellcheck disable=SC2086 # word splitting is intended
     { update_package_lists $apt; $apt install -y --no-install-recommends $packages; } >"$log" 2>&1 || tail -n 5 "$log" >&2
-    # The tests need only promtool, but its package also starts a server.
-    if [[ " $packages" == *" prometheus "* ]]; then
-        { $root systemctl disable --now prometheus || $root service prometheus stop; } >/dev/null 2>&1 || true
-    fi
+    # These packages start a server, which the tests do not use.
+    for server in prometheus haproxy mariadb-server; do
+        [[ " $packages" == *" $server "* ]] || continue
+        { $root systemctl disable --now "${server%-server}" || $root service "${server%-server}" stop; } >/dev/null 2>&1 || true
+    done
     rm -f "$log"
 }
 

@@ -41,8 +41,8 @@ final class WorkerProcess implements AutoCloseable {
             "-Xmx1g");
 
     /** The beginnings of the environment variables that configure tests; {@code bin/test --help} lists them. */
-    private static final List<String> TEST_SETTINGS =
-            List.of("CRATON_VECTORS", "CRATON_ACVPTOOL", "CRATON_PACKAGE_CACHE", "CRATON_FUZZ_");
+    private static final List<String> TEST_SETTINGS = List.of(
+            "CRATON_VECTORS", "CRATON_ACVPTOOL", "CRATON_PACKAGE_CACHE", "CRATON_PROGRAM_CACHE", "CRATON_FUZZ_");
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 

@@ -1,0 +1,23 @@
+# Installs the programs for tests and benchmarks that Debian does not have, from conda-forge. None of them is shipped.
+# Sourced by bin/test and bin/bench.
+
+# Each package has its own environment, $CRATON_PROGRAM_CACHE/PACKAGE.
+CRATON_PROGRAM_CACHE=$(realpath -m "${CRATON_PROGRAM_CACHE:-${XDG_CACHE_HOME:-${HOME:-$repo/target}/.cache}/craton-hsm/programs}")
+export CRATON_PROGRAM_CACHE
+
+declare -rA conda_versions=([vault]=2.0.1 [go-sops]=3.13.1 [cosign]=3.0.4 [opentofu]=1.11.5 [grpcurl]=1.9.3)
+
+# Installs the pinned version of a package if necessary. Fails with the reason if it is still missing.
+require_conda_package() { # PACKAGE
+    local version=${conda_versions[$1]} environment=$CRATON_PROGRAM_CACHE/$1 output
+    ! compgen -G "$environment/conda-meta/$1-$version-*.json" >/dev/null || return 0
+    if ! command -v micromamba >/dev/null; then
+        echo "missing: $1 $version (from conda-forge; install micromamba to get it)" >&2
+        return 1
+    fi
+    echo "Installing $1 $version in $environment" >&2
+    # An environment with another version is replaced.
+    output=$(timeout 900 micromamba create -q -y -p "$environment" --override-channels -c conda-forge "$1=$version" 2>&1) && return 0
+    printf '%s\nmissing: %s %s (micromamba failed)\n' "$(tail -n 5 <<<"$output")" "$1" "$version" >&2
+    return 1
+}

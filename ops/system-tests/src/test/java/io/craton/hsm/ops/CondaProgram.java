@@ -1,0 +1,33 @@
+package io.craton.hsm.ops;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The programs that {@code bin/test --full} installs from conda-forge. {@code bin/lib/programs.sh} pins their versions. */
+public enum CondaProgram {
+    VAULT("vault", "vault"),
+    SOPS("go-sops", "sops"),
+    COSIGN("cosign", "cosign"),
+    OPENTOFU("opentofu", "tofu"),
+    GRPCURL("grpcurl", "grpcurl");
+
+    private final String condaPackage;
+    private final String command;
+
+    CondaProgram(String condaPackage, String command) {
+        this.condaPackage = condaPackage;
+        this.command = command;
+    }
+
+    /** The executable file. Skips the test if the program is not installed. */
+    public Path path() {
+        String cache = System.getenv("CRATON_PROGRAM_CACHE");
+        String advice = command + " is not installed: install micromamba, and run bin/test --full";
+        assumeTrue(cache != null, advice);
+        Path program = Path.of(cache, condaPackage, "bin", command);
+        assumeTrue(Files.isExecutable(program), advice);
+        return program;
+    }
+}
