@@ -68,10 +68,24 @@ train_operations() {
     training_token 0 &
     training_token 1
     wait
+    train_kms &
     training_load "$home/client.conf" slot0 measure 1 $AOT_WORKLOAD_SECONDS "${changes[@]}" &
     training_load "$home/client.conf" slot1 measure 1 $AOT_WORKLOAD_SECONDS "${changes[@]}" rsa hmac sha256 random getattr verify &
     training_load "$home/client.conf" slot0 measure 1 $AOT_WORKLOAD_SECONDS ecdsa token-ecdsa gcm:256 sessinfo
     wait
+}
+
+# Requests to the Vault API and the native API of n1. Without curl, the cache only covers less code.
+train_kms() {
+    local request
+    command -v curl || return 0
+    as_operator "$(admin_urls)" token unattended on --yes --token slot1 --user-pin-file "$home/user.pin" </dev/null &&
+        create_demo_application slot1 </dev/null || return 0
+    for request in v1/transit/encrypt/training kms/v1/tokens/slot1/keys/training/encrypt; do
+        curl -sS --noproxy '*' --max-time $AOT_WORKLOAD_SECONDS --cacert "$home/ca/ca.pem" \
+            -H @<(echo "Authorization: Bearer $(<"$home/demo.token")") -H "Content-Type: application/json" \
+            -d '{"plaintext":"aGVsbG8="}' "$(kms_url n1)/$request" || true
+    done
 }
 
 # Pauses n2 for longer than an election timeout: its client moves to n1, and the groups elect their leaders again. This

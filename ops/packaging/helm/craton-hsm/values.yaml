@@ -124,7 +124,7 @@ networkPolicy:
   operators: []
   # Prometheus.
   monitoring: []
-  # Egress rules in addition to DNS and the other nodes: LDAP, OpenID Connect, audit collectors.
+  # Egress rules in addition to DNS and the other nodes: LDAP, OpenID Connect, JWT issuers, audit collectors.
   extraEgress: []
 
 serviceMonitor:

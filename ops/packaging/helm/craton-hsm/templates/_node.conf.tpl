@@ -39,6 +39,7 @@ gateway {
   }
   applications = {{ toJson .Values.applications }}
 }
+kms.port = 7110
 status.socket = "/tmp/status.sock"
 admin {
   host = "0.0.0.0"

@@ -17,6 +17,7 @@ spec:
     - {name: actors, port: 7102, targetPort: actors}
     - {name: api, port: 7103, targetPort: api}
     - {name: applications, port: 7106, targetPort: applications}
+    - {name: kms, port: 7110, targetPort: kms}
 ---
 apiVersion: v1
 kind: Service
@@ -32,6 +33,7 @@ spec:
   selector: {{- include "craton-hsm.selector" . | nindent 4 }}
   ports:
     - {name: applications, port: 7106, targetPort: applications}
+    - {name: kms, port: 7110, targetPort: kms}
 ---
 apiVersion: v1
 kind: Service

@@ -115,6 +115,7 @@ spec:
             - {name: console, containerPort: 7104}
             - {name: applications, containerPort: 7106}
             - {name: health, containerPort: 7108}
+            - {name: kms, containerPort: 7110}
           {{- if not .Values.maintenance }}
           # No time limit: a starting node may wait for the others, and a restart would not help it.
           startupProbe:

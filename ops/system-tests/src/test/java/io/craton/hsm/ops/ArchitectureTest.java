@@ -47,7 +47,7 @@ class ArchitectureTest {
 
     /** What turns the requests of applications and operators into calls. */
     private static final String[] ADAPTERS = Stream.of(
-                    "ops.route", "ops.rest", "ops.grpc", "ops.jmx", "ops.console", "gateway", "keys")
+                    "ops.route", "ops.rest", "ops.grpc", "ops.jmx", "ops.console", "ops.kms", "gateway", "keys")
             .map(each -> ROOT + each + "..")
             .toArray(String[]::new);
 
@@ -98,6 +98,7 @@ class ArchitectureTest {
     private static final Module ACTORS = new Module("token-actors/cluster", "actors..", CRYPTO);
     private static final Module KEYS = new Module("token-actors/keys", "keys..", CRYPTO, FORMATS);
     private static final Module GATEWAY = new Module("pkcs11-gateway/server", "gateway..", AUTH);
+    private static final Module KMS = new Module("ops/kms", "ops.kms..", AUTH, KEYS, LISTENER);
     private static final Module AUDIT = new Module("ops/audit", "ops.audit..", ACTORS, AUTH, FORMATS);
     private static final Module CLI = new Module("ops/cli", "ops.cli.. ops.program..", CRYPTOKI, FORMATS, API);
     private static final Module CLUSTER = new Module(
@@ -118,7 +119,7 @@ class ArchitectureTest {
     private static final Module CERTIFICATION = new Module("ops/certification", "ops.cert..", CLI, CLUSTER);
     private static final Module SETUP = new Module("ops/setup", "ops.setup..", CLI);
     private static final Module NODE =
-            new Module("ops/node", "ops ops.node.. ops.status.. ops.hardening..", GATEWAY, CLI, CONSOLE);
+            new Module("ops/node", "ops ops.node.. ops.status.. ops.hardening..", GATEWAY, KMS, CLI, CONSOLE);
 
     static List<Module> modules() {
         return List.of(
@@ -133,6 +134,7 @@ class ArchitectureTest {
                 ACTORS,
                 KEYS,
                 GATEWAY,
+                KMS,
                 AUDIT,
                 CLI,
                 CLUSTER,
@@ -154,10 +156,10 @@ class ArchitectureTest {
     }
 
     @Test
-    void letsTheKeyRoutesReachTokensOnlyThroughTheKeyService() {
+    void letsTheKeyRoutesAndTheKmsAdaptersReachTokensOnlyThroughTheKeyService() {
         noClasses()
                 .that()
-                .resideInAPackage(ROOT + "ops.route.key..")
+                .resideInAnyPackage(ROOT + "ops.route.key..", ROOT + "ops.kms..")
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching(".*\\.(HsmRequest|KeyRequest|Template|AttributeType)(\\$.*)?")
@@ -372,7 +374,7 @@ class ArchitectureTest {
     @Test
     void comparesBytesInConstantTimeWhereSecretsAre() {
         noClasses()
-                .that(resideInAnyPackage(ROOT + "crypto..", ROOT + "keys.file..", ROOT + "auth.."))
+                .that(resideInAnyPackage(ROOT + "crypto..", ROOT + "keys.file..", ROOT + "auth..", ROOT + "ops.kms.."))
                 .and()
                 .haveSimpleNameNotEndingWith("Answers")
                 .should()
@@ -450,7 +452,8 @@ class ArchitectureTest {
                                                 + "|AccessPolicy\\.unrestricted\\(.*|Grant\\.everything\\(.*)")))
                 .check(classes);
         noClasses()
-                .that(resideInAnyPackage(ROOT + "gateway..", ROOT + "auth..", ROOT + "ops.console.."))
+                .that(resideInAnyPackage(
+                        ROOT + "gateway..", ROOT + "auth..", ROOT + "ops.console..", ROOT + "ops.kms.."))
                 .should()
                 .accessField(Principal.class, "NODE")
                 .orShould()

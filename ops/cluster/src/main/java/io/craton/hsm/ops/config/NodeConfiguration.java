@@ -28,6 +28,7 @@ import java.util.Set;
  * paths are absolute; relative paths in the file are resolved against the file's directory.
  *
  * @param file the file it was read from
+ * @param kms empty if the KMS listener is disabled
  * @param admin empty if the administration API is disabled
  * @param jmx empty if JMX is disabled
  * @param grpc empty if gRPC is disabled
@@ -41,6 +42,7 @@ public record NodeConfiguration(
         Self node,
         Tls tls,
         Gateway gateway,
+        Optional<Kms> kms,
         Pkcs11 pkcs11,
         Status status,
         Optional<Admin> admin,
@@ -176,6 +178,9 @@ public record NodeConfiguration(
             revocationLists = List.copyOf(revocationLists);
         }
     }
+
+    /** The KMS listener. It shares the certificate and the applications' CAs of the gateway's {@link Network}. */
+    public record Kms(String host, int port) {}
 
     /** The node's status socket. */
     public record Status(Path socket) {}

@@ -11,6 +11,7 @@ import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.ops.config.NodeConfiguration.Admin;
 import io.craton.hsm.ops.config.NodeConfiguration.Cluster;
+import io.craton.hsm.ops.config.NodeConfiguration.Gateway;
 import io.craton.hsm.ops.config.NodeConfiguration.Limits;
 import io.craton.hsm.ops.config.NodeConfiguration.Member;
 import io.craton.hsm.ops.config.NodeConfiguration.Pkcs11;
@@ -70,12 +71,14 @@ final class NodeConfigurationReader {
         Tls tls = tls(root.section("tls"));
         Optional<Admin> admin = root.has("admin") ? AdminSection.read(root.section("admin"), tls) : Optional.empty();
         SignIn signIn = SignInSection.read(root.optionalSection("sign-in"));
+        Gateway gateway = GatewaySection.read(root.section("gateway"), tls, cluster.slots(), host(cluster, self));
         NodeConfiguration configuration = new NodeConfiguration(
                 file,
                 cluster,
                 self,
                 tls,
-                GatewaySection.read(root.section("gateway"), tls, cluster.slots(), host(cluster, self)),
+                gateway,
+                root.has("kms") ? KmsSection.read(root.section("kms"), gateway) : Optional.empty(),
                 pkcs11(root.optionalSection("pkcs11")),
                 status(root.section("status")),
                 admin,

@@ -142,13 +142,14 @@ public final class NodeProcess {
                 ProgramVersion.number(),
                 parts == null ? List.of() : parts.groupsLed(),
                 configuration.gateway().socket().toString(),
-                configuration.admin().map(this::url).orElse(null),
+                configuration.admin().map(it -> url(it.host(), it.port())).orElse(null),
+                configuration.kms().map(it -> url(it.host(), it.port())).orElse(null),
                 parts == null ? List.of() : parts.groups());
     }
 
-    private String url(NodeConfiguration.Admin admin) {
-        String host = configuration.advertisedHost(admin.host());
-        return "https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + admin.port();
+    private String url(String configuredHost, int port) {
+        String host = configuration.advertisedHost(configuredHost);
+        return "https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
 
     private String state(NodeAssembly.@Nullable Running parts, boolean serving) {

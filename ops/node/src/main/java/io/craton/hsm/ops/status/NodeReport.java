@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *     node has a reason only if its disk or its files have a fault
  * @param serving whether the node is serving PKCS#11 requests
  * @param adminUrl the URL of the administration API; absent if it is disabled or the node did not respond
+ * @param kmsUrl the URL of the KMS listener; absent in the same cases
  * @param groupsLed the groups that this node leads and that are ready for writes
  */
 @JsonPropertyOrder({
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
     "groupsLed",
     "gatewaySocket",
     "adminUrl",
+    "kmsUrl",
     "groups"
 })
 public record NodeReport(
@@ -40,6 +42,7 @@ public record NodeReport(
         List<String> groupsLed,
         @Nullable String gatewaySocket,
         @Nullable String adminUrl,
+        @Nullable String kmsUrl,
         List<Group> groups) {
 
     public NodeReport {
@@ -78,6 +81,7 @@ public record NodeReport(
                 null,
                 List.of(),
                 gatewaySocket,
+                null,
                 null,
                 List.of());
     }

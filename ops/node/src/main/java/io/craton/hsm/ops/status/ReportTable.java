@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 /** Formats reports as a text table. */
 public final class ReportTable {
     private static final List<String> HEADER =
-            List.of("NODE", "PID", "STATE", "LEADS", "APPLIED/COMMITTED", "GATEWAY", "ADMIN");
+            List.of("NODE", "PID", "STATE", "LEADS", "APPLIED/COMMITTED", "GATEWAY", "ADMIN", "KMS");
 
     private ReportTable() {}
 
@@ -23,7 +23,8 @@ public final class ReportTable {
                     report.groupsLed().isEmpty() ? "-" : String.join(",", report.groupsLed()),
                     progress(report),
                     report.gatewaySocket() == null ? "-" : report.gatewaySocket(),
-                    report.adminUrl() == null ? "-" : report.adminUrl()));
+                    report.adminUrl() == null ? "-" : report.adminUrl(),
+                    report.kmsUrl() == null ? "-" : report.kmsUrl()));
         }
         int[] widths = new int[HEADER.size()];
         for (List<String> row : rows) {

@@ -136,20 +136,21 @@ class ClusterHomeTest {
                         List.of("g1", "g2"),
                         "/s",
                         "https://h:1",
+                        "https://h:2",
                         List.of(new NodeReport.Group("g1", "leader", 1, "n1", 5, 4, 4, ""))),
                 NodeReport.down("node-two", 0, "it was stopped", null)));
         assertThat(table.lines())
                 .containsExactly(
-                        "NODE      PID  STATE    LEADS  APPLIED/COMMITTED  GATEWAY  ADMIN",
-                        "n1        1    serving  g1,g2  g1 4/5             /s       https://h:1",
-                        "node-two  -    down     -      -                  -        -",
+                        "NODE      PID  STATE    LEADS  APPLIED/COMMITTED  GATEWAY  ADMIN        KMS",
+                        "n1        1    serving  g1,g2  g1 4/5             /s       https://h:1  https://h:2",
+                        "node-two  -    down     -      -                  -        -            -",
                         "",
                         "node node-two is down: it was stopped");
     }
 
     private StatusServer serve(String name, boolean serving) throws IOException {
         NodeReport report = new NodeReport(
-                name, 1, serving, serving ? "serving" : "starting", null, "1", List.of(), "/s", null, List.of());
+                name, 1, serving, serving ? "serving" : "starting", null, "1", List.of(), "/s", null, null, List.of());
         return StatusServer.start(home.resolve(name).resolve("status.sock"), () -> report);
     }
 }

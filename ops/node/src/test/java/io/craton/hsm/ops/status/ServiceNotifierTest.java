@@ -29,7 +29,7 @@ class ServiceNotifierTest {
     Path directory;
 
     private static NodeReport report(String state, @Nullable String reason) {
-        return new NodeReport("n1", 1, false, state, reason, null, List.of(), null, null, List.of());
+        return new NodeReport("n1", 1, false, state, reason, null, List.of(), null, null, null, List.of());
     }
 
     @ParameterizedTest

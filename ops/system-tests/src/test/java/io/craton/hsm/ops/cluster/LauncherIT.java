@@ -74,7 +74,7 @@ class LauncherIT {
         List<String> lines = cluster.craton("up").lines().toList();
         List<String> shown = new ArrayList<>(lines.subList(lines.indexOf("Try it:") + 1, lines.size()));
 
-        assertThat(shown).hasSize(5);
+        assertThat(shown).hasSize(9);
         shown.addFirst("set -e");
         assertThat(ClientCommand.of(cluster, "bash", "-c", String.join("\n", shown))
                         .run())
@@ -82,7 +82,9 @@ class LauncherIT {
                         "Key pair generated",
                         "BEGIN CERTIFICATE REQUEST",
                         "one more node may fail",
-                        "Keystore provider: SunPKCS11-Craton");
+                        "Keystore provider: SunPKCS11-Craton",
+                        "vault:v1:",
+                        "BEGIN PUBLIC KEY");
     }
 
     @Test

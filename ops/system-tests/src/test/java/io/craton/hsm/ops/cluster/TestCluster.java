@@ -7,10 +7,12 @@ import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.Shell;
 import io.craton.hsm.crypto.seal.PinWrap;
 import io.craton.hsm.ops.NativeProgram;
+import io.craton.hsm.ops.setup.cluster.NodeConf;
 import io.craton.hsm.ops.status.ClusterHome;
 import io.craton.hsm.ops.status.NodeReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
@@ -444,6 +446,20 @@ final class TestCluster implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The port of a node's KMS listener, also while the node is stopped. */
+    int kmsPort(String node) {
+        return URI.create(kmsUrl(node)).getPort();
+    }
+
+    String kmsUrl(String node) {
+        return NodeConf.read(home.resolve(node).resolve("node.conf")).kmsUrl().orElseThrow();
+    }
+
+    /** The CA of the nodes' certificates. */
+    Path caFile() {
+        return home.resolve("ca/ca.pem");
     }
 
     Path home() {

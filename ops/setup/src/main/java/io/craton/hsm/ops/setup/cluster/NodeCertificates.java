@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Renews and revokes the certificates of nodes, and replaces their CA. Running nodes reload the changed files. */
 public final class NodeCertificates {
@@ -31,11 +32,18 @@ public final class NodeCertificates {
 
     /** Issues a new key and certificate to each node, and renews the revocation lists so that they outlive them. */
     public void renew(List<String> nodes, Duration lifetime) {
+        renew(nodes, lifetime, List.of());
+    }
+
+    /** @param addedHosts subject alternative names in addition to those of the present certificates */
+    public void renew(List<String> nodes, Duration lifetime, List<String> addedHosts) {
         List<Member> members =
                 nodes.stream().map(cluster::node).map(NodeConf::self).toList();
         for (Member node : members) {
             X509Certificate present = recordPresent(node.name());
-            List<String> hosts = alternativeNames(present, node.name());
+            List<String> hosts = Stream.concat(alternativeNames(present, node.name()).stream(), addedHosts.stream())
+                    .distinct()
+                    .toList();
             KeyPair keys = Pem.newKeyPair();
             X509Certificate renewed = cluster.issueNode(node.name(), hosts, keys.getPublic(), lifetime);
             cluster.store(

@@ -45,6 +45,7 @@ public final class NodeConf {
               socket = gateway.sock
               tls { host = %s, port = %s, authorities = %sapplications.pem, revocation-lists = [ %8$sapplications.crl ] }
             }
+            kms { port = %s }
             status { socket = status.sock }
             """;
 
@@ -141,7 +142,8 @@ public final class NodeConf {
                         ca,
                         word(self.host()),
                         self.ports().gateway(),
-                        applications);
+                        applications,
+                        self.ports().kms());
     }
 
     private static String groups() {
@@ -217,6 +219,7 @@ public final class NodeConf {
         }
         Map<String, Integer> listeners = Map.of(
                 "gateway.tls", ports.gateway(),
+                "kms", ports.kms(),
                 "admin", ports.admin(),
                 "admin.console", ports.console(),
                 "admin.health", ports.health(),
@@ -286,6 +289,11 @@ public final class NodeConf {
                         "tls",
                         string("gateway.tls.advertised-host").orElse(host),
                         string("gateway.tls.advertised-port").orElseGet(() -> config.getString("gateway.tls.port"))));
+    }
+
+    /** Where applications use the native API and the Vault API. */
+    public Optional<String> kmsUrl() {
+        return string("kms.host").or(() -> string("gateway.tls.host")).flatMap(host -> url("https", "kms", host));
     }
 
     private Optional<String> url(String scheme, String section, String host) {

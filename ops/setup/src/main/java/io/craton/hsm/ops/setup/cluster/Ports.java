@@ -5,7 +5,7 @@ public record Ports(int first) {
     /** The ports of a node that has a machine to itself. */
     public static final Ports STANDARD = new Ports(7101);
 
-    static final int COUNT = 8;
+    static final int COUNT = 10;
 
     public int raft() {
         return first;
@@ -37,5 +37,10 @@ public record Ports(int first) {
 
     public int health() {
         return first + 7;
+    }
+
+    /** The port before it is that of the join server. */
+    public int kms() {
+        return first + 9;
     }
 }

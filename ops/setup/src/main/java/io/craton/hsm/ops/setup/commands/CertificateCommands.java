@@ -2,6 +2,7 @@ package io.craton.hsm.ops.setup.commands;
 
 import io.craton.hsm.ops.setup.cluster.Cluster;
 import io.craton.hsm.ops.setup.cluster.Home;
+import io.craton.hsm.ops.setup.cluster.Node;
 import io.craton.hsm.ops.setup.cluster.NodeCertificates;
 import io.craton.hsm.ops.setup.cluster.NodeFile;
 import io.craton.hsm.ops.setup.files.SetupException;
@@ -60,10 +61,24 @@ public final class CertificateCommands {
         @Option(names = "--days", paramLabel = "N", description = "Lifetime (default: 365; 3650 in a demo cluster).")
         private @Nullable Integer days;
 
+        @Option(
+                names = "--add-host",
+                paramLabel = "HOST",
+                description =
+                        "A further DNS name or IPv4 address for the certificates, such as that of a load balancer."
+                                + " Later renewals keep it. Can be repeated.")
+        private List<String> addedHosts = new ArrayList<>();
+
         @Override
         void run() throws InterruptedException {
             if (Stream.of(!nodes.isEmpty(), all, lists, newCa).filter(on -> on).count() != 1) {
                 throw usage("specify either the nodes to renew, --all, --lists or --new-ca");
+            }
+            if (lists && !addedHosts.isEmpty()) {
+                throw usage("--add-host needs new certificates; specify nodes or --all instead of --lists");
+            }
+            if (!addedHosts.stream().allMatch(Node::isHost)) {
+                throw usage("--add-host needs a DNS name or an IPv4 address");
             }
             try (Cluster cluster = open()) {
                 Duration lifetime = lifetime(days, cluster.nodeLifetime());
@@ -93,7 +108,7 @@ public final class CertificateCommands {
         }
 
         private void renew(Cluster cluster, List<String> names, Duration lifetime) {
-            new NodeCertificates(cluster).renew(names, lifetime);
+            new NodeCertificates(cluster).renew(names, lifetime, addedHosts);
             for (String name : names) {
                 X509Certificate renewed = cluster.certificateOf(name);
                 print("Renewed " + NodeFile.CERTIFICATE.in(cluster.layout().nodeDirectory(name))

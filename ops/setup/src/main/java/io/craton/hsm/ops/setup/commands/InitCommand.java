@@ -35,7 +35,8 @@ public final class InitCommand extends FilesCommand {
             2. On each machine, install the files, delete the copy and start the node:
                  sudo craton-hsm install --new-cluster DIRECTORY && rm -r DIRECTORY
                  sudo systemctl enable --now craton-hsm
-               The nodes must reach each other on ports %s and %s. Operators use %s and %s, applications %s.
+               The nodes must reach each other on ports %s and %s. Operators use %s and %s,
+               and applications %s (PKCS#11) and %s (gRPC, REST and the Vault API).
             3. Give each operator their two files from %2$s/operators:
                  cluster-admin.pem, .key     nodes, backups and upgrades
                  security-officer.pem, .key  tokens, operators and the cluster key
@@ -86,6 +87,7 @@ public final class InitCommand extends FilesCommand {
                 ports.admin(),
                 ports.console(),
                 ports.gateway(),
+                ports.kms(),
                 hosts.stream()
                         .map(host -> "https://" + host + ":" + ports.admin())
                         .collect(Collectors.joining(",")),

@@ -94,8 +94,14 @@ record Addresses(List<InetAddress> routable) {
     /** A node would wait for a port for ever. */
     void requireFreePorts(String host) {
         Ports ports = Ports.STANDARD;
-        for (int port :
-                List.of(ports.raft(), ports.actor(), ports.admin(), ports.console(), ports.gateway(), ports.health())) {
+        for (int port : List.of(
+                ports.raft(),
+                ports.actor(),
+                ports.admin(),
+                ports.console(),
+                ports.gateway(),
+                ports.health(),
+                ports.kms())) {
             try (ServerSocket socket = new ServerSocket()) {
                 socket.bind(listenAddress(host, port));
             } catch (IOException e) {

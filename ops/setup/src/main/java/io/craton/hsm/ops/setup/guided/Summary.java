@@ -22,6 +22,7 @@ final class Summary {
               Status:     sudo craton-admin status
               User PIN:   %s (token in slot 0)
               SO PIN:     %s
+              KMS:        %15$s (gRPC, REST and the Vault API; see docs/operate/kms.md)
               Guides:     %13$s
             %14$s
             Create a key and sign with it (needs the packages craton-hsm-client and opensc):
@@ -67,7 +68,8 @@ final class Summary {
                 Lifetimes.OPERATOR.toDays(),
                 Lifetimes.NODE.toDays(),
                 documents(),
-                keptClientConf(installation, conf));
+                keptClientConf(installation, conf),
+                conf.kmsUrl().orElse("off"));
     }
 
     private static String breakGlassPassword(Installation installation) {

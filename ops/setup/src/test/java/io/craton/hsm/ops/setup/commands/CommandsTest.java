@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -196,6 +197,21 @@ class CommandsTest {
         program.expect(2, "client-certificate", "../ca");
         program.expect(1, "certificate", "renew", "../ca");
         assertThat(program.expect(1, "certificate", "revoke", "n9")).contains("no certificate was issued to");
+    }
+
+    @Test
+    void addsTheNameOfALoadBalancerToTheNodesCertificatesAndKeepsIt() throws CertificateParsingException {
+        program.init();
+        program.expect(2, "certificate", "renew", "--all", "--add-host", "*.example.org");
+        program.expect(2, "certificate", "renew", "--lists", "--add-host", "kms.example.org");
+
+        program.run("certificate", "renew", "--all", "--add-host", "kms.example.org");
+        program.run("certificate", "renew", "n1");
+
+        assertThat(PemFiles.certificates(program.file("n1/node.pem")).getFirst().getSubjectAlternativeNames())
+                .extracting(name -> String.valueOf(name.get(1)))
+                .contains("n1")
+                .containsOnlyOnce("kms.example.org");
     }
 
     @Test

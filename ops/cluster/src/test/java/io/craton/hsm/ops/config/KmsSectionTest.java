@@ -1,0 +1,50 @@
+package io.craton.hsm.ops.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.craton.hsm.ops.config.NodeConfiguration.Kms;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class KmsSectionTest {
+    @TempDir
+    Path directory;
+
+    private NodeFiles withGateway() {
+        return new NodeFiles(directory)
+                .write("applications.pem", "-----BEGIN CERTIFICATE-----\n")
+                .with("gateway.tls.host", "192.0.2.11")
+                .with("gateway.tls.port", "7106")
+                .with("gateway.tls.authorities", "applications.pem");
+    }
+
+    @Test
+    void isOffWithoutTheSection() throws ConfigurationException {
+        assertThat(withGateway().load().kms()).isEmpty();
+    }
+
+    @Test
+    void listensOnTheHostOfTheGatewayUnlessItHasItsOwn() throws ConfigurationException {
+        NodeFiles files = withGateway().with("kms.port", "7110");
+
+        assertThat(files.load().kms()).contains(new Kms("192.0.2.11", 7110));
+        assertThat(files.with("kms.host", "0.0.0.0").load().kms()).contains(new Kms("0.0.0.0", 7110));
+    }
+
+    @Test
+    void needsTheCertificatesOfTheGateway() {
+        assertThatThrownBy(new NodeFiles(directory).with("kms.port", "7110")::load)
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining("kms.port: the KMS listener uses the certificates of gateway.tls");
+    }
+
+    @Test
+    void refusesThePortOfAnotherListener() throws ConfigurationException {
+        NodeConfiguration configuration = withGateway().with("kms.port", "7106").load();
+
+        assertThatThrownBy(new AddressCheck(configuration, Hosts.SYSTEM)::requireUsable)
+                .hasMessageContaining("kms.host: port 7106 is already used");
+    }
+}
