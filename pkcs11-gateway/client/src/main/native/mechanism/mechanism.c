@@ -81,6 +81,16 @@ CK_RV ch_encode_gcm(const CK_GCM_PARAMS *params, struct ch_buffer *encoded, uint
     return kept ? CKR_OK : CKR_HOST_MEMORY;
 }
 
+/* The nonce has 96 bits (RFC 8439). Its length is given in bytes. */
+static CK_RV encode_poly1305(const CK_MECHANISM *mechanism, struct ch_buffer *encoded, uint32_t *tag_bytes) {
+    CK_SALSA20_CHACHA20_POLY1305_PARAMS params;
+    if (!ch_read_structure(mechanism, &params, sizeof params) || params.ulNonceLen != 12) {
+        return CKR_MECHANISM_PARAM_INVALID;
+    }
+    CK_GCM_PARAMS gcm = {.pIv = params.pNonce, .ulIvLen = params.ulNonceLen, .pAAD = params.pAAD, .ulAADLen = params.ulAADLen, .ulTagBits = 128};
+    return ch_encode_gcm(&gcm, encoded, tag_bytes);
+}
+
 /* The only valid ICV for KWP (SP 800-38F, section 6.3). */
 static const uint8_t kwp_icv[] = {0xa6, 0x59, 0x59, 0xa6};
 
@@ -125,6 +135,8 @@ CK_RV ch_encode_parameters(const CK_MECHANISM *mechanism, struct ch_buffer *enco
             return ch_encode_structure(ch_rule_of(mechanism->mechanism)->parameters, mechanism, encoded, tag_bytes);
         case CH_GCM:
             return read_gcm(mechanism, &gcm) ? ch_encode_gcm(&gcm, encoded, tag_bytes) : CKR_MECHANISM_PARAM_INVALID;
+        case CH_POLY1305:
+            return encode_poly1305(mechanism, encoded, tag_bytes);
         case CH_COUNTER:
         case CH_CCM:
         case CH_MAC_LENGTH:

@@ -17,6 +17,7 @@ enum ch_parameters {
     CH_GCM,
     CH_COUNTER,
     CH_CCM,
+    CH_POLY1305,
     CH_MAC_LENGTH,
     CH_PSS,
     CH_OAEP,

@@ -3,6 +3,7 @@ package io.craton.hsm.core.key;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.lifecycle.KeyDates;
+import io.craton.hsm.core.mechanism.KeyDerivation;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -74,6 +75,15 @@ public final class KeyProperties {
         return changed;
     }
 
+    /** Makes a key that works only with a context. */
+    public KeyProperties withDerivation(KeyDerivation chosen) {
+        Attributes.Builder changed = common.toBuilder().remove(AttributeType.VENDOR_DERIVATION);
+        if (chosen != KeyDerivation.NONE) {
+            changed.put(AttributeType.VENDOR_DERIVATION, chosen.number());
+        }
+        return new KeyProperties(changed.build(), purposes, exposure);
+    }
+
     private KeyProperties with(AttributeType type, Octets value) {
         return new KeyProperties(common.toBuilder().put(type, value).build(), purposes, exposure);
     }
@@ -100,6 +110,10 @@ public final class KeyProperties {
             throw Refusal.malformed(
                     "The usage of this type of key must be one or more of: " + KeyPurpose.words(possible) + ".");
         }
+        if (!KeyDerivation.of(common).suits(type)) {
+            throw Refusal.malformed(
+                    "Only AES, ChaCha20 and Ed25519 keys can be derived, and only AES and ChaCha20 keys convergent.");
+        }
         // Among several possible purposes, the token chooses the default.
         if (!purposes.isEmpty() || possible.size() == 1) {
             possible.forEach(it -> it.put(key, objectClass, purposes.isEmpty() || purposes.contains(it)));
@@ -110,6 +124,7 @@ public final class KeyProperties {
                     .put(AttributeType.EXTRACTABLE, exposure != Exposure.NONE);
         } else {
             KeyProperty.descriptions().forEach(it -> key.remove(it.attribute()));
+            key.remove(AttributeType.VENDOR_DERIVATION);
         }
         return key.build();
     }

@@ -58,6 +58,7 @@ public record KeySpec(Family family, String size, KeyType type, Attributes param
                             new Family("hss", KeyType.HSS, List.of("H10/W4+H10/W4", "H15/W4", "H10/W8"), SIGN),
                             new Family("xmss", KeyType.XMSS, List.of("XMSS-SHA2_10_256", "XMSSMT-SHA2_20/2_256"), SIGN),
                             new Family("aes", KeyType.AES, List.of("256", "192", "128"), SIGN, ENCRYPT, WRAP, DERIVE),
+                            new Family("chacha20", KeyType.CHACHA20, List.of("256"), ENCRYPT),
                             new Family("generic-secret", KeyType.GENERIC_SECRET, List.of("256"), SIGN, DERIVE),
                             new Family("hkdf", KeyType.HKDF, List.of("256"), DERIVE)),
                     Stream.of(KeyType.values())

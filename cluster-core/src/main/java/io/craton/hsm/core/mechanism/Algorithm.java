@@ -99,6 +99,14 @@ public enum Algorithm {
             "AES-CCM",
             "SP 800-38C",
             aesWrap(Kind.CCM, Output.TAGGED).multiPart().approved()),
+    CHACHA20_POLY1305(
+            "ChaCha20-Poly1305",
+            "RFC 8439, section 2.8",
+            Definition.of(ENCRYPT, DECRYPT)
+                    .keys(KeyType.CHACHA20)
+                    .parameters(Kind.POLY1305)
+                    .output(Output.TAGGED)
+                    .multiPart()),
     AES_CMAC("AES-CMAC", "SP 800-38B", mac(KeyType.AES).on(EVERY).approved()),
     AES_GMAC(
             "AES-GMAC",

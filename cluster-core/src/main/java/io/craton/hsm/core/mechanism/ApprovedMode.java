@@ -33,7 +33,8 @@ final class ApprovedMode {
         return switch (mechanism.algorithm().approvedUse().orElse(null)) {
             case null -> mechanism.algorithm() == Algorithm.RSA_RAW ? blocksRaw(operation) : Blocked.ALGORITHM;
             case HASH, MAC, SIGNATURE_VERIFICATION, KEY_WRAPPING, HYBRID_KEY_TRANSPORT, KEY_PAIR_GENERATION -> null;
-            case KEY_GENERATION -> isFor(mechanism, KeyType.HKDF) ? Blocked.ALGORITHM : null;
+            case KEY_GENERATION ->
+                isFor(mechanism, KeyType.HKDF) || isFor(mechanism, KeyType.CHACHA20) ? Blocked.ALGORITHM : null;
             case ENCRYPTION, AUTHENTICATED_ENCRYPTION -> isTransport(operation) ? Blocked.KEY_TRANSPORT : null;
             case KEY_ENCAPSULATION -> isTransport(operation) ? null : Blocked.KEY_TRANSPORT;
             case SIGNATURE -> mechanism.hash().isPresent() ? null : blocksRaw(operation);

@@ -31,7 +31,12 @@ public record KeySizes(int min, int max, Unit unit) {
         return switch (type.form()) {
             case RSA -> RSA;
             case EC -> bits(256, 521);
-            case SECRET -> type == KeyType.AES ? bytes(16, 32) : bytes(1, 512);
+            case SECRET ->
+                switch (type) {
+                    case AES -> bytes(16, 32);
+                    case CHACHA20 -> bytes(32, 32);
+                    default -> bytes(1, 512);
+                };
             case STATEFUL -> NONE;
             case OCTETS -> {
                 List<ParameterSet> sets = Arrays.stream(ParameterSet.values())

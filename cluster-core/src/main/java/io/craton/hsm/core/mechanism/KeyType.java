@@ -32,7 +32,8 @@ public enum KeyType {
     SHA3_224_HMAC(209, Form.SECRET),
     SHA3_256_HMAC(210, Form.SECRET),
     SHA3_384_HMAC(211, Form.SECRET),
-    SHA3_512_HMAC(212, Form.SECRET);
+    SHA3_512_HMAC(212, Form.SECRET),
+    CHACHA20(213, Form.SECRET);
 
     /** The structure of a key. Types with the same form differ in the purpose of their keys. */
     public enum Form {
@@ -68,6 +69,16 @@ public enum KeyType {
     /** Whether its keys are secret keys. */
     public boolean isSecret() {
         return form == Form.SECRET;
+    }
+
+    /** Whether it has secret keys of this length. AES keys have 128, 192 or 256 bits (FIPS 197). */
+    public boolean hasSecretKeysOf(int bytes) {
+        return isSecret() && KeySizes.of(this).allows(bytes) && (this != AES || bytes % 8 == 0);
+    }
+
+    /** Whether its secret or private keys have an {@link MechanismParameters.HmacKey}. Other secret keys are one. */
+    public boolean hasHmacKey() {
+        return isSecret() ? this == AES || this == CHACHA20 : !isStateful();
     }
 
     /** Whether its private keys may sign only with an index that was never used before. */

@@ -188,7 +188,10 @@ public enum Mechanism {
     TLS_KDF(246, Algorithm.TLS_PRF.with(Kind.TLS_EXPORT)),
     TLS12_KDF(247, Algorithm.TLS_PRF.with(Kind.TLS_EXPORT)),
     TLS_MAC(248, tlsFinished()),
-    TLS12_MAC(249, tlsFinished());
+    TLS12_MAC(249, tlsFinished()),
+
+    CHACHA20_KEY_GEN(250, Algorithm.SECRET_KEY.with(KeyType.CHACHA20).notApproved()),
+    CHACHA20_POLY1305(251, Algorithm.CHACHA20_POLY1305);
 
     private static final int AES_BLOCK_BYTES = 16;
 

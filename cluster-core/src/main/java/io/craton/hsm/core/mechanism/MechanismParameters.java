@@ -19,7 +19,7 @@ public sealed interface MechanismParameters {
     /** CK_AES_CTR_PARAMS: the last {@code counterBits} bits of {@code block} are the counter. */
     record Counter(int counterBits, Octets block) implements MechanismParameters {}
 
-    /** CK_GCM_PARAMS. */
+    /** CK_GCM_PARAMS, or CK_SALSA20_CHACHA20_POLY1305_PARAMS with a tag of 128 bits. */
     record Gcm(Octets iv, Octets aad, int tagBits) implements MechanismParameters {}
 
     /**
@@ -165,6 +165,34 @@ public sealed interface MechanismParameters {
      */
     record Leaf(long index) implements MechanismParameters {}
 
+    /**
+     * Runs a single-part operation with a key that is computed from the named key, and that exists only for this
+     * operation. Grants, states, limits and the audit log see one use of the named key. PKCS#11 cannot pass it.
+     */
+    sealed interface Subkey extends MechanismParameters {
+        /** The parameters of the mechanism. */
+        MechanismParameters inner();
+    }
+
+    /**
+     * The key of a context; see {@link KeyDerivation}. A convergent encryption ignores the given IV, and returns its own
+     * before the ciphertext. A signature is followed by the public key of the context. Verification names the private
+     * key.
+     */
+    record Derived(Octets context, MechanismParameters inner) implements Subkey {
+        public static final int MAX_CONTEXT_BYTES = 64 * 1024;
+    }
+
+    /** The CKA_VENDOR_HMAC_KEY of a secret or private key whose own value is not for HMAC. */
+    record HmacKey() implements Subkey {
+        public static final int BYTES = 32;
+
+        @Override
+        public MechanismParameters inner() {
+            return None.NONE;
+        }
+    }
+
     /** CK_HEDGE_TYPE: whether a signature uses fresh random bytes. PREFERRED is treated as REQUIRED. */
     enum Hedge {
         PREFERRED,
@@ -186,6 +214,8 @@ public sealed interface MechanismParameters {
         COUNTER,
         GCM,
         CCM,
+        /** A nonce of 12 bytes and additional data, as {@link Gcm}. */
+        POLY1305,
         MAC_LENGTH,
         PSS,
         OAEP,

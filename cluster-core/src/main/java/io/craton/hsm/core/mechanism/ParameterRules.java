@@ -7,6 +7,9 @@ final class ParameterRules {
     private static final int BLOCK_BYTES = 16;
     private static final int GMAC_IV_BYTES = 12;
 
+    /** RFC 8439, section 2.8. PKCS#11 also has variants with 8 and 24 bytes. */
+    private static final int CHACHA20_NONCE_BYTES = 12;
+
     /** SP 800-38F, section 6.3, allows no other value. */
     private static final Octets KWP_ICV = Octets.ofHex("a65959a6");
 
@@ -48,6 +51,11 @@ final class ParameterRules {
             case COUNTER -> parameters instanceof MechanismParameters.Counter counter && isCounter(counter);
             case GCM -> parameters instanceof MechanismParameters.Gcm gcm && isGcm(gcm);
             case CCM -> parameters instanceof MechanismParameters.Ccm ccm && isCcm(ccm);
+            case POLY1305 ->
+                parameters instanceof MechanismParameters.Gcm gcm
+                        && isGcm(gcm)
+                        && gcm.iv().length() == CHACHA20_NONCE_BYTES
+                        && gcm.tagBits() == MAX_GCM_TAG_BITS;
             case MAC_LENGTH ->
                 parameters instanceof MechanismParameters.MacLength(int bytes)
                         && bytes >= 1

@@ -129,7 +129,17 @@ public enum AttributeType {
     /** Vendor-defined: the number of a version of a rotated key, from 1. Keys that were never rotated do not have it. */
     VENDOR_KEY_VERSION(140, Kind.NUMBER),
     /** Vendor-defined: the text of the key's {@link KeyTags}. */
-    VENDOR_TAGS(150, Kind.BYTES);
+    VENDOR_TAGS(150, Kind.BYTES),
+
+    /** Vendor-defined: the number of the key's {@link io.craton.hsm.core.mechanism.KeyDerivation}, if it has one. */
+    VENDOR_DERIVATION(180, Kind.NUMBER),
+    /** Vendor-defined: a key for HMAC that belongs to a key of another type. It is computed from the key's value. */
+    VENDOR_HMAC_KEY(181, Kind.BYTES),
+    /**
+     * Vendor-defined: the exclusive or of an imported HMAC key and the one that the key would have otherwise. It tells
+     * nothing about either.
+     */
+    VENDOR_HMAC_KEY_OFFSET(182, Kind.BYTES);
 
     /**
      * The type of a value. A flag is one byte, a number is an unsigned long, bytes are opaque, and the other kinds are
@@ -188,7 +198,15 @@ public enum AttributeType {
      */
     public boolean isKeyMaterial() {
         return switch (this) {
-            case VALUE, SEED, PRIVATE_EXPONENT, PRIME_1, PRIME_2, EXPONENT_1, EXPONENT_2, COEFFICIENT -> true;
+            case VALUE,
+                    SEED,
+                    PRIVATE_EXPONENT,
+                    PRIME_1,
+                    PRIME_2,
+                    EXPONENT_1,
+                    EXPONENT_2,
+                    COEFFICIENT,
+                    VENDOR_HMAC_KEY -> true;
             default -> false;
         };
     }

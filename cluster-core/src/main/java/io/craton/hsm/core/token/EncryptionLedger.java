@@ -40,10 +40,10 @@ public record EncryptionLedger(PSortedMap<Octets, Long> used, long floor) {
     /** The fraction (1/n) of the keys that is evicted at once. */
     private static final int EVICTION_DIVISOR = 8;
 
-    /** Whether the operation invokes the authenticated encryption function. GMAC does so with an empty plaintext. */
+    /** Whether the operation invokes the authenticated encryption function. GMAC does so with an empty plaintext. ChaCha20 has the same limit, because its nonces are as short. */
     public static boolean isCounted(Operation operation, Mechanism mechanism) {
         return switch (mechanism.algorithm()) {
-            case AES_GCM -> operation == Operation.ENCRYPT || operation == Operation.WRAP;
+            case AES_GCM, CHACHA20_POLY1305 -> operation == Operation.ENCRYPT || operation == Operation.WRAP;
             case AES_GMAC -> operation == Operation.SIGN;
             default -> false;
         };

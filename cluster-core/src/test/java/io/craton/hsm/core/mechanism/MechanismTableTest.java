@@ -152,6 +152,7 @@ final class MechanismTableTest {
             case ICV_4 -> "none, or the initial value `A65959A6`";
             case COUNTER -> "`CK_AES_CTR_PARAMS`";
             case CCM -> "`CK_CCM_PARAMS`: nonce 7–13 bytes, additional data up to 64 KiB, tag 4–16 bytes in steps of 2";
+            case POLY1305 -> "`CK_SALSA20_CHACHA20_POLY1305_PARAMS`: nonce 12 bytes, additional data up to 64 KiB";
             case MAC_LENGTH -> "`CK_MAC_GENERAL_PARAMS`: from 1 byte to the whole MAC";
             case PSS -> "`CK_RSA_PKCS_PSS_PARAMS`";
             case OAEP -> "`CK_RSA_PKCS_OAEP_PARAMS`: label up to 64 KiB";

@@ -86,6 +86,7 @@ class MechanismsIT {
         keys.put(KeyType.AES, secretKey(Ckm.AES_KEY_GEN, 32));
         keys.put(KeyType.GENERIC_SECRET, secretKey(Ckm.GENERIC_SECRET_KEY_GEN, 32));
         tlsSecret = secretKey(Ckm.GENERIC_SECRET_KEY_GEN, 48);
+        keys.put(KeyType.CHACHA20, secretKey(Ckm.CHACHA20_KEY_GEN, 32));
         keys.put(KeyType.HKDF, secretKey(Ckm.HKDF_KEY_GEN, 32));
         keys.put(KeyType.RSA, pair(Ckm.RSA_PKCS_KEY_PAIR_GEN, new WireTemplate().number(Cka.MODULUS_BITS, 2048)));
         keys.put(
@@ -230,7 +231,7 @@ class MechanismsIT {
             case IV_16 -> Slice.of(new byte[16]);
             case IV_12 -> Slice.of(new byte[12]);
             case COUNTER -> encoded(new Wire.CounterParameters(64, Slice.of(new byte[16]))::encode);
-            case GCM -> encoded(new Wire.GcmParameters(Slice.of(new byte[12]), BLOCKS, 128)::encode);
+            case GCM, POLY1305 -> encoded(new Wire.GcmParameters(Slice.of(new byte[12]), BLOCKS, 128)::encode);
             case CCM -> encoded(new Wire.CcmParameters(BLOCKS.length(), Slice.of(new byte[12]), BLOCKS, 16)::encode);
             case MAC_LENGTH -> encoded(new Wire.MacParameters(10)::encode);
             case PSS -> encoded(new Wire.PssParameters(digestOf(hash), Ckg.MGF1_SHA256, 20)::encode);

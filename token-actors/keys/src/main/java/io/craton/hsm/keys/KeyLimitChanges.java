@@ -11,6 +11,8 @@ import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitLedger;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.ObjectClass;
 import java.util.List;
 import java.util.Optional;
@@ -82,8 +84,13 @@ public final class KeyLimitChanges {
         if (!key.is(ObjectClass.SECRET_KEY) && !key.is(operation.halfOfPair())) {
             throw refused("The other key of the pair is used to " + operation.label() + ". Select it by its handle.");
         }
+        boolean computesHmacs = operation == LimitedOperation.SIGN
+                && key.attributes().flag(AttributeType.DECRYPT)
+                && key.attributes().keyType().filter(KeyType::hasHmacKey).isPresent();
         // A limit that an application has set must stay changeable, or a restore would block it for ever.
-        if (!operation.isPermittedBy(key.attributes()) && !status.limits().restrict(operation)) {
+        if (!operation.isPermittedBy(key.attributes())
+                && !computesHmacs
+                && !status.limits().restrict(operation)) {
             throw refused("The key cannot " + operation.label() + ", so this limit would have no effect.");
         }
         Optional<String> problem = change.problem(status);

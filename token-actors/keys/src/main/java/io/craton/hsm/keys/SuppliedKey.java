@@ -11,6 +11,7 @@ import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.crypto.encoding.KeyTemplates;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -54,6 +55,16 @@ public final class SuppliedKey implements AutoCloseable {
         } catch (Der.MalformedException e) {
             throw Refusal.malformed("The key cannot be imported: " + e.getMessage() + ".");
         }
+    }
+
+    /**
+     * The same key with the key of 32 bytes for its HMACs, which otherwise follows from its value. The result takes
+     * ownership of that, and replaces this object.
+     */
+    public SuppliedKey withHmacKey(Secret hmacKey) {
+        Map<AttributeType, Secret> material = new EnumMap<>(key.keyMaterial());
+        material.put(AttributeType.VENDOR_HMAC_KEY, hmacKey);
+        return new SuppliedKey(Template.of(key.attributes(), material), certificates);
     }
 
     public KeyType type() {

@@ -25,7 +25,8 @@ final class KeyFacts {
             AttributeType.HSS_LMS_TYPE,
             AttributeType.HSS_LMOTS_TYPE,
             AttributeType.VALUE,
-            AttributeType.VALUE_LEN);
+            AttributeType.VALUE_LEN,
+            AttributeType.VENDOR_HMAC_KEY_OFFSET);
 
     /** What the template of an unwrapped key can say about the key besides its public key. */
     private static final Set<AttributeType> CLAIMS = EnumSet.of(

@@ -211,7 +211,7 @@ public final class KeyGeneration {
         }
         return switch (keyType.form()) {
             case RSA -> size % RSA_STEP_BITS == 0;
-            case SECRET -> KeySize.isSecretKey(keyType, (int) size);
+            case SECRET -> keyType.hasSecretKeysOf((int) size);
             case EC, OCTETS, STATEFUL -> throw new IllegalStateException(keyType + " has no size of its own");
         };
     }

@@ -1,7 +1,6 @@
 package io.craton.hsm.core.object.rules;
 
 import io.craton.hsm.core.mechanism.KeyType;
-import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.NamedCurve;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -22,16 +21,6 @@ final class KeySize {
                     case SECRET -> number(key, AttributeType.VALUE_LEN);
                 })
                 .orElse(OptionalInt.empty());
-    }
-
-    /**
-     * Whether {@code bytes} is a valid length for a secret key of this type. AES keys have 128, 192 or 256 bits (FIPS
-     * 197).
-     */
-    static boolean isSecretKey(KeyType type, int bytes) {
-        return type == KeyType.AES
-                ? bytes == 16 || bytes == 24 || bytes == 32
-                : Mechanism.GENERIC_SECRET_KEY_GEN.keySizes().allows(bytes);
     }
 
     private static OptionalInt modulusBits(Attributes key) {

@@ -1,10 +1,13 @@
 package io.craton.hsm.core.object.rules;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Outcome.Unit;
 import io.craton.hsm.core.limit.KeyLimits;
+import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Hash;
+import io.craton.hsm.core.mechanism.KeyDerivation;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
@@ -46,7 +49,54 @@ final class KeyUse {
 
     private KeyUse() {}
 
+    /** The value of a derived key is only for its subkeys, so that no other use can compute one. */
     static Outcome<Unit> usable(Attributes key, Operation operation, Mechanism mechanism) {
+        return key.has(AttributeType.VENDOR_DERIVATION)
+                ? Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED)
+                : permits(key, operation, mechanism);
+    }
+
+    static Outcome<Unit> usable(
+            Attributes key, Operation operation, Mechanism mechanism, MechanismParameters parameters) {
+        if (!(parameters instanceof MechanismParameters.Subkey subkey)) {
+            return usable(key, operation, mechanism).flatMap(_ -> parametersFit(mechanism, parameters));
+        }
+        if (!mechanism.does(operation) || key.flag(AttributeType.ALWAYS_AUTHENTICATE)) {
+            return Outcome.refused(mechanism.does(operation) ? Fault.USER_NOT_LOGGED_IN : Fault.MECHANISM_INVALID);
+        }
+        Outcome<Unit> usable = switch (subkey) {
+            case MechanismParameters.HmacKey _ -> hasHmacKey(key, mechanism);
+            case MechanismParameters.Derived derived -> derives(key, operation, mechanism, derived.context());
+        };
+        return usable.flatMap(_ -> parametersFit(mechanism, subkey.inner()));
+    }
+
+    /** A key that only wraps or derives, or whose uses were turned off, computes no HMACs either. */
+    private static Outcome<Unit> hasHmacKey(Attributes key, Mechanism mechanism) {
+        boolean isPermitted = mechanism.algorithm() == Algorithm.HMAC
+                && ObjectSchema.of(key).has(AttributeType.VENDOR_HMAC_KEY)
+                && (key.flag(AttributeType.SIGN) || key.flag(AttributeType.DECRYPT))
+                && allows(key, mechanism);
+        return isPermitted ? Outcome.OK : Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED);
+    }
+
+    private static Outcome<Unit> derives(Attributes key, Operation operation, Mechanism mechanism, Octets context) {
+        if (!key.has(AttributeType.VENDOR_DERIVATION) || !KeyDerivation.serves(mechanism, operation)) {
+            return Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED);
+        }
+        if (context.isEmpty() || context.length() > MechanismParameters.Derived.MAX_CONTEXT_BYTES) {
+            return Outcome.refused(Fault.MECHANISM_PARAM_INVALID);
+        }
+        // Only the private key gives the public key of a context.
+        return permits(key, operation == Operation.VERIFY ? Operation.SIGN : operation, mechanism);
+    }
+
+    private static boolean allows(Attributes key, Mechanism mechanism) {
+        List<Mechanism> allowed = key.mechanisms(AttributeType.ALLOWED_MECHANISMS);
+        return allowed.isEmpty() || allowed.contains(mechanism);
+    }
+
+    private static Outcome<Unit> permits(Attributes key, Operation operation, Mechanism mechanism) {
         Optional<KeyType> keyType = mechanism.keyType();
         Optional<Permission> permission = permission(operation);
         if (!mechanism.does(operation) || keyType.isEmpty() || permission.isEmpty()) {
@@ -60,11 +110,7 @@ final class KeyUse {
             return Outcome.refused(Fault.KEY_TYPE_INCONSISTENT);
         }
         Permission needed = permission.get();
-        if (!needed.classes().contains(objectClass.get()) || !key.flag(needed.flag())) {
-            return Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED);
-        }
-        List<Mechanism> allowed = key.mechanisms(AttributeType.ALLOWED_MECHANISMS);
-        if (!allowed.isEmpty() && !allowed.contains(mechanism)) {
+        if (!needed.classes().contains(objectClass.get()) || !key.flag(needed.flag()) || !allows(key, mechanism)) {
             return Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED);
         }
         OptionalInt size = KeySize.of(key);
@@ -77,7 +123,8 @@ final class KeyUse {
         if (!key.objectClass().equals(Optional.of(ObjectClass.SECRET_KEY))) {
             return Outcome.refused(Fault.KEY_TYPE_INCONSISTENT);
         }
-        if (KeyLimits.areOn(key)) {
+        // Two digests compute the first step of HKDF, and with it every subkey of a derived key.
+        if (KeyLimits.areOn(key) || key.has(AttributeType.VENDOR_DERIVATION)) {
             return Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED);
         }
         long bytes = key.number(AttributeType.VALUE_LEN).orElse(0L);

@@ -90,7 +90,7 @@ final class ObjectCreation {
             case EC -> ecRefusal(given, material);
             case OCTETS -> OctetKeyRules.refusal(keyType, given, material);
             case STATEFUL -> StatefulKeyRules.refusal(keyType, given);
-            case SECRET -> require(KeySize.isSecretKey(keyType, length(material)));
+            case SECRET -> require(keyType.hasSecretKeysOf(length(material)));
         };
     }
 

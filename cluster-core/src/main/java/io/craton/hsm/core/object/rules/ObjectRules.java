@@ -167,6 +167,12 @@ public final class ObjectRules {
         return KeyUse.usable(key, operation, mechanism);
     }
 
+    /** The same, or MECHANISM_PARAM_INVALID for wrong parameters. They may name a {@link MechanismParameters.Subkey}. */
+    public static Outcome<Unit> usable(
+            Attributes key, Operation operation, Mechanism mechanism, MechanismParameters parameters) {
+        return KeyUse.usable(key, operation, mechanism, parameters);
+    }
+
     /**
      * C_DigestKey: whether the digest of the key's value may be returned.
      *
@@ -175,14 +181,6 @@ public final class ObjectRules {
      */
     public static Outcome<Unit> digestible(Attributes key) {
         return KeyUse.digestible(key);
-    }
-
-    /**
-     * C_*Init: refused with MECHANISM_PARAM_INVALID unless the parameters belong to the mechanism and are within their
-     * limits.
-     */
-    public static Outcome<Unit> parametersFit(Mechanism mechanism, MechanismParameters parameters) {
-        return KeyUse.parametersFit(mechanism, parameters);
     }
 
     /**

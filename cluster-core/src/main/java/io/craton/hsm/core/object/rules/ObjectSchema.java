@@ -15,6 +15,7 @@ import static io.craton.hsm.core.object.rules.AttributeRule.fixed;
 import static io.craton.hsm.core.object.rules.AttributeRule.optional;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.mechanism.KeyDerivation;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
@@ -119,6 +120,9 @@ public final class ObjectSchema {
             addKey(type, type == KeyType.HSS ? hssPublicKey() : setPublicKey(AttributeType.VERIFY));
             addKey(type, statefulPrivateKey(type));
         }
+        for (ObjectClass objectClass : List.of(ObjectClass.PRIVATE_KEY, ObjectClass.SECRET_KEY)) {
+            OF_KEYS.getOrDefault(objectClass, Map.of()).forEach(ObjectSchema::addSubkeys);
+        }
     }
 
     private final ObjectClass objectClass;
@@ -135,6 +139,16 @@ public final class ObjectSchema {
         Map<KeyType, ObjectSchema> ofClass = new EnumMap<>(OF_KEYS.getOrDefault(schema.objectClass, Map.of()));
         ofClass.put(type, schema);
         OF_KEYS.put(schema.objectClass, ofClass);
+    }
+
+    private static void addSubkeys(KeyType type, ObjectSchema schema) {
+        if (type.hasHmacKey()) {
+            schema.with(
+                    fixed(OPTIONAL, FORBIDDEN), AttributeType.VENDOR_HMAC_KEY, AttributeType.VENDOR_HMAC_KEY_OFFSET);
+        }
+        if (KeyDerivation.CONTEXT.suits(type)) {
+            schema.with(AttributeType.VENDOR_DERIVATION, optional(NEVER));
+        }
     }
 
     /** The table for the class and key type; empty where there is no such object, such as a secret key of type RSA. */
@@ -368,6 +382,7 @@ public final class ObjectSchema {
             }
         }
         schemas.put(KeyType.AES, secretKey(AttributeType.ENCRYPT, AttributeType.DECRYPT));
+        schemas.put(KeyType.CHACHA20, secretKey(AttributeType.ENCRYPT, AttributeType.DECRYPT));
         schemas.put(KeyType.HKDF, secretKey());
         return schemas;
     }

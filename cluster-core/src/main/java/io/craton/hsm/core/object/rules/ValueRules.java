@@ -3,8 +3,10 @@ package io.craton.hsm.core.object.rules;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.limit.KeyLimits;
+import io.craton.hsm.core.mechanism.KeyDerivation;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeType.Kind;
 import io.craton.hsm.core.object.AttributeValue;
@@ -108,6 +110,9 @@ final class ValueRules {
         if (type == AttributeType.CERTIFICATE_TYPE) {
             return value >= 0 && value <= X_509_ATTR_CERT;
         }
+        if (type == AttributeType.VENDOR_DERIVATION) {
+            return value == KeyDerivation.CONTEXT.number() || value == KeyDerivation.CONVERGENT.number();
+        }
         if (CertificateTrust.USES.contains(type)) {
             return CertificateTrust.isTrust(value);
         }
@@ -123,6 +128,9 @@ final class ValueRules {
         }
         if (type == AttributeType.VENDOR_USAGE_LIMITS) {
             return KeyLimits.parse(value).isPresent();
+        }
+        if (type == AttributeType.VENDOR_HMAC_KEY_OFFSET) {
+            return value.length() == MechanismParameters.HmacKey.BYTES;
         }
         if (type == AttributeType.VENDOR_TAGS) {
             return KeyTags.isValid(value);

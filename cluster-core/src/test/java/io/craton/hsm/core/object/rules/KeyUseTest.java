@@ -34,6 +34,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 final class KeyUseTest {
+    /** They share a record. */
+    private static final Set<MechanismParameters.Kind> AEAD =
+            Set.of(MechanismParameters.Kind.GCM, MechanismParameters.Kind.POLY1305);
+
     private static final Set<MechanismParameters.Kind> OPTIONAL = EnumSet.of(
             MechanismParameters.Kind.ICV_8,
             MechanismParameters.Kind.ICV_4,
@@ -147,11 +151,12 @@ final class KeyUseTest {
     void everyMechanismTakesParametersOfItsOwnKindOnly(Mechanism mechanism) {
         for (MechanismParameters.Kind kind : MechanismParameters.Kind.values()) {
             boolean fits = kind == mechanism.parameters()
+                    || AEAD.contains(kind) && AEAD.contains(mechanism.parameters())
                     || kind == MechanismParameters.Kind.NONE && OPTIONAL.contains(mechanism.parameters())
                     || kind == MechanismParameters.Kind.BLOCKS
                             && mechanism.parameters() == MechanismParameters.Kind.DATA;
             Outcome<Outcome.Unit> expected = fits ? Outcome.OK : Outcome.refused(Fault.MECHANISM_PARAM_INVALID);
-            assertThat(ObjectRules.parametersFit(mechanism, parameters(mechanism, kind)))
+            assertThat(KeyUse.parametersFit(mechanism, parameters(mechanism, kind)))
                     .isEqualTo(expected);
         }
     }
@@ -159,7 +164,7 @@ final class KeyUseTest {
     @ParameterizedTest
     @CsvSource({"0, false", "8, false", "15, false", "16, true", "17, false"})
     void anIvIsOneBlock(int length, boolean fits) {
-        assertThat(ObjectRules.parametersFit(Mechanism.AES_CBC_PAD, new MechanismParameters.Iv(octets(length)))
+        assertThat(KeyUse.parametersFit(Mechanism.AES_CBC_PAD, new MechanismParameters.Iv(octets(length)))
                         .isDone())
                 .isEqualTo(fits);
     }
@@ -173,7 +178,7 @@ final class KeyUseTest {
     })
     void gcmParametersKeepTheirLimits(int ivBytes, int aadBytes, int tagBits, boolean fit) {
         MechanismParameters gcm = new MechanismParameters.Gcm(octets(ivBytes), octets(aadBytes), tagBits);
-        assertThat(ObjectRules.parametersFit(Mechanism.AES_GCM, gcm).isDone()).isEqualTo(fit);
+        assertThat(KeyUse.parametersFit(Mechanism.AES_GCM, gcm).isDone()).isEqualTo(fit);
     }
 
     static Stream<Arguments> inputsOfDerivations() {
@@ -197,8 +202,7 @@ final class KeyUseTest {
     @MethodSource("inputsOfDerivations")
     void aDerivationCountsOnceAndAcceptsNoMoreThanItsLimit(List<KdfField> fields, boolean fit) {
         MechanismParameters kdf = new MechanismParameters.CounterKdf(Hash.SHA_256, fields);
-        assertThat(ObjectRules.parametersFit(Mechanism.SP800_108_COUNTER_KDF, kdf)
-                        .isDone())
+        assertThat(KeyUse.parametersFit(Mechanism.SP800_108_COUNTER_KDF, kdf).isDone())
                 .isEqualTo(fit);
     }
 
@@ -206,7 +210,7 @@ final class KeyUseTest {
     @CsvSource({"0, false", "1, true", "5000000, true", "5000001, false"})
     void iterationsOfAPasswordHaveALimit(int iterations, boolean fit) {
         MechanismParameters password = new MechanismParameters.Password(Hash.SHA_256, octets(8), iterations);
-        assertThat(ObjectRules.parametersFit(Mechanism.PKCS5_PBKD2, password).isDone())
+        assertThat(KeyUse.parametersFit(Mechanism.PKCS5_PBKD2, password).isDone())
                 .isEqualTo(fit);
     }
 
@@ -234,7 +238,7 @@ final class KeyUseTest {
             case FIRST_BIT -> new MechanismParameters.FirstBit(9);
             case COUNTER_KDF -> new MechanismParameters.CounterKdf(null, List.of(new KdfField.Counter(false, 32)));
             case PASSWORD -> new MechanismParameters.Password(Hash.SHA_256, octets(16), 1000);
-            case GCM -> new MechanismParameters.Gcm(octets(12), octets(0), 128);
+            case GCM, POLY1305 -> new MechanismParameters.Gcm(octets(12), octets(0), 128);
             case EDDSA -> new MechanismParameters.Eddsa(true, octets(255));
             case SIGNING_CONTEXT -> new MechanismParameters.SigningContext(Hedge.REQUIRED, octets(255));
             case DIGEST_CONTEXT -> new MechanismParameters.DigestContext(Hedge.PREFERRED, octets(255), hash);
@@ -253,7 +257,7 @@ final class KeyUseTest {
         "SHA_1_HMAC_GENERAL, 20, true", "SHA_1_HMAC_GENERAL, 21, false", "SHA_1_HMAC_GENERAL, -1, false"
     })
     void aMacIsCutToALengthItHas(Mechanism mechanism, int bytes, boolean fits) {
-        assertThat(ObjectRules.parametersFit(mechanism, new MechanismParameters.MacLength(bytes))
+        assertThat(KeyUse.parametersFit(mechanism, new MechanismParameters.MacLength(bytes))
                         .isDone())
                 .isEqualTo(fits);
     }
@@ -277,14 +281,13 @@ final class KeyUseTest {
     void ccmParametersKeepTheirLimits(int dataBytes, int nonceBytes, int aadBytes, int tagBytes, boolean fit) {
         MechanismParameters ccm =
                 new MechanismParameters.Ccm(dataBytes, octets(nonceBytes), octets(aadBytes), tagBytes);
-        assertThat(ObjectRules.parametersFit(Mechanism.AES_CCM, ccm).isDone()).isEqualTo(fit);
+        assertThat(KeyUse.parametersFit(Mechanism.AES_CCM, ccm).isDone()).isEqualTo(fit);
     }
 
     @ParameterizedTest
     @CsvSource({"0, 16, false", "1, 16, true", "128, 16, true", "129, 16, false", "128, 15, false"})
     void aCounterIsPartOfOneBlock(int bits, int blockBytes, boolean fits) {
-        assertThat(ObjectRules.parametersFit(
-                                Mechanism.AES_CTR, new MechanismParameters.Counter(bits, octets(blockBytes)))
+        assertThat(KeyUse.parametersFit(Mechanism.AES_CTR, new MechanismParameters.Counter(bits, octets(blockBytes)))
                         .isDone())
                 .isEqualTo(fits);
     }
@@ -292,10 +295,9 @@ final class KeyUseTest {
     @Test
     void pssRefusesAHashOtherThanTheMechanisms() {
         MechanismParameters sha384 = new MechanismParameters.Pss(Hash.SHA_384, Hash.SHA_384, 48);
-        assertThat(ObjectRules.parametersFit(Mechanism.SHA384_RSA_PKCS_PSS, sha384))
-                .isEqualTo(Outcome.OK);
-        assertThat(ObjectRules.parametersFit(Mechanism.RSA_PKCS_PSS, sha384)).isEqualTo(Outcome.OK);
-        assertThat(ObjectRules.parametersFit(Mechanism.SHA256_RSA_PKCS_PSS, sha384))
+        assertThat(KeyUse.parametersFit(Mechanism.SHA384_RSA_PKCS_PSS, sha384)).isEqualTo(Outcome.OK);
+        assertThat(KeyUse.parametersFit(Mechanism.RSA_PKCS_PSS, sha384)).isEqualTo(Outcome.OK);
+        assertThat(KeyUse.parametersFit(Mechanism.SHA256_RSA_PKCS_PSS, sha384))
                 .isEqualTo(Outcome.refused(Fault.MECHANISM_PARAM_INVALID));
     }
 

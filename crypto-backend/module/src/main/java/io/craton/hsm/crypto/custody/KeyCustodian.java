@@ -80,6 +80,14 @@ public interface KeyCustodian {
      */
     Outcome<OpenKey> open(Attributes key, Optional<KeyMaterial> material);
 
+    /**
+     * Computes a subkey for one operation; the caller closes it afterwards. Returns MECHANISM_INVALID in approved mode.
+     *
+     * @param key the attributes of the key that it belongs to
+     */
+    Outcome<OpenKey> openSubkey(
+            Attributes key, KeyMaterial material, Operation operation, MechanismParameters.Subkey which);
+
     /** The CKA_CHECK_VALUE of a secret key (PKCS#11 3.2, section 4.11), or MECHANISM_INVALID if it needs a missing hash. */
     Outcome<Octets> checkValue(KeyType type, KeyMaterial material);
 
@@ -97,6 +105,9 @@ public interface KeyCustodian {
      * that it may be read. Returns ATTRIBUTE_TYPE_INVALID if the key has no such attribute.
      */
     Outcome<Secret> read(KeyType type, KeyMaterial material, AttributeType which);
+
+    /** As {@link #read}, for CKA_VENDOR_HMAC_KEY, which keys do not have in approved mode. */
+    Outcome<Secret> readHmacKey(Attributes key, KeyMaterial material);
 
     /** The form of the material in a token backup, which any cluster can restore with the key of {@code file}. */
     SealedMaterial backUp(KeyMaterial material, Sealer file, byte[] context);

@@ -1,6 +1,7 @@
 package io.craton.hsm.crypto.custody;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -33,9 +34,11 @@ import java.util.function.BooleanSupplier;
  */
 public final class SoftwareCustodian implements KeyCustodian {
     private final CryptoModule module;
+    private final Subkeys subkeys;
 
     public SoftwareCustodian(CryptoModule module) {
         this.module = module;
+        this.subkeys = new Subkeys(module);
     }
 
     @Override
@@ -87,7 +90,8 @@ public final class SoftwareCustodian implements KeyCustodian {
     @Override
     public Outcome<CheckedKey> importKey(Attributes key, Map<AttributeType, Secret> components) {
         return module.importKey(key.objectClass().orElseThrow(), key.keyType().orElseThrow(), key, components)
-                .map(SoftwareCustodian::checked);
+                .map(SoftwareCustodian::checked)
+                .flatMap(checked -> subkeys.withHmacKey(key, checked, components.get(AttributeType.VENDOR_HMAC_KEY)));
     }
 
     @Override
@@ -113,6 +117,12 @@ public final class SoftwareCustodian implements KeyCustodian {
     }
 
     @Override
+    public Outcome<OpenKey> openSubkey(
+            Attributes key, KeyMaterial material, Operation operation, MechanismParameters.Subkey which) {
+        return subkeys.open(key, material.content(), operation, which);
+    }
+
+    @Override
     public Outcome<Octets> checkValue(KeyType type, KeyMaterial material) {
         return module.checkValue(type, material.content());
     }
@@ -131,6 +141,13 @@ public final class SoftwareCustodian implements KeyCustodian {
     @Override
     public Outcome<Secret> read(KeyType type, KeyMaterial material, AttributeType which) {
         return module.exportAttribute(type, material.content(), which);
+    }
+
+    @Override
+    public Outcome<Secret> readHmacKey(Attributes key, KeyMaterial material) {
+        return isInApprovedMode()
+                ? Outcome.refused(Fault.ATTRIBUTE_TYPE_INVALID)
+                : subkeys.hmacKey(key, material.content());
     }
 
     @Override

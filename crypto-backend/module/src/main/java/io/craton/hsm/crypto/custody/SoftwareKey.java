@@ -16,7 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** A key that is loaded into a backend of the module. It adds no lock, copy or allocation to a signature. */
-final class SoftwareKey implements OpenKey {
+class SoftwareKey implements OpenKey {
     private final CryptoModule module;
     private final UsableKey key;
 

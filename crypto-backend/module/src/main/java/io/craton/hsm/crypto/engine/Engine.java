@@ -256,6 +256,7 @@ sealed interface Engine {
                 new AesBlocks(backends.first(mechanism), key, mechanism.algorithm(), encrypting);
             case AES_CTS -> new AesStealing(backends.first(mechanism), key, encrypting);
             case AES_GCM -> encrypting ? new AesGcm.Sealer(key) : new AesGcm.Opener(key);
+            case CHACHA20_POLY1305 -> new ChaCha20Poly1305(backends.first(mechanism), key, encrypting);
             case AES_CCM -> new AesCcm(backends.first(mechanism), key, encrypting);
             case AES_KW, AES_KWP -> new AesKeyWrap(backends.first(mechanism), key, mechanism.algorithm(), encrypting);
             case RSA_PKCS1 -> encrypting ? new RsaPkcs.Encrypter(key) : new RsaPkcs.Decrypter(backends, key);

@@ -73,6 +73,11 @@ final class EngineSet {
         return set;
     }
 
+    /** Keeps keys that are closed after one use from displacing the engines of the others. */
+    static void forgetInThisThread(UsableKey key) {
+        OfThread.CURRENT.get().remove(key);
+    }
+
     static int keysCachedByThisThread() {
         return OfThread.CURRENT.get().size();
     }

@@ -3,6 +3,7 @@ package io.craton.hsm.crypto.engine;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.crypto.backend.Backend;
+import io.craton.hsm.crypto.backend.OctetKey;
 import io.craton.hsm.crypto.memory.SecretBackedKey;
 import java.security.Key;
 import java.util.Set;
@@ -74,6 +75,11 @@ public final class UsableKey implements AutoCloseable {
         return key;
     }
 
+    /** The public value of a private key that is a byte string. */
+    public byte[] publicValue() {
+        return ((OctetKey.Private) key).publicValue();
+    }
+
     /** {@link #bits}, rounded up to bytes. */
     public int bytes() {
         return (bits + 7) / 8;
@@ -107,6 +113,7 @@ public final class UsableKey implements AutoCloseable {
         open.remove(this);
         engines.forEach(EngineSet::clear);
         engines.clear();
+        EngineSet.forgetInThisThread(this);
         destroy(key);
     }
 

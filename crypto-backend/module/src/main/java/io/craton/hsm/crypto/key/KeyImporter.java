@@ -65,7 +65,7 @@ public final class KeyImporter {
         if (value == null) {
             return Outcome.refused(Fault.TEMPLATE_INCOMPLETE);
         }
-        if (!KeyPairFactory.isSize(type, value.length())) {
+        if (!type.hasSecretKeysOf(value.length())) {
             return Outcome.refused(Fault.KEY_SIZE_RANGE);
         }
         if (attributes.number(AttributeType.VALUE_LEN).stream().anyMatch(length -> length != value.length())) {

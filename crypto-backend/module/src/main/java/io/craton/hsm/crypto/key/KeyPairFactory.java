@@ -186,19 +186,12 @@ public final class KeyPairFactory {
         if (!type.isSecret()) {
             return Outcome.refused(Fault.KEY_TYPE_INCONSISTENT);
         }
-        if (!isSize(type, bytes)) {
+        if (!type.hasSecretKeysOf(bytes)) {
             return Outcome.refused(Fault.KEY_SIZE_RANGE);
         }
         byte[] value = new byte[bytes];
         random.fill(value);
         return secrets.hold(value);
-    }
-
-    /** Whether a secret key of the type can have this many bytes. */
-    static boolean isSize(KeyType type, int bytes) {
-        return type == KeyType.AES
-                ? bytes == 16 || bytes == 24 || bytes == 32
-                : type.isSecret() && Mechanism.GENERIC_SECRET_KEY_GEN.keySizes().allows(bytes);
     }
 
     /** Fills an array with random bytes. */

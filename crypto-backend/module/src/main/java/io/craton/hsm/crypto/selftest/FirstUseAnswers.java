@@ -142,6 +142,22 @@ public final class FirstUseAnswers {
                         "202122232425262728292a2b2c2d2e2f",
                         "d2a1f0e051ea5f62081a7792073d593d1fc64fbfaccd"),
                 cipher(
+                        Mechanism.CHACHA20_POLY1305,
+                        "RFC 8439, section 2.8.2",
+                        new MechanismParameters.Gcm(
+                                Octets.ofHex("070000004041424344454647"),
+                                Octets.ofHex("50515253c0c1c2c3c4c5c6c7"),
+                                128),
+                        "808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9f",
+                        """
+            4c616469657320616e642047656e746c656d656e206f662074686520636c617373206f66202739393a204966204920636f756c64206f\
+            6666657220796f75206f6e6c79206f6e652074697020666f7220746865206675747572652c2073756e73637265656e20776f756c6420\
+            62652069742e""",
+                        """
+            d31a8d34648e60db7b86afbc53ef7ec2a4aded51296e08fea9e2b5a736ee62d63dbea45e8ca9671282fafb69da92728b1a71de0a9e06\
+            0b2905d6a5b67ecd3b3692ddbd7f2d778b8c9803aee328091b58fab324e4fad675945585808b4831d7bc3ff4def08e4b7a9de576d265\
+            86cec64b61161ae10b594f09e26a7e902ecbd0600691"""),
+                cipher(
                         Mechanism.AES_KEY_WRAP,
                         "RFC 3394, section 4.6",
                         NONE,
@@ -171,7 +187,7 @@ public final class FirstUseAnswers {
                 answer,
                 (candidate, expected) -> KnownAnswers.with(
                         candidate,
-                        KeyType.AES,
+                        mechanism.keyType().orElseThrow(),
                         KnownAnswerData.bytes(key),
                         loaded -> KnownAnswers.encryptsAndDecrypts(
                                 candidate, loaded, mechanism, parameters, KnownAnswerData.bytes(plain), expected)));

@@ -50,7 +50,7 @@ final class MechanismReader {
             // The mechanism rejects bytes that it does not expect.
             case NONE, IV_16, IV_12, ICV_8, ICV_4 -> new MechanismParameters.Iv(octets(encoded));
             case COUNTER -> decoded(encoded, MechanismReader::counter);
-            case GCM -> decoded(encoded, MechanismReader::gcm);
+            case GCM, POLY1305 -> decoded(encoded, MechanismReader::gcm);
             case CCM -> decoded(encoded, MechanismReader::ccm);
             case MAC_LENGTH ->
                 decoded(

@@ -112,6 +112,7 @@ class MechanismUseTest {
             case ML_KEM -> octets(ParameterSet.ML_KEM_512, place);
             case ML_DSA -> octets(ParameterSet.ML_DSA_44, place);
             case SLH_DSA -> octets(ParameterSet.SLH_DSA_SHA2_128F, place);
+            case CHACHA20 -> secret(Mechanism.CHACHA20_KEY_GEN, place);
             case HKDF -> secret(Mechanism.HKDF_KEY_GEN, place);
             case CRATON_XWING -> octets(ParameterSet.XWING, place);
             case HSS -> stateful(KeyType.HSS, "H5/W2", place);
@@ -174,7 +175,7 @@ class MechanismUseTest {
             case IV_16 -> new MechanismParameters.Iv(Octets.wrap(new byte[16]));
             case IV_12 -> new MechanismParameters.Iv(Octets.wrap(new byte[12]));
             case COUNTER -> new MechanismParameters.Counter(8, Octets.wrap(new byte[16]));
-            case GCM -> new MechanismParameters.Gcm(Octets.wrap(new byte[12]), Octets.ofHex("aad0"), 128);
+            case GCM, POLY1305 -> new MechanismParameters.Gcm(Octets.wrap(new byte[12]), Octets.ofHex("aad0"), 128);
             case CCM -> new MechanismParameters.Ccm(DATA.length, Octets.wrap(new byte[12]), Octets.ofHex("aad0"), 16);
             case MAC_LENGTH -> new MechanismParameters.MacLength(11);
             case PSS -> new MechanismParameters.Pss(hash, hash, hash.bytes());

@@ -36,7 +36,7 @@ public final class KeyFileExport {
     public static final int MIN_PASSWORD_CHARS = 12;
 
     private static final List<AttributeType> MATERIAL = Arrays.stream(AttributeType.values())
-            .filter(AttributeType::isKeyMaterial)
+            .filter(type -> type.isKeyMaterial() && type != AttributeType.VENDOR_HMAC_KEY)
             .toList();
 
     private final KeyService keys;

@@ -42,6 +42,8 @@ public final class TransferredObjects {
             AttributeType.SIGN_RECOVER,
             AttributeType.VERIFY_RECOVER,
             AttributeType.ALLOWED_MECHANISMS,
+            AttributeType.VENDOR_DERIVATION,
+            AttributeType.VENDOR_HMAC_KEY_OFFSET,
             AttributeType.WRAP_TEMPLATE,
             AttributeType.UNWRAP_TEMPLATE,
             AttributeType.DERIVE_TEMPLATE,

@@ -104,6 +104,7 @@ public final class Cbom {
     private static String primitive(String keyType) {
         return switch (keyType) {
             case "aes" -> "block-cipher";
+            case "chacha20" -> "ae";
             case "ec-edwards", "ml-dsa", "slh-dsa", "hss", "xmss", "xmssmt" -> "signature";
             case "ec-montgomery" -> "key-agree";
             case "ml-kem", "craton-xwing" -> "kem";

@@ -341,6 +341,9 @@ public final class ObjectFactory {
             if (attributes.flag(AttributeType.TOKEN) && !session.isReadWrite()) {
                 return Outcome.refused(Fault.SESSION_READ_ONLY);
             }
+            if (attributes.has(AttributeType.VENDOR_DERIVATION) && custodian.isInApprovedMode()) {
+                return Outcome.refused(Fault.MECHANISM_INVALID);
+            }
             Outcome<Outcome.Unit> visible = attributes.flag(AttributeType.PRIVATE)
                     ? sessions.login(call, session)
                             .flatMap(login -> login.equals(Optional.of(Role.USER))

@@ -177,7 +177,10 @@ public final class ObjectService {
             return Outcome.done(new AttributeAnswer.Absent());
         }
         try (KeyMaterial whole = material.get()) {
-            return switch (custodian.read(keyType, whole, type)) {
+            Outcome<Secret> read = type == AttributeType.VENDOR_HMAC_KEY
+                    ? custodian.readHmacKey(object.attributes(), whole)
+                    : custodian.read(keyType, whole, type);
+            return switch (read) {
                 case Outcome.Done<Secret>(Secret part) -> Outcome.done(new AttributeAnswer.Material(part));
                 case Outcome.Refused<Secret>(Fault fault) ->
                     fault == Fault.ATTRIBUTE_TYPE_INVALID

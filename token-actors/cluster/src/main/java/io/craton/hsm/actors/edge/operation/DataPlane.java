@@ -20,6 +20,7 @@ import io.craton.hsm.core.mechanism.Pace;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.custody.KeyCustodian;
+import io.craton.hsm.crypto.custody.KeyMaterial;
 import io.craton.hsm.crypto.custody.OpenKey;
 import io.craton.hsm.crypto.engine.PartialOperation;
 import java.util.List;
@@ -118,12 +119,31 @@ public final class DataPlane {
                 use,
                 () -> withGrant(call, session, operation, use, resolved -> {
                     EdgeObject object = resolved.object();
+                    if (use.parameters() instanceof MechanismParameters.Subkey subkey) {
+                        return charge.pay(object, use)
+                                .flatMap(_ -> dispatcher.onCallerThread(
+                                        call, Pace.QUICK, () -> withSubkey(object, operation, subkey, work)));
+                    }
                     Function<OpenKey, Outcome<T>> inPlace =
                             counted(call, charge, object, pace(operation, use), use, work);
                     return object.needsPinPerUse()
                             ? loans.once(call, session, operation, use, object, input, inPlace)
                             : key(object).flatMap(inPlace);
                 }));
+    }
+
+    /** A subkey is not cached, so that callers cannot fill the memory with contexts. */
+    private <T> Outcome<T> withSubkey(
+            EdgeObject object, Operation operation, MechanismParameters.Subkey which, Computation<T> work) {
+        try (KeyMaterial material = object.material().orElseThrow()) {
+            return custodian
+                    .openSubkey(object.attributes(), material, operation, which)
+                    .flatMap(subkey -> {
+                        try (subkey) {
+                            return work.apply(subkey, which.inner());
+                        }
+                    });
+        }
     }
 
     /** Counts the use against the key's limits when nothing else can refuse it, and then computes with a permit. */
@@ -173,8 +193,7 @@ public final class DataPlane {
         if (use.mechanism().does(operation) && !custodian.serves(use.mechanism(), operation)) {
             return Outcome.refused(Fault.MECHANISM_INVALID);
         }
-        return ObjectRules.usable(resolved.object().attributes(), operation, use.mechanism())
-                .flatMap(_ -> ObjectRules.parametersFit(use.mechanism(), use.parameters()));
+        return ObjectRules.usable(resolved.object().attributes(), operation, use.mechanism(), use.parameters());
     }
 
     private static Pace pace(Operation operation, OperationSpec use) {

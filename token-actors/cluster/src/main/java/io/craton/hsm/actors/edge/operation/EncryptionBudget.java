@@ -10,7 +10,6 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
@@ -65,11 +64,11 @@ public final class EncryptionBudget {
     }
 
     /**
-     * Counts a use of the key if it is an AES-GCM encryption. Returns KEY_EXHAUSTED once the key has reached its limit.
+     * Counts a use of the key if it is an AES-GCM or ChaCha20 encryption. Returns KEY_EXHAUSTED once the key has reached its limit.
      */
     Outcome<Outcome.Unit> spend(Call call, SlotId slot, EdgeObject key, Operation operation, Mechanism mechanism) {
         if (!EncryptionLedger.isCounted(operation, mechanism)
-                || key.attributes().keyType().filter(KeyType.AES::equals).isEmpty()) {
+                || key.attributes().keyType().filter(mechanism::accepts).isEmpty()) {
             return Outcome.OK;
         }
         if (mayShare(key) && takeShared(new CountedKey(slot, key.fingerprint(custodian)))) {
