@@ -138,7 +138,8 @@ public final class AccessPolicy {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof AccessPolicy that && grants.equals(that.grants) && rates.equals(that.rates);
+        return other == this
+                || (other instanceof AccessPolicy that && grants.equals(that.grants) && rates.equals(that.rates));
     }
 
     @Override

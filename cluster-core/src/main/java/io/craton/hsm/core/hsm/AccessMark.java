@@ -2,6 +2,7 @@ package io.craton.hsm.core.hsm;
 
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Denial;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import java.util.Optional;
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 public final class AccessMark {
     private final Principal principal;
     private @Nullable Denial denial;
+    private @Nullable Right missingRight;
+    private boolean isQueueFull;
 
     AccessMark(Principal principal) {
         this.principal = principal;
@@ -31,6 +34,26 @@ public final class AccessMark {
     public <T> Outcome<T> deny(Denial reason, Fault fault) {
         denial = reason;
         return Outcome.refused(fault);
+    }
+
+    /** The same, if the reason is that one right is not granted. */
+    public <T> Outcome<T> deny(Denial reason, Right missing, Fault fault) {
+        missingRight = missing;
+        return deny(reason, fault);
+    }
+
+    public Optional<Right> missingRight() {
+        return Optional.ofNullable(missingRight);
+    }
+
+    /** Refuses a call whose application has too many calls waiting. PKCS#11 has no code of its own for that. */
+    public <T> Outcome<T> refuseAsQueueIsFull() {
+        isQueueFull = true;
+        return Outcome.refused(Fault.DEVICE_MEMORY);
+    }
+
+    public boolean isQueueFull() {
+        return isQueueFull;
     }
 
     public Optional<Denial> denial() {

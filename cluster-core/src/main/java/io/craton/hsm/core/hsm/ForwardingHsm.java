@@ -10,6 +10,7 @@ import io.craton.hsm.core.mechanism.ServiceIndicator;
 import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.core.secret.SecretStore;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** Base class for wrappers of an {@link HsmService}. Subclasses implement {@link #ask}; all other calls are forwarded. */
@@ -53,6 +54,11 @@ public abstract class ForwardingHsm implements HsmService {
     @Override
     public long stamp(SlotId slot) {
         return next.stamp(slot);
+    }
+
+    @Override
+    public OptionalLong leasedStamp(SlotId slot) {
+        return next.leasedStamp(slot);
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.craton.hsm.core.mechanism.ServiceIndicator;
 import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.core.secret.SecretStore;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -56,6 +57,13 @@ public interface HsmService {
      * application logs in or out, which tells clients to drop their caches. Never blocks.
      */
     long stamp(SlotId slot);
+
+    /**
+     * The {@link #stamp}, if this node holds a lease on the token. Every acknowledged change that has increased the
+     * stamp is then included in it. What was read after one call therefore stays valid while later calls return the
+     * same stamp. Never blocks.
+     */
+    OptionalLong leasedStamp(SlotId slot);
 
     /**
      * Counts the sessions of these applications that this node knows of, except those opened by the requests in {@code

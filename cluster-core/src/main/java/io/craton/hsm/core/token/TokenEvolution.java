@@ -42,10 +42,7 @@ final class TokenEvolution {
             case TokenEvent.PinUnlocked it -> TokenRecovery.unlocked(state, it.role());
             case TokenEvent.UnattendedChanged it -> unattendedChanged(state, it);
             case TokenEvent.TokenBlanked _ -> TokenRecovery.blanked(state);
-            case TokenEvent.TokenConfigured it ->
-                state.identity()
-                        .map(identity -> state.with(identity.with(it.label(), it.minPinBytes())))
-                        .orElse(state);
+            case TokenEvent.TokenConfigured it -> configured(state, it);
             case TokenEvent.SessionOpened it -> sessionOpened(state, it);
             case TokenEvent.SessionClosed it -> sessionClosed(state, it);
             case TokenEvent.AllSessionsClosed it ->
@@ -98,6 +95,16 @@ final class TokenEvolution {
                 state.encryptions(),
                 UsageLedger.EMPTY,
                 state.lifecycles().afterInitialization());
+    }
+
+    /** Nodes serve a token by its label until the stamp changes. */
+    private static TokenState configured(TokenState state, TokenEvent.TokenConfigured it) {
+        return state.identity()
+                .map(identity -> {
+                    TokenState next = state.with(identity.with(it.label(), it.minPinBytes()));
+                    return identity.label().equals(it.label()) ? next : next.restamped();
+                })
+                .orElse(state);
     }
 
     /** No result is recorded for an application that ended while its PIN was being checked. */

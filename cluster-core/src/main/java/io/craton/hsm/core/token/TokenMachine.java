@@ -142,7 +142,7 @@ public final class TokenMachine {
     }
 
     private static Decision<TokenEvent> initialize(TokenState state, TokenCommand.InitializeToken it) {
-        if (state.sessionCount() > 0) {
+        if (state.blockingSessionCount() > 0) {
             return Decision.refused(Fault.SESSION_EXISTS);
         }
         if (it.blank() && state.identity().isPresent()) {
@@ -152,8 +152,10 @@ public final class TokenMachine {
         if (it.label().getBytes(StandardCharsets.UTF_8).length > TokenLimits.MAX_LABEL_BYTES) {
             return Decision.refused(Fault.ARGUMENTS_BAD);
         }
-        return Decision.accepted(
-                new TokenEvent.TokenInitialized(it.cause(), it.label(), it.serial(), it.soPin()), Result.NOTHING);
+        return TokenManagement.replacing(
+                state,
+                it.cause().request(),
+                List.of(new TokenEvent.TokenInitialized(it.cause(), it.label(), it.serial(), it.soPin())));
     }
 
     private static Decision<TokenEvent> countTry(TokenState state, TokenCommand.CountPinTry it) {
@@ -232,7 +234,7 @@ public final class TokenMachine {
             case PinUse.ForUse(SessionHandle session) -> ContextLogins.refusal(state, application, session);
             case PinUse.ForChange(SessionHandle session, Role _) -> needsReadWrite(state, application, session);
             case PinUse.ForInitialization() ->
-                state.sessionCount() > 0 ? Optional.of(Fault.SESSION_EXISTS) : Optional.empty();
+                state.blockingSessionCount() > 0 ? Optional.of(Fault.SESSION_EXISTS) : Optional.empty();
             case PinUse.ForUnattended() -> Optional.empty();
         };
     }

@@ -5,6 +5,7 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.token.TokenState.Identity;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The decisions with which operators create tokens and change their settings. */
@@ -16,21 +17,34 @@ final class TokenManagement {
         if (!state.identity().map(Identity::serial).orElse("").equals(it.replaces())) {
             return Decision.refused(Fault.ACTION_PROHIBITED);
         }
-        if (state.sessionCount() > 0) {
+        if (state.blockingSessionCount() > 0) {
             return Decision.refused(Fault.SESSION_EXISTS);
         }
         if (!isValid(it.label(), it.minPinBytes())) {
             return Decision.refused(Fault.ARGUMENTS_BAD);
         }
         RequestId by = it.cause().request();
-        return new Decision.Accepted<>(
+        return replacing(
+                state,
+                by,
                 List.of(
                         new TokenEvent.TokenInitialized(it.cause(), it.label(), it.serial(), it.soPin()),
                         new TokenEvent.TokenConfigured(it.label(), it.minPinBytes(), by),
                         new TokenEvent.PinSet(it.cause(), Role.USER, it.userPin()),
                         // Setting the PIN has recorded a result for the operator's application, which never returns.
-                        new TokenEvent.ApplicationEvicted(by.application(), by)),
-                Result.NOTHING);
+                        new TokenEvent.ApplicationEvicted(by.application(), by)));
+    }
+
+    /** Accepts events that replace the token. The remaining sessions are evicted first, so that their nodes end them. */
+    static Decision<TokenEvent> replacing(TokenState state, RequestId by, List<TokenEvent> events) {
+        List<TokenEvent> all = new ArrayList<>();
+        state.applications().forEach((id, process) -> {
+            if (!process.sessions().isEmpty()) {
+                all.add(new TokenEvent.ApplicationEvicted(id, by));
+            }
+        });
+        all.addAll(events);
+        return new Decision.Accepted<>(List.copyOf(all), Result.NOTHING);
     }
 
     static Decision<TokenEvent> configure(TokenState state, TokenCommand.ConfigureToken it) {

@@ -3,6 +3,7 @@ package io.craton.hsm.core.token;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.usage.UsageLedger;
+import java.util.List;
 import java.util.Optional;
 import org.pcollections.TreePMap;
 
@@ -35,9 +36,9 @@ final class TokenRecovery {
         if (!state.identity().get().serial().equals(it.serial())) {
             return Decision.refused(Fault.ARGUMENTS_BAD);
         }
-        return state.sessionCount() > 0
+        return state.blockingSessionCount() > 0
                 ? Decision.refused(Fault.SESSION_EXISTS)
-                : Decision.accepted(new TokenEvent.TokenBlanked(it.by()), Result.NOTHING);
+                : TokenManagement.replacing(state, it.by(), List.of(new TokenEvent.TokenBlanked(it.by())));
     }
 
     /**

@@ -190,6 +190,17 @@ public record TokenState(
                 .sum();
     }
 
+    /**
+     * The sessions that prevent the token from being initialised or deleted. A login without a PIN is made by a node,
+     * which keeps its session open between requests, so it does not count.
+     */
+    public int blockingSessionCount() {
+        return applications.values().stream()
+                .filter(app -> !app.isWithoutPin())
+                .mapToInt(app -> app.sessions().size())
+                .sum();
+    }
+
     /** Whether the process may open one more session. Its owner cannot take the last sessions and processes. */
     boolean hasRoomForSession(ApplicationId id) {
         OwnerId owner = id.owner();

@@ -2,7 +2,10 @@ package io.craton.hsm.keys;
 
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.KeyScope;
+import io.craton.hsm.core.key.Key;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A principal's way into one token. The admin API uses the operator's token session, and adapters for applications use
@@ -14,4 +17,14 @@ public interface KeyCaller {
 
     /** Runs one request with a new call, which carries the principal, the request number and the deadline. */
     <T> T call(Function<Call, T> request);
+
+    /** Present if the caller knows the label without asking the token. */
+    default Optional<String> tokenLabel() {
+        return Optional.empty();
+    }
+
+    /** The result of {@code lookUp}, or an earlier one that the token has not changed since. */
+    default Key key(String name, Supplier<Key> lookUp) {
+        return lookUp.get();
+    }
 }

@@ -1,6 +1,8 @@
 package io.craton.hsm.keys;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
@@ -8,16 +10,19 @@ import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.keys.Scheme.Purpose;
 import java.util.Arrays;
 import java.util.function.Function;
 
 /**
- * Signs, encrypts and computes MACs with the current version of a named key, and verifies and decrypts with the version
- * that the caller gives. docs/internals/key-model.md lists the mechanisms and formats.
+ * Signs, encrypts and computes MACs with the current or a chosen version of a named key, and verifies and decrypts with
+ * the version that the caller gives. docs/internals/key-model.md lists the mechanisms and formats.
  *
  * <p>Methods block at most until the caller's deadline, and throw a {@link Refusal}: NOT_FOUND for a key or version that
  * the caller cannot see, NOT_ALLOWED without the right, CONFLICT if the key's usage, state or limits forbid the
@@ -31,6 +36,20 @@ public final class KeyOperations {
     /** The most associated data that a token accepts. */
     public static final int MAX_ASSOCIATED_BYTES = 64 * 1024;
 
+    /** The most random bytes of one call. */
+    public static final int MAX_RANDOM_BYTES = 1 << 20;
+
+    /** In place of the number of a version: the one that is current. */
+    public static final int CURRENT = 0;
+
+    /** Data keys are between 128 and 8,192 bits long. */
+    private static final int MIN_DATA_KEY_BYTES = 16;
+
+    private static final int MAX_DATA_KEY_BYTES = 1_024;
+
+    /** The most random bytes of one request to a token. */
+    private static final int RANDOM_PART_BYTES = 64 * 1024;
+
     /** The IV and the tag of AES-GCM. */
     private static final int MAX_EXPANSION_BYTES = 28;
 
@@ -41,20 +60,56 @@ public final class KeyOperations {
      */
     public record Result(int version, Mechanism mechanism, Octets value) {}
 
+    /**
+     * A new key for the caller's own use.
+     *
+     * @param plaintext the caller wipes it
+     * @param encrypted {@link #decrypt} gives the plaintext again
+     */
+    @SuppressWarnings("ArrayRecordComponent") // The plaintext must be wipeable.
+    public record DataKey(byte[] plaintext, Result encrypted) {}
+
     private final KeyService keys;
     private final MechanismChoice choice;
+    private final int chosenVersion;
 
-    KeyOperations(KeyService keys, MechanismChoice choice) {
+    KeyOperations(KeyService keys, MechanismChoice choice, int chosenVersion) {
         this.keys = keys;
         this.choice = choice;
+        this.chosenVersion = chosenVersion;
     }
 
     /** The same operations with another algorithm or hash. Verification and decryption need the same choice again. */
     public KeyOperations using(MechanismChoice chosen) {
-        return new KeyOperations(keys, chosen);
+        return new KeyOperations(keys, chosen, chosenVersion);
     }
 
-    /** The signature has the format of PKCS#11, which is {@code r || s} for ECDSA. */
+    /** Uses this version in place of the current one. Its state must permit the operation. */
+    public KeyOperations withVersion(int number) {
+        return new KeyOperations(keys, choice, number);
+    }
+
+    public KeyEstablishment establishment() {
+        return new KeyEstablishment(keys, this);
+    }
+
+    /**
+     * Finds a key like {@link KeyService#find}, usually without a request. Its name, versions and attributes include
+     * every acknowledged change. Its counts, schedules and the states that follow from dates can be out of date.
+     */
+    public Key key(String name) {
+        TokenAccess token = keys.token();
+        return token.key(
+                name,
+                () -> keys.lookUp(KeySelector.name(name))
+                        .orElseThrow(() -> Refusal.of(
+                                Fault.OBJECT_HANDLE_INVALID,
+                                "Token " + token.name() + " has no key named "
+                                        + Wording.quote(Printable.shortened(name))
+                                        + ", or the application has no grant for it.")));
+    }
+
+    /** Unless the caller chooses DER, the signature has the format of PKCS#11, which is {@code r || s} for ECDSA. */
     public Result sign(String name, byte[] message) {
         return sign(Purpose.SIGNATURE, name, message);
     }
@@ -92,7 +147,7 @@ public final class KeyOperations {
     public Result encrypt(String name, byte[] plaintext, byte[] associatedData) {
         checkLength("plaintext", plaintext, MAX_DATA_BYTES);
         checkLength("associated data", associatedData, MAX_ASSOCIATED_BYTES);
-        return withCurrent(name, version -> {
+        return withChosen(name, version -> {
             VersionInUse key = inUse(name, version, Operation.ENCRYPT, Purpose.ENCRYPTION);
             byte[] iv = new byte[key.scheme().ivBytes()];
             ModuleRandom.fill(iv);
@@ -124,14 +179,53 @@ public final class KeyOperations {
                 (session, use) -> new HsmRequest.Decrypt(session, use, encrypted));
     }
 
+    /** Generates a random key and encrypts it, which counts as one encryption. */
+    public DataKey dataKey(String name, int bytes, byte[] associatedData) {
+        if (bytes < MIN_DATA_KEY_BYTES || bytes > MAX_DATA_KEY_BYTES) {
+            throw Refusal.malformed(
+                    "A data key must have between " + MIN_DATA_KEY_BYTES + " and " + MAX_DATA_KEY_BYTES + " bytes.");
+        }
+        byte[] plaintext = new byte[bytes];
+        ModuleRandom.fill(plaintext);
+        try {
+            return new DataKey(plaintext, encrypt(name, plaintext, associatedData));
+        } catch (RuntimeException e) {
+            Arrays.fill(plaintext, (byte) 0);
+            throw e;
+        }
+    }
+
+    public byte[] digest(Hash hash, byte[] data) {
+        checkLength("message", data, MAX_DATA_BYTES);
+        Mechanism mechanism = Scheme.digestWith(hash)
+                .orElseThrow(() -> Refusal.of(
+                        Fault.MECHANISM_INVALID, "The token has no digest with " + hash.standardName() + "."));
+        return keys.token().inSession(session -> new HsmRequest.Digest(session, mechanism, Input.of(data)));
+    }
+
+    /** Every 64 KiB count as one operation against the caller's rate. */
+    public byte[] random(int bytes) {
+        if (bytes < 1 || bytes > MAX_RANDOM_BYTES) {
+            throw Refusal.malformed("The number of random bytes must be between 1 and " + MAX_RANDOM_BYTES + ".");
+        }
+        byte[] random = new byte[bytes];
+        for (int at = 0; at < bytes; at += RANDOM_PART_BYTES) {
+            int length = Math.min(RANDOM_PART_BYTES, bytes - at);
+            byte[] part = keys.token().inSession(session -> new HsmRequest.GenerateRandom(session, length));
+            System.arraycopy(part, 0, random, at, length);
+            Arrays.fill(part, (byte) 0);
+        }
+        return random;
+    }
+
     private Result sign(Purpose purpose, String name, byte[] data) {
         checkLength("message", data, MAX_DATA_BYTES);
-        return withCurrent(name, version -> {
+        return withChosen(name, version -> {
             VersionInUse key = inUse(name, version, Operation.SIGN, purpose);
             Input input = key.scheme().toBeSigned(data);
-            byte[] signature =
-                    key.ask(key.scheme().parameters(), (session, use) -> new HsmRequest.Sign(session, use, input));
-            return new Result(version.number(), key.scheme().mechanism(), Octets.wrap(signature));
+            SignatureFormat format = key.signatures();
+            byte[] signature = key.ask(format.toSign(), (session, use) -> new HsmRequest.Sign(session, use, input));
+            return new Result(version.number(), key.scheme().mechanism(), Octets.wrap(format.encoded(signature)));
         });
     }
 
@@ -140,8 +234,10 @@ public final class KeyOperations {
         checkLength("signature", signature, MAX_DATA_BYTES);
         VersionInUse key = inUse(name, version(name, version), Operation.VERIFY, purpose);
         Input input = key.scheme().toBeSigned(data);
+        SignatureFormat format = key.signatures();
+        byte[] decoded = format.decoded(signature);
         try {
-            key.ask(key.scheme().parameters(), (session, use) -> new HsmRequest.Verify(session, use, input, signature));
+            key.ask(format.toVerify(decoded), (session, use) -> new HsmRequest.Verify(session, use, input, decoded));
             return true;
         } catch (Refusal refusal) {
             if (refusal.is(Fault.SIGNATURE_INVALID) || refusal.is(Fault.SIGNATURE_LEN_RANGE)) {
@@ -152,7 +248,10 @@ public final class KeyOperations {
     }
 
     /** A rotation without an overlap can deactivate the version after the lookup. Its successor then does the work. */
-    private Result withCurrent(String name, Function<Key.Version, Result> work) {
+    <T> T withChosen(String name, Function<Key.Version, T> work) {
+        if (chosenVersion != CURRENT) {
+            return work.apply(version(name, chosenVersion));
+        }
         Key.Version seen = current(name);
         try {
             return work.apply(seen);
@@ -166,7 +265,7 @@ public final class KeyOperations {
     }
 
     private Key.Version current(String name) {
-        Key key = keys.find(KeySelector.name(name));
+        Key key = key(name);
         if (key.selectedVersion().stage() != Key.Stage.CURRENT) {
             throw Refusal.conflict(KeyWords.capitalized(keys.inWords(key))
                     + " is not a current version. Give the name of the key without a version.");
@@ -174,19 +273,22 @@ public final class KeyOperations {
         return key.selectedVersion();
     }
 
-    private Key.Version version(String name, int number) {
-        Key key = keys.find(KeySelector.name(name));
-        return key.version(number)
-                .orElseThrow(() -> new Refusal(
-                        ProblemKind.NOT_FOUND,
-                        KeyWords.capitalized(keys.inWords(key)) + " has no version " + number + "."));
+    Key.Version version(String name, int number) {
+        return number == CURRENT ? current(name) : keys.version(key(name), number);
     }
 
-    private VersionInUse inUse(String name, Key.Version version, Operation operation, Purpose purpose) {
-        return new VersionInUse(keys.token(), name, version, operation, purpose, choice);
+    VersionInUse inUse(String name, Key.Version version, Operation operation, Purpose purpose) {
+        // A new object revokes nothing, so a cached version can lack a public key that was added later.
+        boolean mayLackPart = version.main().is(ObjectClass.PRIVATE_KEY)
+                && LimitedOperation.of(operation).orElseThrow().halfOfPair() == ObjectClass.PUBLIC_KEY
+                && version.first(ObjectClass.PUBLIC_KEY).isEmpty();
+        Key.Version whole = mayLackPart
+                ? keys.find(new KeySelector.WithHandle(version.handle())).selectedVersion()
+                : version;
+        return new VersionInUse(keys.token(), name, whole, operation, purpose, choice);
     }
 
-    private static void checkLength(String what, byte[] data, int maxBytes) {
+    static void checkLength(String what, byte[] data, int maxBytes) {
         if (data.length > maxBytes) {
             throw new Refusal(
                     ProblemKind.TOO_LARGE, "The " + what + " must not be longer than " + maxBytes + " bytes.");

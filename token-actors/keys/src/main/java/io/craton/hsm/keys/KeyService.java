@@ -85,7 +85,7 @@ public final class KeyService {
     }
 
     public String tokenLabel() {
-        return token.view().label();
+        return token.label();
     }
 
     public ClusterTime time() {
@@ -176,7 +176,7 @@ public final class KeyService {
         return token.ask(new KeyRequest.ListPage(token.scope(), search, after, limit));
     }
 
-    private static long size(Key key) {
+    static long size(Key key) {
         return key.versions().stream()
                 .flatMap(version -> version.parts().stream())
                 .flatMap(part -> part.attributes().asMap().values().stream())
@@ -330,7 +330,26 @@ public final class KeyService {
     }
 
     public KeyOperations operations() {
-        return new KeyOperations(this, MechanismChoice.DEFAULT);
+        return new KeyOperations(this, MechanismChoice.DEFAULT, KeyOperations.CURRENT);
+    }
+
+    /** The public key of each version that has one, oldest first. */
+    public List<PublishedKey> publicKeys(Key key) {
+        return key.versions().stream()
+                .flatMap(it -> PublishedKey.of(token, it).stream())
+                .toList();
+    }
+
+    /** @param version {@link KeyOperations#CURRENT} for the current one */
+    public PublishedKey publicKey(Key key, int version) {
+        return PublishedKey.of(token, version(key, version))
+                .orElseThrow(() -> Refusal.conflict(KeyWords.capitalized(inWords(key)) + " has no public key."));
+    }
+
+    Key.Version version(Key key, int number) {
+        return (number == KeyOperations.CURRENT ? Optional.of(key.current()) : key.version(number))
+                .orElseThrow(() -> new Refusal(
+                        ProblemKind.NOT_FOUND, KeyWords.capitalized(inWords(key)) + " has no version " + number + "."));
     }
 
     public KeyStateChanges states() {

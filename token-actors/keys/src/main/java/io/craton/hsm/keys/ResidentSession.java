@@ -14,16 +14,25 @@ import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.key.Key;
 import java.time.Duration;
 import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** An application's session with an unattended token, which serves many requests at once. Thread-safe. */
 final class ResidentSession {
     private final HsmService hsm;
     private final ApplicationId application;
     private final SessionHandle handle;
+    private final String label;
+    private final KeyNameCache names;
+
+    /** The leased stamp at which the session was last found open, under its label. Stamps are not negative. */
+    private volatile long checkedStamp = -1;
 
     /** The token keeps the results from the lowest of these numbers on. Guarded by this, as are the next two fields. */
     private final NavigableSet<Long> unanswered = new TreeSet<>();
@@ -32,8 +41,16 @@ final class ResidentSession {
     private long usedNanos;
 
     /** Opens the session and logs in. If that fails, nothing stays open. */
-    ResidentSession(HsmService hsm, Peer.Named peer, Principal principal, TokenView token, long deadlineNanos) {
+    ResidentSession(
+            HsmService hsm,
+            Peer.Named peer,
+            Principal principal,
+            TokenView token,
+            KeyNameCache names,
+            long deadlineNanos) {
         this.hsm = hsm;
+        this.label = token.label();
+        this.names = names;
         this.application = hsm.admit(peer).application();
         try {
             handle = Refusal.valueOf(ask(principal, deadlineNanos, new HsmRequest.OpenSession(token.slot(), true)));
@@ -56,14 +73,41 @@ final class ResidentSession {
         }
     }
 
-    /** False if the token has closed the session, or if the principal has lost the slot. */
+    /**
+     * False if the token has closed the session or has another label, or if the principal has lost the slot. The token
+     * is asked only after its stamp has changed, or while this node has no lease.
+     */
     boolean isOpen(Principal principal, long deadlineNanos) {
+        if (!principal.policy().sees(handle.slot())) {
+            return false;
+        }
+        OptionalLong stamp = hsm.leasedStamp(handle.slot());
+        if (stamp.isPresent() && stamp.getAsLong() == checkedStamp) {
+            return true;
+        }
         Outcome<?> view = ask(principal, deadlineNanos, new HsmRequest.GetSession(handle));
         if (view.equals(Outcome.refused(Fault.SESSION_HANDLE_INVALID))) {
             return false;
         }
         Refusal.valueOf(view);
+        TokenView token = Refusal.valueOf(ask(principal, deadlineNanos, new HsmRequest.GetToken(handle.slot())));
+        if (!token.label().equals(label)) {
+            return false;
+        }
+        stamp.ifPresent(it -> checkedStamp = it);
         return true;
+    }
+
+    private Key key(String name, Principal principal, Supplier<Key> lookUp) {
+        OptionalLong leased = hsm.leasedStamp(handle.slot());
+        if (leased.isEmpty()) {
+            return lookUp.get();
+        }
+        return names.get(name, leased.getAsLong(), principal.policy()).orElseGet(() -> {
+            Key found = lookUp.get();
+            names.put(name, found, leased.getAsLong(), principal.policy());
+            return found;
+        });
     }
 
     KeyCaller caller(Principal principal, long deadlineNanos) {
@@ -71,6 +115,16 @@ final class ResidentSession {
             @Override
             public KeyScope scope() {
                 return KeyScope.of(handle);
+            }
+
+            @Override
+            public Optional<String> tokenLabel() {
+                return Optional.of(label);
+            }
+
+            @Override
+            public Key key(String name, Supplier<Key> lookUp) {
+                return ResidentSession.this.key(name, principal, lookUp);
             }
 
             @Override
@@ -92,6 +146,7 @@ final class ResidentSession {
     }
 
     void end() {
+        names.close();
         hsm.applicationEnded(application);
     }
 

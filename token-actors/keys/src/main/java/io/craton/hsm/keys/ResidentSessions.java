@@ -12,11 +12,11 @@ import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.hsm.TokenView;
-import io.craton.hsm.core.id.OwnerId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -28,10 +28,29 @@ import java.util.concurrent.TimeUnit;
  * share one, because crypto permits are queued by its owner. Thread-safe.
  */
 public final class ResidentSessions {
-    private record Name(OwnerId application, String token) {}
+    /** For the cached keys of all applications and tokens: several thousand keys with a few versions each. */
+    private static final int MAX_CACHED_BYTES = 16 << 20;
+
+    /** Creating a token in another slot does not change the stamp of the only token. */
+    private static final long RELISTING_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private record Application(String name, long generation) {
+        Application(Peer.Named peer) {
+            this(peer.name(), peer.generation());
+        }
+    }
+
+    private record Name(Application application, String token) {}
+
+    /** The only token that the policy showed at that time. */
+    private record OnlyToken(TokenView token, AccessPolicy policy, long listedNanos) {}
 
     private final HsmService hsm;
+    private final int maxSessions;
     private final Semaphore room;
+    private final int maxCachedBytes;
+    private final Semaphore cacheRoom;
+    private final Map<Application, OnlyToken> onlyTokens = new ConcurrentHashMap<>();
     private final Map<Name, ResidentSession> sessions = new ConcurrentHashMap<>();
 
     /** One request opens a session, and the others wait for it. */
@@ -42,8 +61,64 @@ public final class ResidentSessions {
      * @param maxSessions for all applications and tokens together; each also takes room in its token
      */
     public ResidentSessions(HsmService hsm, int maxSessions) {
+        this(hsm, maxSessions, MAX_CACHED_BYTES);
+    }
+
+    ResidentSessions(HsmService hsm, int maxSessions, int maxCachedBytes) {
         this.hsm = hsm;
+        this.maxSessions = maxSessions;
         this.room = new Semaphore(maxSessions);
+        this.maxCachedBytes = maxCachedBytes;
+        this.cacheRoom = new Semaphore(maxCachedBytes);
+    }
+
+    public int count() {
+        return sessions.size();
+    }
+
+    /** The estimated heap of the cached keys. */
+    public int cachedBytes() {
+        return maxCachedBytes - cacheRoom.availablePermits();
+    }
+
+    /** The labels of the granted tokens, sorted. This asks each of them. */
+    public List<String> tokens(Peer.Named application, AccessPolicy policy, long deadlineNanos) {
+        return granted(new Principal.Application(application.caller(), policy), deadlineNanos).stream()
+                .map(TokenView::label)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /**
+     * The label of the only granted token, usually without a request. A further token that is created in a granted slot
+     * is noticed after one second, and every other change at once.
+     */
+    public Optional<String> defaultToken(Peer.Named application, AccessPolicy policy, long deadlineNanos) {
+        Application name = new Application(application);
+        long now = System.nanoTime();
+        OnlyToken known = onlyTokens.get(name);
+        if (known != null
+                && known.policy().equals(policy)
+                && hsm.leasedStamp(known.token().slot())
+                        .equals(OptionalLong.of(known.token().stamp()))) {
+            // One request lists the tokens again, and the others do not wait for it.
+            boolean isDue = now - known.listedNanos() >= RELISTING_NANOS
+                    && policy.slots().bits().bitCount() > 1;
+            if (!isDue || !onlyTokens.replace(name, known, new OnlyToken(known.token(), policy, now))) {
+                return Optional.of(known.token().label());
+            }
+        }
+        List<TokenView> tokens = granted(new Principal.Application(application.caller(), policy), deadlineNanos);
+        if (tokens.size() != 1) {
+            onlyTokens.remove(name);
+            return Optional.empty();
+        }
+        if (onlyTokens.size() >= maxSessions) {
+            onlyTokens.clear();
+        }
+        onlyTokens.put(name, new OnlyToken(tokens.getFirst(), policy, now));
+        return Optional.of(tokens.getFirst().label());
     }
 
     /**
@@ -58,7 +133,7 @@ public final class ResidentSessions {
      */
     public KeyCaller caller(Peer.Named application, AccessPolicy policy, String token, long deadlineNanos) {
         Principal principal = new Principal.Application(application.caller(), policy);
-        Name name = new Name(application.owner(), token);
+        Name name = new Name(new Application(application), token);
         while (true) {
             Optional<ResidentSession> known = stillOpen(name, principal, deadlineNanos);
             if (known.isPresent()) {
@@ -108,7 +183,9 @@ public final class ResidentSessions {
             throw Refusal.of(Fault.SESSION_COUNT, "This node has no room for another session. Try again later.");
         }
         try {
-            ResidentSession session = new ResidentSession(hsm, application, principal, token, deadlineNanos);
+            // No application can take all the room.
+            KeyNameCache names = new KeyNameCache(cacheRoom, maxCachedBytes / 2);
+            ResidentSession session = new ResidentSession(hsm, application, principal, token, names, deadlineNanos);
             sessions.put(name, session);
             return session;
         } catch (RuntimeException e) {
@@ -117,13 +194,18 @@ public final class ResidentSessions {
         }
     }
 
+    private List<TokenView> granted(Principal principal, long deadlineNanos) {
+        return Refusal.valueOf(hsm.ask(Call.withoutSession(principal, deadlineNanos), new HsmRequest.ListTokens()))
+                .stream()
+                .filter(TokenView::initialized)
+                .toList();
+    }
+
     /** The list has only the granted tokens, so the others cannot be told from missing ones. */
     private TokenView labelled(String label, Principal principal, long deadlineNanos) {
-        List<TokenView> tokens =
-                Refusal.valueOf(hsm.ask(Call.withoutSession(principal, deadlineNanos), new HsmRequest.ListTokens()))
-                        .stream()
-                        .filter(token -> token.initialized() && token.label().equals(label))
-                        .toList();
+        List<TokenView> tokens = granted(principal, deadlineNanos).stream()
+                .filter(token -> token.label().equals(label))
+                .toList();
         String quoted = Wording.quote(Printable.shortened(label));
         if (tokens.size() > 1) {
             throw new Refusal(ProblemKind.AMBIGUOUS_NAME, "Several tokens have the label " + quoted + ".");

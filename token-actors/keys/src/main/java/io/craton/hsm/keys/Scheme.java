@@ -18,8 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The mechanism of one of the {@link KeyOperations}, chosen from the catalogue for the type and size of a key.
@@ -40,6 +42,9 @@ record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) {
                 Algorithm.HSS,
                 Algorithm.XMSS),
         DIGEST_SIGNATURE("signatures of digests", Algorithm.RSA_PSS, Algorithm.RSA_PKCS1, Algorithm.ECDSA),
+        WRAPPING("wrapping keys", Algorithm.AES_KWP, Algorithm.RSA_AES_KW, Algorithm.AES_KW, Algorithm.RSA_OAEP),
+        DERIVATION("deriving keys", Algorithm.ECDH, Algorithm.HKDF),
+        ENCAPSULATION("encapsulation", Algorithm.ML_KEM, Algorithm.XWING),
         MAC("MACs", Algorithm.AES_CMAC, Algorithm.HMAC),
         ENCRYPTION("encryption", Algorithm.AES_GCM, Algorithm.RSA_OAEP);
 
@@ -63,8 +68,28 @@ record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) {
 
     private static final int GCM_TAG_BITS = 128;
 
-    private static final Set<Algorithm> NEED_A_HASH =
-            Set.of(Algorithm.RSA_PSS, Algorithm.RSA_PKCS1, Algorithm.RSA_OAEP, Algorithm.ECDSA, Algorithm.HMAC);
+    private static final Set<Algorithm> NEED_A_HASH = Set.of(
+            Algorithm.RSA_PSS,
+            Algorithm.RSA_PKCS1,
+            Algorithm.RSA_OAEP,
+            Algorithm.RSA_AES_KW,
+            Algorithm.ECDSA,
+            Algorithm.HMAC,
+            Algorithm.HKDF);
+
+    private static final Set<Algorithm> HASH_AS_PARAMETER =
+            Set.of(Algorithm.RSA_OAEP, Algorithm.RSA_AES_KW, Algorithm.ECDH, Algorithm.HKDF);
+
+    /** Everything that the candidates for a scheme depend on. */
+    private record Wanted(
+            Purpose purpose,
+            KeyType type,
+            Hash usual,
+            @Nullable Algorithm algorithm,
+            @Nullable Hash hash) {}
+
+    /** In order of preference. The keys are combinations of a few enums, and only those with a candidate are kept. */
+    private static final Map<Wanted, List<Scheme>> CANDIDATES = new ConcurrentHashMap<>();
 
     /** Without truncated MACs, and without the post-quantum signatures of digests. */
     private static final Map<Algorithm, List<Mechanism>> VARIANTS = Stream.of(Mechanism.values())
@@ -73,32 +98,59 @@ record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) {
 
     /** The preferred scheme that fits the choice, the key's type and its CKA_ALLOWED_MECHANISMS, if there is one. */
     static Optional<Scheme> of(Purpose purpose, Attributes key, MechanismChoice choice) {
+        Optional<KeyType> type = key.keyType();
+        if (type.isEmpty()) {
+            return Optional.empty();
+        }
         List<Mechanism> allowed = key.mechanisms(AttributeType.ALLOWED_MECHANISMS);
-        return key.keyType()
-                .flatMap(type -> purpose.algorithms.stream()
-                        .filter(algorithm -> choice.algorithm() == null || choice.algorithm() == algorithm)
-                        .flatMap(algorithm -> hashes(algorithm, key, choice)
-                                .flatMap(hash -> variants(purpose, algorithm, hash, type)))
-                        .filter(scheme -> allowed.isEmpty() || allowed.contains(scheme.mechanism))
-                        .findFirst());
+        boolean needsPss = choice.saltBytes() != MechanismChoice.SALT_OF_HASH;
+        for (Scheme scheme :
+                candidates(new Wanted(purpose, type.get(), usualHash(key), choice.algorithm(), choice.hash()))) {
+            if ((allowed.isEmpty() || allowed.contains(scheme.mechanism))
+                    && (!needsPss || scheme.mechanism.algorithm() == Algorithm.RSA_PSS)) {
+                return Optional.of(scheme);
+            }
+        }
+        return Optional.empty();
     }
 
-    /** The other hashes follow the usual one, for keys that cannot use it. */
-    private static Stream<Optional<Hash>> hashes(Algorithm algorithm, Attributes key, MechanismChoice choice) {
-        if (choice.hash() != null || !NEED_A_HASH.contains(algorithm)) {
-            return Stream.of(Optional.ofNullable(choice.hash()));
+    private static List<Scheme> candidates(Wanted wanted) {
+        List<Scheme> known = CANDIDATES.get(wanted);
+        if (known != null) {
+            return known;
         }
+        List<Scheme> found = wanted.purpose.algorithms.stream()
+                .filter(algorithm -> wanted.algorithm == null || wanted.algorithm == algorithm)
+                .flatMap(algorithm -> hashes(algorithm, wanted)
+                        .flatMap(hash -> variants(wanted.purpose, algorithm, hash, wanted.type)))
+                .toList();
+        if (!found.isEmpty()) {
+            CANDIDATES.put(wanted, found);
+        }
+        return found;
+    }
+
+    private static Hash usualHash(Attributes key) {
         int curveBits = key.bytes(AttributeType.EC_PARAMS)
                 .flatMap(NamedCurve::of)
                 .map(NamedCurve::bits)
                 .orElse(0);
-        Hash usual = curveBits <= 256 ? Hash.SHA_256 : curveBits <= 384 ? Hash.SHA_384 : Hash.SHA_512;
-        return Stream.concat(Stream.of(usual, Hash.SHA_512, Hash.SHA_384, Hash.SHA_256), Stream.of(Hash.values()))
+        return curveBits <= 256 ? Hash.SHA_256 : curveBits <= 384 ? Hash.SHA_384 : Hash.SHA_512;
+    }
+
+    /** The other hashes follow the usual one, for keys that cannot use it. */
+    private static Stream<Optional<Hash>> hashes(Algorithm algorithm, Wanted wanted) {
+        if (wanted.hash != null || !NEED_A_HASH.contains(algorithm)) {
+            return Stream.of(Optional.ofNullable(wanted.hash));
+        }
+        return Stream.concat(
+                        Stream.of(wanted.usual, Hash.SHA_512, Hash.SHA_384, Hash.SHA_256), Stream.of(Hash.values()))
+                .distinct()
                 .map(Optional::of);
     }
 
     private static Stream<Scheme> variants(Purpose purpose, Algorithm algorithm, Optional<Hash> hash, KeyType type) {
-        boolean hashesItself = purpose != Purpose.DIGEST_SIGNATURE && algorithm != Algorithm.RSA_OAEP;
+        boolean hashesItself = purpose != Purpose.DIGEST_SIGNATURE && !HASH_AS_PARAMETER.contains(algorithm);
         List<Mechanism> variants = VARIANTS.getOrDefault(algorithm, List.of());
         // A digest can be signed only with a hash that a message can be signed with.
         if (purpose == Purpose.DIGEST_SIGNATURE
@@ -108,6 +160,12 @@ record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) {
         return variants.stream()
                 .filter(it -> it.accepts(type) && it.hash().equals(hashesItself ? hash : Optional.empty()))
                 .map(mechanism -> new Scheme(purpose, mechanism, hash));
+    }
+
+    static Optional<Mechanism> digestWith(Hash hash) {
+        return VARIANTS.getOrDefault(Algorithm.DIGEST, List.of()).stream()
+                .filter(it -> it.hash().equals(Optional.of(hash)))
+                .findFirst();
     }
 
     /** The length of the random prefix of a ciphertext. */
@@ -120,13 +178,6 @@ record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) {
         return mechanism == Mechanism.AES_GCM
                 ? new MechanismParameters.Gcm(iv, associatedData, GCM_TAG_BITS)
                 : new MechanismParameters.Oaep(hash.orElseThrow(), hash.orElseThrow(), associatedData);
-    }
-
-    /** The parameters of a signature or MAC. */
-    MechanismParameters parameters() {
-        return hash.filter(_ -> mechanism.algorithm() == Algorithm.RSA_PSS)
-                .<MechanismParameters>map(it -> new MechanismParameters.Pss(it, it, it.bytes()))
-                .orElse(MechanismParameters.None.NONE);
     }
 
     /**

@@ -10,9 +10,11 @@ import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.KeyScope;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +62,18 @@ public final class TokenAccess {
     }
 
     public <R> R ask(HsmRequest<R> request) {
-        return caller.call(call -> valueOf(hsm.ask(call, request), call));
+        return caller.call(call -> valueOf(
+                hsm.ask(call, request),
+                call,
+                (fault, _) -> (isOfApplication(call)
+                                ? TokenRefusals.of(request, fault, call)
+                                : Optional.<Refusal>empty())
+                        .orElseGet(() -> explained(fault, call))));
+    }
+
+    /** A key by its name, from the caller's cache if it has one. */
+    Key key(String name, Supplier<Key> lookUp) {
+        return caller.key(name, lookUp);
     }
 
     /** Sends a request that needs a session. */
@@ -70,51 +84,67 @@ public final class TokenAccess {
     /** The same for a caller that explains a refusal itself, from the marks of the call. */
     <R> R inSession(Function<SessionHandle, HsmRequest<R>> request, BiFunction<Fault, Call, Refusal> explanation) {
         SessionHandle session = session();
-        return caller.call(call -> switch (hsm.ask(call, request.apply(session))) {
-            case Outcome.Done<R>(R value) -> value;
-            case Outcome.Refused<R>(Fault fault) -> throw explanation.apply(fault, call);
-        });
+        return caller.call(call -> valueOf(hsm.ask(call, request.apply(session)), call, explanation));
     }
 
     /** Sends a request that creates a key. The token refuses it if another key has the name or the ID. */
     public <R> R create(String name, Function<SessionHandle, HsmRequest<R>> request) {
-        SessionHandle session = session();
-        Attempt<R> attempt = caller.call(call -> {
-            call.rules().requireFreeName();
-            return new Attempt<>(hsm.ask(call, request.apply(session)), call);
-        });
-        Optional<KeyRefusal> reason = attempt.call().rules().keyRefusal();
-        if (!attempt.outcome().isDone() && reason.equals(Optional.of(KeyRefusal.NAME_TAKEN))) {
-            throw taken("named " + Wording.quote(name));
-        }
-        if (!attempt.outcome().isDone() && reason.equals(Optional.of(KeyRefusal.ID_TAKEN))) {
-            throw taken("with this ID");
-        }
-        return valueOf(attempt.outcome(), attempt.call());
+        return create(name, request, this::explained);
     }
 
-    private record Attempt<R>(Outcome<R> outcome, Call call) {}
+    <R> R create(
+            String name, Function<SessionHandle, HsmRequest<R>> request, BiFunction<Fault, Call, Refusal> explanation) {
+        SessionHandle session = session();
+        try {
+            return caller.call(call -> {
+                call.rules().requireFreeName();
+                return valueOf(hsm.ask(call, request.apply(session)), call, explanation);
+            });
+        } catch (Refusal refusal) {
+            if (refusal.kind() != ProblemKind.NAME_TAKEN) {
+                throw refusal;
+            }
+            // The label of the token can take a call of its own, so it is added here.
+            boolean isId = refusal.detail().equals(Optional.of(KeyRefusal.ID_TAKEN.text()));
+            throw taken(isId ? "with this ID" : "named " + Wording.quote(name));
+        }
+    }
 
     /** @param what for example {@code named "web"} */
     public Refusal taken(String what) {
         return new Refusal(ProblemKind.NAME_TAKEN, "Token " + name() + " already has a key " + what + ".");
     }
 
+    String label() {
+        return caller.tokenLabel().orElseGet(() -> view().label());
+    }
+
     /** The label of the token in quotation marks. */
     String name() {
-        return Wording.quote(view().label());
+        return Wording.quote(label());
     }
 
     private SessionHandle session() {
         return scope().session().orElseThrow(() -> Refusal.of(Fault.USER_NOT_LOGGED_IN));
     }
 
-    private static <R> R valueOf(Outcome<R> outcome, Call call) {
+    private static <R> R valueOf(Outcome<R> outcome, Call call, BiFunction<Fault, Call, Refusal> explanation) {
         return switch (outcome) {
             case Outcome.Done<R>(R value) -> value;
-            case Outcome.Refused<R>(Fault fault) ->
-                throw call.rules().keyRefusal().map(TokenAccess::refusal).orElseGet(() -> Refusal.of(fault));
+            case Outcome.Refused<R>(Fault fault) -> throw explanation.apply(fault, call);
         };
+    }
+
+    /** The refusal for a fault, with the reason that the marks of the call give. */
+    Refusal explained(Fault fault, Call call) {
+        return (isOfApplication(call) ? TokenRefusals.of(fault, call) : Optional.<Refusal>empty())
+                .or(() -> call.rules().keyRefusal().map(TokenAccess::refusal))
+                .orElseGet(() -> Refusal.of(fault));
+    }
+
+    /** Operators have no grants, and the admin API has its own texts for faults. */
+    private static boolean isOfApplication(Call call) {
+        return call.principal() instanceof Principal.Application;
     }
 
     static Refusal refusal(KeyRefusal reason) {

@@ -3,8 +3,8 @@ package io.craton.hsm.keys;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Denial;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
@@ -28,6 +28,8 @@ final class VersionInUse {
     private final Key.Version version;
     private final Operation operation;
     private final Scheme scheme;
+    private final Attributes attributes;
+    private final MechanismChoice choice;
 
     /** @throws Refusal if no mechanism fits the key and the choice */
     VersionInUse(
@@ -42,19 +44,42 @@ final class VersionInUse {
         this.version = version;
         this.operation = operation;
         // A key has only the short attributes of its other versions.
-        Attributes key = version.stage() == Key.Stage.CURRENT
+        this.attributes = version.stage() == Key.Stage.CURRENT
                 ? version.main().attributes()
                 : token.object(version.handle()).attributes();
-        this.scheme = Scheme.of(purpose, key, choice).orElseThrow(() -> unsuitable(key, purpose, choice));
+        this.choice = choice;
+        this.scheme = Scheme.of(purpose, attributes, choice).orElseThrow(() -> unsuitable(purpose));
     }
 
     Scheme scheme() {
         return scheme;
     }
 
+    int number() {
+        return version.number();
+    }
+
+    /** Those of the main part. */
+    Attributes attributes() {
+        return attributes;
+    }
+
+    SignatureFormat signatures() {
+        return new SignatureFormat(scheme, attributes, choice);
+    }
+
     <R> R ask(MechanismParameters parameters, BiFunction<SessionHandle, OperationSpec, HsmRequest<R>> request) {
         OperationSpec use = new OperationSpec(scheme.mechanism(), parameters, part());
         return token.inSession(session -> request.apply(session, use), this::explained);
+    }
+
+    /** The same for a request that creates a key, whose name must be free. */
+    <R> R create(
+            String newName,
+            MechanismParameters parameters,
+            BiFunction<SessionHandle, OperationSpec, HsmRequest<R>> request) {
+        OperationSpec use = new OperationSpec(scheme.mechanism(), parameters, part());
+        return token.create(newName, session -> request.apply(session, use), this::explained);
     }
 
     private ObjectHandle part() {
@@ -66,27 +91,23 @@ final class VersionInUse {
                 .handle();
     }
 
-    private Refusal unsuitable(Attributes key, Scheme.Purpose purpose, MechanismChoice choice) {
-        String type = key.keyType().isPresent() ? KeySpec.describe(key) : "not a key";
+    private Refusal unsuitable(Scheme.Purpose purpose) {
+        String type = attributes.keyType().isPresent() ? KeySpec.describe(attributes) : "not a key";
         return Refusal.of(
                 Fault.MECHANISM_INVALID,
                 subject() + " (" + type + ") has no mechanism for " + purpose.words()
-                        + (choice.equals(MechanismChoice.DEFAULT) ? "." : " with the chosen algorithm and hash."));
+                        + (choice.isOpen() ? "." : " with the chosen algorithm, hash and salt."));
     }
 
     private Refusal explained(Fault fault, Call call) {
-        Optional<Denial> denial = call.access().denial().filter(it -> !it.isConcealed());
-        if (denial.filter(Denial::isRateLimit).isPresent()) {
-            return new Refusal(
-                    ProblemKind.TOO_MANY_REQUESTS,
-                    fault,
-                    "The application has exceeded its rate limit. Try again later.");
+        if (call.access().denial().equals(Optional.of(Denial.USE_NOT_GRANTED))) {
+            Right missing = call.access().missingRight().orElse(Right.of(operation));
+            return TokenRefusals.notGranted(fault, KeyWords.word(operation) + " with " + key(), missing.text());
         }
-        if (denial.isPresent()) {
-            return new Refusal(
-                    ProblemKind.NOT_ALLOWED,
-                    fault,
-                    "The application has no right to " + KeyWords.word(operation) + " with " + key() + ".");
+        boolean isStopped =
+                call.rules().keyState().filter(it -> !it.permits(operation)).isPresent();
+        if (call.access().denial().isPresent() || (call.rules().violated().isPresent() && !isStopped)) {
+            return token.explained(fault, call);
         }
         return switch (fault) {
             case KEY_FUNCTION_NOT_PERMITTED -> Refusal.of(fault, subject() + forbidden(call));
@@ -101,7 +122,13 @@ final class VersionInUse {
                 Refusal.of(fault, "This node does not serve the mechanism " + scheme.mechanism() + ".");
             case DATA_LEN_RANGE -> Refusal.of(fault, "The data is too long for " + key() + ".");
             case ENCRYPTED_DATA_INVALID, ENCRYPTED_DATA_LEN_RANGE -> undecryptable();
-            default -> Refusal.of(fault);
+            case MECHANISM_PARAM_INVALID ->
+                Refusal.of(fault, "The parameters are not valid for " + scheme.mechanism() + " with " + key() + ".");
+            case WRAPPED_KEY_INVALID, WRAPPED_KEY_LEN_RANGE ->
+                Refusal.of(
+                        Fault.WRAPPED_KEY_INVALID,
+                        "The wrapped key or ciphertext is damaged, is of another type, or was made with another key or version.");
+            default -> token.explained(fault, call);
         };
     }
 

@@ -192,7 +192,13 @@ class ChecksTest {
                 new SlotId(0), true, "payments", "0", true, PinStanding.COUNT_LOW, soPin, 0, 0, 1, 4, 64, 0);
         TokenDetails.PinStatus status = new TokenDetails.PinStatus(1, List.of());
         return new TokenDetails(
-                new TokenDescription(view, 0, 0, 0, 0, 0, 0), 0, status, status, LimitWarnings.NONE, false, List.of());
+                new TokenDescription(view, 0, 0, 0, 0, 0, 0, 0),
+                0,
+                status,
+                status,
+                LimitWarnings.NONE,
+                false,
+                List.of());
     }
 
     @Test

@@ -26,6 +26,7 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
+import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.secret.Secret;
 import java.util.List;
@@ -245,7 +246,28 @@ public final class AuditedHsm extends ForwardingHsm {
      */
     private <R> Outcome<R> change(
             Call call, HsmRequest<R> request, Act act, Function<R, List<Detail>> describeResult, Predicate<R> mayLag) {
-        return recorder.change(call, act, describeResult, mayLag, () -> next.ask(call, request), request::close);
+        return recorder.change(
+                call,
+                act,
+                () -> recorder.names().changedBy(toCreate(request)),
+                describeResult,
+                mayLag,
+                () -> next.ask(call, request),
+                request::close);
+    }
+
+    /** The template of a creation. A refused one has no object whose name the record could show. */
+    private static Attributes toCreate(HsmRequest<?> request) {
+        return switch (request) {
+            case HsmRequest.CreateObject r -> r.template().attributes();
+            case HsmRequest.CreateObjects r
+            when !r.templates().isEmpty() -> r.templates().getFirst().attributes();
+            case HsmRequest.GenerateKey r -> r.template().attributes();
+            case HsmRequest.GenerateKeyPair r -> r.privateTemplate().attributes();
+            case HsmRequest.UnwrapKey r -> r.template().attributes();
+            case HsmRequest.DeriveKey r -> r.template().attributes();
+            case HsmRequest<?> _ -> Attributes.NONE;
+        };
     }
 
     /** A multi-part operation with a key is recorded before it produces output. Its updates are not recorded. */

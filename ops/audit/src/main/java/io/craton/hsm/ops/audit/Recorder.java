@@ -45,12 +45,14 @@ public final class Recorder {
     /**
      * Runs and records a change. If the result came from an earlier attempt, the record is marked {@code retry}.
      *
+     * @param wanted details for the record of a request that does not succeed
      * @param made returns details of a successful result for the record
      * @param mayLag whether the record of this result may be written after the reply; refusals never are
      */
     <T> Outcome<T> change(
             Call call,
             Act act,
+            Supplier<List<Detail>> wanted,
             Function<? super T, List<Detail>> made,
             Predicate<? super T> mayLag,
             Supplier<Outcome<T>> work,
@@ -60,10 +62,11 @@ public final class Recorder {
             return Outcome.refused(Fault.NO_MAJORITY);
         }
         Outcome<T> outcome = attempt(call, act, work);
-        if (recordedAsDenied(call, act, outcome)) {
+        Act asked = outcome.isDone() ? act : act.with(wanted.get());
+        if (recordedAsDenied(call, asked, outcome)) {
             return outcome;
         }
-        Act done = call.retry().isSet() ? act.with(List.of(Act.detail("retry", true))) : act;
+        Act done = call.retry().isSet() ? asked.with(List.of(Act.detail("retry", true))) : asked;
         boolean recorded = outcome instanceof Outcome.Done<T>(T value)
                 ? write(entry(call, done.with(made.apply(value)), outcome), mayLag.test(value))
                 : trail.write(unsuccessful(call, done, outcome));

@@ -11,6 +11,7 @@ import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.ResidentSessions;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -43,7 +44,8 @@ public final class KmsAccess {
         if (token.isEmpty() && request.certificates().isEmpty()) {
             throw new Refusal(ProblemKind.NOT_SIGNED_IN, "The request has neither a token nor a client certificate.");
         }
-        Proof proof = token.<Proof>map(Proof.Bearer::new).orElseGet(() -> new Proof.Certificate(request.certificates()));
+        Proof proof =
+                token.<Proof>map(Proof.Bearer::new).orElseGet(() -> new Proof.Certificate(request.certificates()));
         return authenticator.authenticate(proof, request.address());
     }
 
@@ -61,6 +63,16 @@ public final class KmsAccess {
     public KeyService keys(KmsRequest request, Authenticated application, String token) {
         return new KeyService(
                 hsm, time, sessions.caller(application.peer(), application.policy(), token, request.deadlineNanos()));
+    }
+
+    /** The labels of the granted tokens, sorted. This asks the cluster. */
+    public List<String> tokens(KmsRequest request, Authenticated application) {
+        return sessions.tokens(application.peer(), application.policy(), request.deadlineNanos());
+    }
+
+    /** The label of the application's only granted token. It is cached; see {@link ResidentSessions#defaultToken}. */
+    public Optional<String> defaultToken(KmsRequest request, Authenticated application) {
+        return sessions.defaultToken(application.peer(), application.policy(), request.deadlineNanos());
     }
 
     void closeIdle(Duration idle) {

@@ -52,7 +52,8 @@ final class TokenAdminService implements TokenManager {
                 it.applications(),
                 it.logins(),
                 it.userPinFailures(),
-                it.soPinFailures());
+                it.soPinFailures(),
+                it.blockingSessions());
     }
 
     @Override

@@ -69,8 +69,9 @@ public final class CryptoDispatcher implements AutoCloseable {
         CryptoPermits.Admission admission = permits.enter(call.application(), call.deadlineNanos());
         if (admission != CryptoPermits.Admission.ADMITTED) {
             refused.increment();
-            return Outcome.refused(
-                    admission == CryptoPermits.Admission.QUEUE_FULL ? Fault.DEVICE_MEMORY : Fault.DEVICE_ERROR);
+            return admission == CryptoPermits.Admission.QUEUE_FULL
+                    ? call.access().refuseAsQueueIsFull()
+                    : Outcome.refused(Fault.DEVICE_ERROR);
         }
         StageClock.pass(StageClock.Stage.ADMITTED);
         try {

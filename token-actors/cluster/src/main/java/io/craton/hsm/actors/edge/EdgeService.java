@@ -42,6 +42,7 @@ import io.craton.hsm.crypto.engine.PartialOperation;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
@@ -141,6 +142,11 @@ final class EdgeService implements HsmService {
     @Override
     public long stamp(SlotId slot) {
         return registry.isKnownSlot(slot) ? registry.token(slot).stamp() : 0;
+    }
+
+    @Override
+    public OptionalLong leasedStamp(SlotId slot) {
+        return registry.isKnownSlot(slot) ? registry.token(slot).leasedStamp() : OptionalLong.empty();
     }
 
     @Override

@@ -34,10 +34,10 @@ final class RevokedAccess {
                     TokenCommand.ChangeUnattended _,
                     TokenCommand.RestrictUnattended _,
                     TokenCommand.CreateToken _,
+                    TokenCommand.ConfigureToken _,
                     TokenCommand.InitializeToken _ -> true;
             case TokenCommand.CountPinTry _,
                     TokenCommand.UnlockPin _,
-                    TokenCommand.ConfigureToken _,
                     TokenCommand.FailPinTry _,
                     TokenCommand.LogIn _,
                     TokenCommand.LogInWithoutPin _,

@@ -129,7 +129,8 @@ final class TokenAdministration {
                         .filter(app -> app.login().isPresent())
                         .count(),
                 identity.flatMap(Identity::userPin).map(PinRecord::tries).orElse(0),
-                identity.map(Identity::soPin).map(PinRecord::tries).orElse(0));
+                identity.map(Identity::soPin).map(PinRecord::tries).orElse(0),
+                state.blockingSessionCount());
     }
 
     private static TokenReply applications(TokenState state, TokenMessage.ListApplications it) {

@@ -8,6 +8,7 @@ import io.craton.hsm.core.hsm.TokenView;
  * @param objects token objects, including private ones
  * @param logins applications that are logged in
  * @param userPinFailures failed attempts since the last correct PIN
+ * @param blockingSessions those that prevent deleting the token
  */
 public record TokenDescription(
         TokenView view,
@@ -16,4 +17,5 @@ public record TokenDescription(
         int applications,
         int logins,
         int userPinFailures,
-        int soPinFailures) {}
+        int soPinFailures,
+        int blockingSessions) {}

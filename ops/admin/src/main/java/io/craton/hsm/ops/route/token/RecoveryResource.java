@@ -65,8 +65,13 @@ public final class RecoveryResource {
         if (!token.initialized()) {
             return Done.DONE;
         }
-        if (!serial.equals(token.serial()) || token.sessions() > 0) {
-            throw refused(serial.equals(token.serial()) ? Fault.SESSION_EXISTS : Fault.ARGUMENTS_BAD);
+        if (!serial.equals(token.serial())) {
+            throw refused(Fault.ARGUMENTS_BAD);
+        }
+        if (Refusal.valueOf(ServingNode.admin(access).token(slot, call.deadlineNanos()))
+                        .blockingSessions()
+                > 0) {
+            throw refused(Fault.SESSION_EXISTS);
         }
         new SlotReader(access).expect(slot, call, now -> !serial.equals(now.serial()));
         // The grants go first: after a crash in between, they must not remain for the next token.

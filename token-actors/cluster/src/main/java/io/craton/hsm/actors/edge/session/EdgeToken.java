@@ -15,6 +15,7 @@ import io.craton.hsm.crypto.seal.Sealer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +80,12 @@ public final class EdgeToken {
 
     public long stamp() {
         return lease.stamp();
+    }
+
+    /** The stamp and the validity come from the same lease. */
+    public OptionalLong leasedStamp() {
+        HeldLease held = lease;
+        return held.isValidAt(System.nanoTime()) ? OptionalLong.of(held.stamp()) : OptionalLong.empty();
     }
 
     public boolean isLeased() {

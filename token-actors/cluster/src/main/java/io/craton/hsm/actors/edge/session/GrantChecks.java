@@ -71,7 +71,7 @@ public final class GrantChecks {
             }
             Denial reason = right == Right.EXPORT ? Denial.EXPORT_NOT_GRANTED : Denial.USE_NOT_GRANTED;
             Outcome<Unit> related = hasOneOf(call, session, Set.of(right), object)
-                    .flatMap(has -> has ? Outcome.OK : call.access().deny(reason, fault));
+                    .flatMap(has -> has ? Outcome.OK : call.access().deny(reason, right, fault));
             if (!related.isDone()) {
                 return related;
             }
@@ -217,7 +217,7 @@ public final class GrantChecks {
     public static Outcome<Unit> require(Call call, SlotId slot, Right right, Attributes object, Denial reason) {
         return call.access().policy().permits(right, slot, object)
                 ? Outcome.OK
-                : call.access().deny(reason, Fault.ACTION_PROHIBITED);
+                : call.access().deny(reason, right, Fault.ACTION_PROHIBITED);
     }
 
     /** Refuses a new label or ID that a foreign object has, because its users could then find the wrong object. */

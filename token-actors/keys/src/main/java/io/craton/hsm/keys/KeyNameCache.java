@@ -1,0 +1,98 @@
+package io.craton.hsm.keys;
+
+import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.key.Key;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+
+/**
+ * The keys that one application has found by name in one token. An entry is valid only for the grants with which it was
+ * read, and while the node's lease has the stamp from before that read. Thread-safe; reads take no lock.
+ */
+final class KeyNameCache {
+    /** The heap for an entry, a version and an attribute, without names and values. */
+    private static final int ENTRY_BYTES = 256;
+
+    private static final int VERSION_BYTES = 768;
+    private static final int ATTRIBUTE_BYTES = 48;
+
+    private record Entry(Key key, long stamp, AccessPolicy policy, int bytes) {}
+
+    private final Map<String, Entry> entries = new ConcurrentHashMap<>();
+    private final Semaphore room;
+    private final int maxBytes;
+
+    /** The stamp of all entries. Guarded by this, as is the next field. */
+    private long stamp;
+
+    private int bytes;
+
+    /** @param room the bytes that all caches of the node share */
+    KeyNameCache(Semaphore room, int maxBytes) {
+        this.room = room;
+        this.maxBytes = maxBytes;
+    }
+
+    Optional<Key> get(String name, long leasedStamp, AccessPolicy policy) {
+        Entry entry = entries.get(name);
+        return entry != null && entry.stamp() == leasedStamp && entry.policy().equals(policy)
+                ? Optional.of(entry.key())
+                : Optional.empty();
+    }
+
+    /** Without room, this displaces arbitrary entries of this cache, but never those of another application. */
+    synchronized void put(String name, Key key, long leasedStamp, AccessPolicy policy) {
+        long size = sizeOf(name, key);
+        if (leasedStamp < stamp || size > maxBytes) {
+            return;
+        }
+        if (leasedStamp > stamp) {
+            clear(leasedStamp);
+        }
+        remove(name);
+        Iterator<String> others = entries.keySet().iterator();
+        while (bytes + size > maxBytes || !room.tryAcquire((int) size)) {
+            if (!others.hasNext()) {
+                return;
+            }
+            remove(others.next());
+        }
+        bytes += (int) size;
+        entries.put(name, new Entry(key, leasedStamp, policy, (int) size));
+    }
+
+    /** Returns its room, and accepts no more entries. */
+    synchronized void close() {
+        clear(Long.MAX_VALUE);
+    }
+
+    private void clear(long nextStamp) {
+        entries.clear();
+        room.release(bytes);
+        bytes = 0;
+        stamp = nextStamp;
+    }
+
+    private void remove(String name) {
+        Entry removed = entries.remove(name);
+        if (removed != null) {
+            bytes -= removed.bytes();
+            room.release(removed.bytes());
+        }
+    }
+
+    private static long sizeOf(String name, Key key) {
+        long attributes = key.versions().stream()
+                .flatMap(version -> version.parts().stream())
+                .mapToLong(part -> part.attributes().size())
+                .sum();
+        return ENTRY_BYTES
+                + 2L * name.length()
+                + (long) key.versions().size() * VERSION_BYTES
+                + attributes * ATTRIBUTE_BYTES
+                + KeyService.size(key);
+    }
+}

@@ -1,0 +1,85 @@
+package io.craton.hsm.keys;
+
+import io.craton.hsm.core.access.Denial;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.key.KeyChange;
+import java.util.Optional;
+
+/** Tells an application why its grants, its rates or the key rules have refused a call. No text names another object. */
+final class TokenRefusals {
+    private TokenRefusals() {}
+
+    /** Empty if the marks of the call add nothing to the fault, or if the reason is concealed. */
+    static Optional<Refusal> of(Fault fault, Call call) {
+        if (call.access().isQueueFull()) {
+            return Optional.of(tooMany(fault, "The application has too many operations waiting on this node."));
+        }
+        Optional<Denial> denial = call.access().denial();
+        if (denial.isPresent()) {
+            return denied(denial.get(), fault, call);
+        }
+        return call.rules()
+                .violated()
+                .map(rule -> Refusal.of(
+                        fault == Fault.KEY_HANDLE_INVALID ? Fault.KEY_NOT_WRAPPABLE : fault,
+                        "The key rule " + rule.label() + " forbids this (docs/concepts/key-policy.md)."));
+    }
+
+    /** The token does not say which of the two rights is missing for a scheduled deletion. */
+    static Optional<Refusal> of(HsmRequest<?> request, Fault fault, Call call) {
+        return request instanceof KeyRequest.Change it
+                        && it.change() instanceof KeyChange.ScheduleDeletion
+                        && call.access().denial().equals(Optional.of(Denial.LIFECYCLE_NOT_GRANTED))
+                ? Optional.of(notGranted(fault, "schedule the deletion of this key", "lifecycle,destroy"))
+                : of(fault, call);
+    }
+
+    private static Optional<Refusal> denied(Denial denial, Fault fault, Call call) {
+        return Optional.ofNullable(
+                switch (denial) {
+                    case SLOT_NOT_GRANTED, OBJECT_NOT_GRANTED -> null;
+                    case USE_NOT_GRANTED ->
+                        notGranted(
+                                fault,
+                                "use this key in this way",
+                                call.access().missingRight().map(Right::text).orElse("use"));
+                    case EXPORT_NOT_GRANTED -> notGranted(fault, "export or wrap this key", Right.EXPORT.text());
+                    case CREATE_NOT_GRANTED ->
+                        notGranted(fault, "create a key or secret with this name", Right.CREATE.text());
+                    case DESTROY_NOT_GRANTED -> notGranted(fault, "destroy this key or secret", Right.DESTROY.text());
+                    case CHANGE_NOT_GRANTED -> notGranted(fault, "change this key or secret", "create,destroy");
+                    case LIFECYCLE_NOT_GRANTED ->
+                        notGranted(
+                                fault,
+                                "add a version, or to change states, limits and schedules",
+                                Right.LIFECYCLE.text());
+                    case SO_NOT_GRANTED -> notGranted(fault, "act as security officer", Right.SO.text());
+                    case NAME_IN_USE ->
+                        new Refusal(
+                                ProblemKind.NOT_ALLOWED,
+                                fault,
+                                "The application may not use this name or ID. Choose another one.");
+                    case SIGNATURE_RATE_EXCEEDED, OPERATION_RATE_EXCEEDED ->
+                        tooMany(fault, "The application has exceeded its rate limit.");
+                });
+    }
+
+    /** @param rights as the option {@code --allow} takes them */
+    static Refusal notGranted(Fault fault, String action, String rights) {
+        return new Refusal(
+                ProblemKind.NOT_ALLOWED,
+                fault,
+                "The application has no right to " + action
+                        + ". An operator can add it with \"application grant --allow " + rights + "\".");
+    }
+
+    private static Refusal tooMany(Fault fault, String reason) {
+        return new Refusal(ProblemKind.TOO_MANY_REQUESTS, fault, reason + " Try again later.");
+    }
+}
