@@ -13,7 +13,7 @@
  * Each command prints one line: the return value (hexadecimal) and the output. Data is hexadecimal, "." for none.
  * Parameters are "." for none, or colon-separated fields: iv:IV, gcm:IV:AAD:TAG_BITS, ccm:BYTES:NONCE:AAD:TAG_BYTES,
  * mac:BYTES, pss:HASH:MGF:SALT_BYTES, oaep:HASH:MGF:LABEL, ecdh:POINT, hkdf:HASH:SALT:INFO, context:CONTEXT for a
- * signature. Numbers are decimal, except identifiers such as hashes.
+ * signature, poly1305:NONCE:AAD. Numbers are decimal, except identifiers such as hashes.
  */
 #define _POSIX_C_SOURCE 200809L
 
@@ -76,6 +76,7 @@ static unsigned split(char *text, char by, char **words, unsigned max) {
 static union {
     CK_GCM_PARAMS gcm;
     CK_CCM_PARAMS ccm;
+    CK_SALSA20_CHACHA20_POLY1305_PARAMS poly1305;
     CK_ULONG mac;
     CK_RSA_PKCS_PSS_PARAMS pss;
     CK_RSA_PKCS_OAEP_PARAMS oaep;
@@ -113,6 +114,10 @@ static CK_MECHANISM mechanism_of(const char *type, char *text) {
         struct bytes nonce = hex(part[2]), aad = hex(part[3]);
         parameters.ccm = (CK_CCM_PARAMS){number(part[1]), nonce.data, nonce.size, aad.data, aad.size, number(part[4])};
         use(&mechanism, sizeof parameters.ccm);
+    } else if (strcmp(part[0], "poly1305") == 0) {
+        struct bytes nonce = hex(part[1]), aad = hex(part[2]);
+        parameters.poly1305 = (CK_SALSA20_CHACHA20_POLY1305_PARAMS){nonce.data, nonce.size, aad.data, aad.size};
+        use(&mechanism, sizeof parameters.poly1305);
     } else if (strcmp(part[0], "mac") == 0) {
         parameters.mac = number(part[1]);
         use(&mechanism, sizeof parameters.mac);
