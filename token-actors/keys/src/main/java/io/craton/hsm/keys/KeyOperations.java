@@ -12,7 +12,9 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.Hash;
+import io.craton.hsm.core.mechanism.KeyDerivation;
 import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.crypto.random.ModuleRandom;
@@ -72,21 +74,38 @@ public final class KeyOperations {
     private final KeyService keys;
     private final MechanismChoice choice;
     private final int chosenVersion;
+    private final Octets context;
 
     KeyOperations(KeyService keys, MechanismChoice choice, int chosenVersion) {
+        this(keys, choice, chosenVersion, Octets.EMPTY);
+    }
+
+    private KeyOperations(KeyService keys, MechanismChoice choice, int chosenVersion, Octets context) {
         this.keys = keys;
         this.choice = choice;
         this.chosenVersion = chosenVersion;
+        this.context = context;
     }
 
     /** The same operations with another algorithm or hash. Verification and decryption need the same choice again. */
     public KeyOperations using(MechanismChoice chosen) {
-        return new KeyOperations(keys, chosen, chosenVersion);
+        return new KeyOperations(keys, chosen, chosenVersion, context);
     }
 
     /** Uses this version in place of the current one. Its state must permit the operation. */
     public KeyOperations withVersion(int number) {
-        return new KeyOperations(keys, choice, number);
+        return new KeyOperations(keys, choice, number, context);
+    }
+
+    /**
+     * Uses the subkey of a derived key ({@link KeyDerivation}). A signature is then followed by the subkey's public key,
+     * which is no part of it in a verification.
+     *
+     * @param chosen empty for other keys
+     */
+    public KeyOperations withContext(byte[] chosen) {
+        checkLength("context", chosen, MechanismParameters.Derived.MAX_CONTEXT_BYTES);
+        return new KeyOperations(keys, choice, chosenVersion, Octets.copyOf(chosen));
     }
 
     public KeyEstablishment establishment() {
@@ -119,7 +138,7 @@ public final class KeyOperations {
         return sign(Purpose.DIGEST_SIGNATURE, name, digest);
     }
 
-    /** The MAC has its full length. This needs the right to sign. */
+    /** The MAC has its full length. This needs the right to sign. A choice of HMAC also works with other types of key. */
     public Result mac(String name, byte[] message) {
         return sign(Purpose.MAC, name, message);
     }
@@ -140,7 +159,7 @@ public final class KeyOperations {
     }
 
     /**
-     * The result of AES-GCM is a random IV of 12 bytes, the ciphertext, and a tag of 16 bytes.
+     * The result of AES-GCM and ChaCha20-Poly1305 is a random IV of 12 bytes, the ciphertext, and a tag of 16 bytes.
      *
      * @param associatedData is not encrypted, but decryption fails without it; may be empty
      */
@@ -149,13 +168,20 @@ public final class KeyOperations {
         checkLength("associated data", associatedData, MAX_ASSOCIATED_BYTES);
         return withChosen(name, version -> {
             VersionInUse key = inUse(name, version, Operation.ENCRYPT, Purpose.ENCRYPTION);
+            boolean isConvergent = KeyDerivation.of(key.attributes()) == KeyDerivation.CONVERGENT;
+            if (isConvergent && associatedData.length > 0) {
+                throw Refusal.malformed("Convergent encryption takes no associated data, because a repeated plaintext"
+                        + " would then allow forgeries. Make it part of the context.");
+            }
             byte[] iv = new byte[key.scheme().ivBytes()];
             ModuleRandom.fill(iv);
             byte[] encrypted = key.ask(
                     key.scheme().parameters(Octets.wrap(iv), Octets.copyOf(associatedData)),
                     (session, use) -> new HsmRequest.Encrypt(session, use, Input.of(plaintext)));
-            byte[] ciphertext = Arrays.copyOf(iv, iv.length + encrypted.length);
-            System.arraycopy(encrypted, 0, ciphertext, iv.length, encrypted.length);
+            // The result of a convergent key starts with an IV of its own.
+            int prefix = isConvergent ? 0 : iv.length;
+            byte[] ciphertext = Arrays.copyOf(iv, prefix + encrypted.length);
+            System.arraycopy(encrypted, 0, ciphertext, prefix, encrypted.length);
             return new Result(version.number(), key.scheme().mechanism(), Octets.wrap(ciphertext));
         });
     }
@@ -285,7 +311,7 @@ public final class KeyOperations {
         Key.Version whole = mayLackPart
                 ? keys.find(new KeySelector.WithHandle(version.handle())).selectedVersion()
                 : version;
-        return new VersionInUse(keys.token(), name, whole, operation, purpose, choice);
+        return new VersionInUse(keys.token(), name, whole, operation, purpose, choice, context);
     }
 
     static void checkLength(String what, byte[] data, int maxBytes) {

@@ -46,7 +46,7 @@ record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) {
         DERIVATION("deriving keys", Algorithm.ECDH, Algorithm.HKDF),
         ENCAPSULATION("encapsulation", Algorithm.ML_KEM, Algorithm.XWING),
         MAC("MACs", Algorithm.AES_CMAC, Algorithm.HMAC),
-        ENCRYPTION("encryption", Algorithm.AES_GCM, Algorithm.RSA_OAEP);
+        ENCRYPTION("encryption", Algorithm.AES_GCM, Algorithm.CHACHA20_POLY1305, Algorithm.RSA_OAEP);
 
         private final String words;
 
@@ -63,7 +63,7 @@ record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) {
         }
     }
 
-    /** SP 800-38D, section 8.2.2. The token ends a key's encryptions before random IVs are likely to repeat. */
+    /** SP 800-38D, section 8.2.2, and RFC 8439. The token ends a key's encryptions before random IVs are likely to repeat. */
     private static final int GCM_IV_BYTES = 12;
 
     private static final int GCM_TAG_BITS = 128;
@@ -170,12 +170,12 @@ record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) {
 
     /** The length of the random prefix of a ciphertext. */
     int ivBytes() {
-        return mechanism == Mechanism.AES_GCM ? GCM_IV_BYTES : 0;
+        return mechanism.algorithm() == Algorithm.RSA_OAEP ? 0 : GCM_IV_BYTES;
     }
 
     /** The parameters of an encryption. RSA takes the associated data as its label (RFC 8017, section 7.1). */
     MechanismParameters parameters(Octets iv, Octets associatedData) {
-        return mechanism == Mechanism.AES_GCM
+        return ivBytes() > 0
                 ? new MechanismParameters.Gcm(iv, associatedData, GCM_TAG_BITS)
                 : new MechanismParameters.Oaep(hash.orElseThrow(), hash.orElseThrow(), associatedData);
     }

@@ -1,5 +1,6 @@
 package io.craton.hsm.keys;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Denial;
@@ -30,6 +31,8 @@ final class VersionInUse {
     private final Scheme scheme;
     private final Attributes attributes;
     private final MechanismChoice choice;
+    private final Octets context;
+    private final SubkeyUse subkey;
 
     /** @throws Refusal if no mechanism fits the key and the choice */
     VersionInUse(
@@ -38,7 +41,8 @@ final class VersionInUse {
             Key.Version version,
             Operation operation,
             Scheme.Purpose purpose,
-            MechanismChoice choice) {
+            MechanismChoice choice,
+            Octets context) {
         this.token = token;
         this.name = name;
         this.version = version;
@@ -48,7 +52,9 @@ final class VersionInUse {
                 ? version.main().attributes()
                 : token.object(version.handle()).attributes();
         this.choice = choice;
-        this.scheme = Scheme.of(purpose, attributes, choice).orElseThrow(() -> unsuitable(purpose));
+        this.context = context;
+        this.subkey = SubkeyUse.of(attributes, choice, context, this::subject);
+        this.scheme = Scheme.of(purpose, subkey.attributes(attributes), choice).orElseThrow(() -> unsuitable(purpose));
     }
 
     Scheme scheme() {
@@ -69,7 +75,7 @@ final class VersionInUse {
     }
 
     <R> R ask(MechanismParameters parameters, BiFunction<SessionHandle, OperationSpec, HsmRequest<R>> request) {
-        OperationSpec use = new OperationSpec(scheme.mechanism(), parameters, part());
+        OperationSpec use = new OperationSpec(scheme.mechanism(), subkey.parameters(parameters, context), part());
         return token.inSession(session -> request.apply(session, use), this::explained);
     }
 
@@ -83,6 +89,9 @@ final class VersionInUse {
     }
 
     private ObjectHandle part() {
+        if (subkey != SubkeyUse.NONE) {
+            return version.handle();
+        }
         ObjectClass half = LimitedOperation.of(operation).orElseThrow().halfOfPair();
         return version.first(ObjectClass.SECRET_KEY)
                 .or(() -> version.first(half))
@@ -119,7 +128,13 @@ final class VersionInUse {
             case USER_NOT_LOGGED_IN ->
                 Refusal.of(fault, subject() + " needs the user PIN for each use. Use it through PKCS#11.");
             case MECHANISM_INVALID ->
-                Refusal.of(fault, "This node does not serve the mechanism " + scheme.mechanism() + ".");
+                Refusal.of(
+                        fault,
+                        "This node does not serve the mechanism " + scheme.mechanism()
+                                + (subkey == SubkeyUse.NONE
+                                        ? "."
+                                        : " with " + key()
+                                                + ". In approved mode, keys cannot be derived, and HMAC needs a key of its own type."));
             case DATA_LEN_RANGE -> Refusal.of(fault, "The data is too long for " + key() + ".");
             case ENCRYPTED_DATA_INVALID, ENCRYPTED_DATA_LEN_RANGE -> undecryptable();
             case MECHANISM_PARAM_INVALID ->
@@ -145,7 +160,7 @@ final class VersionInUse {
     static Refusal undecryptable() {
         return Refusal.of(
                 Fault.ENCRYPTED_DATA_INVALID,
-                "The ciphertext is damaged, or was made with another key, version or associated data.");
+                "The ciphertext is damaged, or was made with another key, version, context or associated data.");
     }
 
     private String subject() {

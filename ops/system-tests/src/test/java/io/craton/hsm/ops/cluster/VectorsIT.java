@@ -307,15 +307,23 @@ class VectorsIT {
     void chaCha20WithPoly1305() {
         String key = "808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9f";
         String parameters = parameters("poly1305", "070000004041424344454647", "50515253c0c1c2c3c4c5c6c7");
-        String plain = HexFormat.of().formatHex(("Ladies and Gentlemen of the class of '99: If I could offer you only"
-                + " one tip for the future, sunscreen would be it.").getBytes(StandardCharsets.US_ASCII));
-        assertThat(program.use(secretKey(Ckk.CHACHA20, key, Cka.ENCRYPT, Cka.DECRYPT)).succeeded()).isTrue();
+        String plain = HexFormat.of()
+                .formatHex(("Ladies and Gentlemen of the class of '99: If I could offer you only"
+                                + " one tip for the future, sunscreen would be it.")
+                        .getBytes(StandardCharsets.US_ASCII));
+        assertThat(program.use(secretKey(Ckk.CHACHA20, key, Cka.ENCRYPT, Cka.DECRYPT))
+                        .succeeded())
+                .isTrue();
 
-        String sealed = program.run("encrypt", Ckm.CHACHA20_POLY1305, parameters, plain).output();
+        String sealed =
+                program.run("encrypt", Ckm.CHACHA20_POLY1305, parameters, plain).output();
 
         assertThat(sealed).startsWith("d31a8d34648e60db").endsWith("1ae10b594f09e26a7e902ecbd0600691");
-        assertThat(program.run("decrypt", Ckm.CHACHA20_POLY1305, parameters, sealed).output()).isEqualTo(plain);
-        assertThat(program.run("decrypt", Ckm.CHACHA20_POLY1305, parameters, "00" + sealed).code())
+        assertThat(program.run("decrypt", Ckm.CHACHA20_POLY1305, parameters, sealed)
+                        .output())
+                .isEqualTo(plain);
+        assertThat(program.run("decrypt", Ckm.CHACHA20_POLY1305, parameters, "00" + sealed)
+                        .code())
                 .isEqualTo(Ckr.ENCRYPTED_DATA_INVALID);
     }
 

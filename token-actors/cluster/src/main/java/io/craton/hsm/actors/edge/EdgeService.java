@@ -265,8 +265,8 @@ final class EdgeService implements HsmService {
                 session,
                 Operation.VERIFY,
                 use,
-                key -> key.verify(
-                        use.mechanism(), use.parameters(), data.array(), data.offset(), data.length(), signature));
+                (key, parameters) ->
+                        key.verify(use.mechanism(), parameters, data.array(), data.offset(), data.length(), signature));
     }
 
     private Outcome<byte[]> signRecover(Call call, SessionHandle session, OperationSpec use, Input data) {
@@ -296,7 +296,8 @@ final class EdgeService implements HsmService {
                 session,
                 Operation.ENCRYPT,
                 use,
-                key -> key.encrypt(use.mechanism(), use.parameters(), data.array(), data.offset(), data.length()));
+                (key, parameters) ->
+                        key.encrypt(use.mechanism(), parameters, data.array(), data.offset(), data.length()));
     }
 
     private Outcome<byte[]> decrypt(Call call, SessionHandle session, OperationSpec use, Input data) {

@@ -30,8 +30,10 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.mechanism.MechanismPolicy;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.crypto.BackendChoice;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.CryptoSettings;
 import io.craton.hsm.crypto.seal.ClusterKey;
@@ -83,9 +85,10 @@ public final class InMemoryNode {
     /** Whether no PIN has been set since the demo token was created. */
     private volatile boolean hasDemoPins;
 
-    private InMemoryNode() {
-        CryptoModule crypto = CryptoModule.open(new CryptoSettings(Optional.of(
-                Path.of(System.getProperty("craton.backends", "../../crypto-backend/module/target/backends")))));
+    private InMemoryNode(MechanismPolicy policy) {
+        Path backends = Path.of(System.getProperty("craton.backends", "../../crypto-backend/module/target/backends"));
+        CryptoModule crypto =
+                CryptoModule.open(new CryptoSettings(Optional.of(backends), false, BackendChoice.AUTO, policy));
         CheapPinDerivation.installIn(crypto);
         ClusterKey key = ClusterKey.of(new byte[ClusterKey.BYTES]);
         FakeConsensus consensus = new FakeConsensus(List.of(NAME));
@@ -148,9 +151,14 @@ public final class InMemoryNode {
 
     private static synchronized InMemoryNode shared() {
         if (shared == null) {
-            shared = new InMemoryNode();
+            shared = new InMemoryNode(MechanismPolicy.STANDARD);
         }
         return shared;
+    }
+
+    /** Starts another node, in approved mode, with both tokens uninitialised. It runs until the process ends. */
+    public static InMemoryNode inApprovedMode() {
+        return new InMemoryNode(MechanismPolicy.APPROVED);
     }
 
     /** Returns the node with all sessions closed and both tokens uninitialised. */

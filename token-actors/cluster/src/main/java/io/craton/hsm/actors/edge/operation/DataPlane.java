@@ -20,7 +20,6 @@ import io.craton.hsm.core.mechanism.Pace;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.custody.KeyCustodian;
-import io.craton.hsm.crypto.custody.KeyMaterial;
 import io.craton.hsm.crypto.custody.OpenKey;
 import io.craton.hsm.crypto.engine.PartialOperation;
 import java.util.List;
@@ -86,23 +85,13 @@ public final class DataPlane {
             Operation operation,
             OperationSpec use,
             Function<OpenKey, Outcome<T>> work) {
-        UsageBudget.Charge charge = limits.charge(call, session.slot(), use.key(), operation);
-        return metered(
-                operation,
-                use,
-                () -> withGrant(
-                        call,
-                        session,
-                        operation,
-                        use,
-                        resolved -> key(resolved.object())
-                                .flatMap(counted(
-                                        call,
-                                        charge,
-                                        resolved.object(),
-                                        pace(operation, use),
-                                        use,
-                                        (key, _) -> work.apply(key)))));
+        return withKey(call, session, operation, use, (key, _) -> work.apply(key));
+    }
+
+    /** The same for work that can also be done with a {@link MechanismParameters.Subkey}. */
+    public <T> Outcome<T> withKey(
+            Call call, SessionHandle session, Operation operation, OperationSpec use, Computation<T> work) {
+        return withKey(call, session, operation, use, Optional.empty(), work);
     }
 
     /** The same for an operation that accepts a context-specific login, which is bound to the whole {@code input}. */
@@ -113,6 +102,16 @@ public final class DataPlane {
             OperationSpec use,
             Input input,
             Computation<T> work) {
+        return withKey(call, session, operation, use, Optional.of(input), work);
+    }
+
+    private <T> Outcome<T> withKey(
+            Call call,
+            SessionHandle session,
+            Operation operation,
+            OperationSpec use,
+            Optional<Input> input,
+            Computation<T> work) {
         UsageBudget.Charge charge = limits.charge(call, session.slot(), use.key(), operation);
         return metered(
                 operation,
@@ -122,28 +121,16 @@ public final class DataPlane {
                     if (use.parameters() instanceof MechanismParameters.Subkey subkey) {
                         return charge.pay(object, use)
                                 .flatMap(_ -> dispatcher.onCallerThread(
-                                        call, Pace.QUICK, () -> withSubkey(object, operation, subkey, work)));
+                                        call,
+                                        Pace.QUICK,
+                                        () -> object.withSubkey(custodian, operation, subkey, work::apply)));
                     }
                     Function<OpenKey, Outcome<T>> inPlace =
                             counted(call, charge, object, pace(operation, use), use, work);
-                    return object.needsPinPerUse()
-                            ? loans.once(call, session, operation, use, object, input, inPlace)
+                    return object.needsPinPerUse() && input.isPresent()
+                            ? loans.once(call, session, operation, use, object, input.get(), inPlace)
                             : key(object).flatMap(inPlace);
                 }));
-    }
-
-    /** A subkey is not cached, so that callers cannot fill the memory with contexts. */
-    private <T> Outcome<T> withSubkey(
-            EdgeObject object, Operation operation, MechanismParameters.Subkey which, Computation<T> work) {
-        try (KeyMaterial material = object.material().orElseThrow()) {
-            return custodian
-                    .openSubkey(object.attributes(), material, operation, which)
-                    .flatMap(subkey -> {
-                        try (subkey) {
-                            return work.apply(subkey, which.inner());
-                        }
-                    });
-        }
     }
 
     /** Counts the use against the key's limits when nothing else can refuse it, and then computes with a permit. */

@@ -10,6 +10,8 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.limit.KeyLimits;
+import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.memory.Footprint;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -23,6 +25,7 @@ import io.craton.hsm.crypto.custody.OpenKey;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -201,6 +204,21 @@ public final class EdgeObject implements AutoCloseable {
             }
         }
         return loaded;
+    }
+
+    /** Works with a subkey and its parameters. It is not cached, so that callers cannot fill the memory with contexts. */
+    public <T> Outcome<T> withSubkey(
+            KeyCustodian custodian,
+            Operation operation,
+            MechanismParameters.Subkey which,
+            BiFunction<OpenKey, MechanismParameters, Outcome<T>> work) {
+        try (KeyMaterial value = material().orElseThrow()) {
+            return custodian.openSubkey(attributes, value, operation, which).flatMap(subkey -> {
+                try (subkey) {
+                    return work.apply(subkey, which.inner());
+                }
+            });
+        }
     }
 
     private Outcome<OpenKey> load(KeyCustodian custodian) {

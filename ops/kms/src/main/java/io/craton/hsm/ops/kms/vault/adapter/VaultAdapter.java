@@ -13,6 +13,7 @@ import io.craton.hsm.ops.kms.vault.Reply;
 import io.craton.hsm.ops.kms.vault.Routes;
 import io.craton.hsm.ops.kms.vault.VaultErrors;
 import io.craton.hsm.ops.kms.vault.VaultRequest;
+import io.craton.hsm.ops.kms.vault.transit.TransitCryptography;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,6 +35,7 @@ public final class VaultAdapter implements KmsAdapter {
 
     private static Routes transit() {
         Routes routes = new Routes("transit");
+        TransitCryptography.addTo(routes);
         return routes;
     }
 

@@ -57,7 +57,8 @@ record Batch(int failedStatus, UnaryOperator<ObjectNode> failed) {
     /** Zero if the client has not chosen one. */
     private static int partialStatus(Parameters request) {
         int status = request.number("partial_failure_response_code", 0);
-        if (status != 0 && (status < OK || status > 599 || List.of(204, 205, 304).contains(status))) {
+        if (status != 0
+                && (status < OK || status > 599 || List.of(204, 205, 304).contains(status))) {
             throw Refusal.malformed(
                     "The parameter \"partial_failure_response_code\" must be an HTTP status that can have a body.");
         }

@@ -62,7 +62,7 @@ final class TransitCiphers {
             item.refuse("associated_data", "Convergent encryption takes none.");
         }
         try {
-            TransitKeys.upsert(call, item.base64("context").orElse(EMPTY).length > 0);
+            throw missing;
         } catch (Refusal refusal) {
             // The usual cause is a mistyped name. A taken name must not show that a hidden key exists.
             boolean isDenied = refusal.kind() == ProblemKind.NOT_ALLOWED || refusal.kind() == ProblemKind.NAME_TAKEN;
@@ -121,7 +121,9 @@ final class TransitCiphers {
 
     private static ObjectNode encrypted(KeyOperations.Result result) {
         return Reply.object()
-                .put("ciphertext", new VersionedValue(result.version(), result.value().toByteArray()).text(false))
+                .put(
+                        "ciphertext",
+                        new VersionedValue(result.version(), result.value().toByteArray()).text(false))
                 .put("key_version", result.version());
     }
 

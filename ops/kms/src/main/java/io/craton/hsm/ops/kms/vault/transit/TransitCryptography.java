@@ -85,7 +85,8 @@ public final class TransitCryptography {
 
     /** The path takes precedence over the body, where the parameter has two names. */
     static Hash hash(Parameters request) {
-        String name = word(request, "urlalgorithm", word(request, "hash_algorithm", word(request, "algorithm", "sha2-256")));
+        String name =
+                word(request, "urlalgorithm", word(request, "hash_algorithm", word(request, "algorithm", "sha2-256")));
         Hash hash = HASHES.get(name);
         if (hash == null) {
             throw Refusal.malformed((name.equals("none") ? "The hash algorithm \"none\" is not supported. " : "")
