@@ -34,8 +34,8 @@ import java.util.Optional;
  * KeyOperations}, and the key policy applies as it does to PKCS#11. Not thread-safe.
  */
 public final class KeyEstablishment {
-    /** The longest derived secret. */
-    public static final int MAX_SECRET_BYTES = 1_024;
+    /** The longest secret key that a token holds. */
+    public static final int MAX_SECRET_BYTES = 512;
 
     /** More than any wrapped key, ciphertext, public key, salt or context needs. */
     private static final int MAX_INPUT_BYTES = 64 * 1024;

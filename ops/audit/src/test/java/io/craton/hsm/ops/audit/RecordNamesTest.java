@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.core.Octets;
@@ -92,6 +93,17 @@ class RecordNamesTest {
         return AuditRecord.parse(
                         ChainHead.before("n1").add(trail.entries.getLast()).line())
                 .orElseThrow();
+    }
+
+    @Test
+    void namesTheKeyOfARefusedCreation() {
+        Attributes withoutLength = labelled("wanted").build();
+
+        assertThatThrownBy(() ->
+                        ask(new HsmRequest.GenerateKey(session, Mechanism.AES_KEY_GEN, Template.of(withoutLength))))
+                .hasMessageContaining("TEMPLATE_INCOMPLETE");
+
+        assertThat(latest().newLabel()).isEqualTo("wanted");
     }
 
     @Test

@@ -93,7 +93,10 @@ class CryptoDispatcherTest {
         }
         await().until(() -> dispatcher.load().slowWaiting() == CryptoDispatcher.MAX_WAITING_SLOW);
 
-        assertThat(slowly(() -> "generated")).isEqualTo(Outcome.refused(Fault.DEVICE_MEMORY));
+        Call call = call(PATIENCE);
+        assertThat(dispatcher.onCallerThread(call, Pace.SLOW, () -> Outcome.done("generated")))
+                .isEqualTo(Outcome.refused(Fault.DEVICE_MEMORY));
+        assertThat(call.access().isQueueFull()).isTrue();
         assertThat(dispatcher.load().refused()).isEqualTo(1);
     }
 

@@ -23,6 +23,7 @@ import io.craton.hsm.actors.shard.ToSlot;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.system.TestCluster;
 import io.craton.hsm.actors.token.WholeTokens;
+import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.KeyRequest;
@@ -127,7 +128,7 @@ public final class FakeCluster implements AutoCloseable {
     }
 
     /** Another cluster, whose {@code n1} is in approved mode. Its {@code n2} makes keys outside that mode. */
-    static FakeCluster inApprovedMode() {
+    public static FakeCluster inApprovedMode() {
         return new FakeCluster(List.of("n1", "n2"), MechanismPolicy.APPROVED, true);
     }
 
@@ -268,12 +269,16 @@ public final class FakeCluster implements AutoCloseable {
         return log;
     }
 
-    HsmService service(String node) {
+    public HsmService service(String node) {
         HsmNode found = nodes.get(node);
         if (found == null) {
             throw new IllegalArgumentException("no node " + node);
         }
         return found.service();
+    }
+
+    public KeyUseCollector keyUses(String node) {
+        return Objects.requireNonNull(nodes.get(node)).keyUses();
     }
 
     ApplicationTraffic traffic(String node) {
@@ -382,7 +387,7 @@ public final class FakeCluster implements AutoCloseable {
     }
 
     /** No message reaches {@code node} or leaves it. */
-    void cut(String node) {
+    public void cut(String node) {
         consensus.cut(node);
         Partition.cut(system(node), NODES);
     }
