@@ -292,7 +292,7 @@ class ArchitectureTest {
         String exported =
                 "UsableKey|PartialOperation|SignedFile|SigningKey|GeneratedKeyPair|KeyImport|KeyPairParameters"
                         + "|SecretMemory|SecretMemoryException|BackendStatus|SelfTest|SelfTestResult"
-                        + "|PemBlock|KeyTemplates|SignatureScheme|CryptoStartException";
+                        + "|PemBlock|KeyTemplates|SignatureScheme|EcdsaSignature|PssSalt|CryptoStartException";
         noClasses()
                 // Key files are converted with the module's encodings.
                 .that(not(resideInAnyPackage(ROOT + "crypto..", ROOT + "keys.file..")))
