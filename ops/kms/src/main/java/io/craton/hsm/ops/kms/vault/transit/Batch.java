@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Batch(int failedStatus, UnaryOperator<ObjectNode> failed) {
     /** Post-quantum signatures are up to a thousand times as long as their items. */
-    static final int MAX_RESULT_CHARS = 8 << 20;
+    static final int MAX_RESULT_CHARS = 4 << 20;
 
     private static final int OK = 200;
     private static final int BAD_REQUEST = 400;
