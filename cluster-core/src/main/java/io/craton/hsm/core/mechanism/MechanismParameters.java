@@ -175,7 +175,7 @@ public sealed interface MechanismParameters {
     }
 
     /**
-     * The key of a context; see {@link KeyDerivation}. A convergent encryption ignores the given IV, and returns its own
+     * The key of a context; see {@code KeyDerivation}. A convergent encryption ignores the given IV, and returns its own
      * before the ciphertext. A signature is followed by the public key of the context. Verification names the private
      * key.
      */

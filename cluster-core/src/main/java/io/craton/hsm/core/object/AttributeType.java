@@ -131,7 +131,7 @@ public enum AttributeType {
     /** Vendor-defined: the text of the key's {@link KeyTags}. */
     VENDOR_TAGS(150, Kind.BYTES),
 
-    /** Vendor-defined: the number of the key's {@link io.craton.hsm.core.mechanism.KeyDerivation}, if it has one. */
+    /** Vendor-defined: the number of the key's {@link KeyDerivation}, if it has one. */
     VENDOR_DERIVATION(180, Kind.NUMBER),
     /** Vendor-defined: a key for HMAC that belongs to a key of another type. It is computed from the key's value. */
     VENDOR_HMAC_KEY(181, Kind.BYTES),

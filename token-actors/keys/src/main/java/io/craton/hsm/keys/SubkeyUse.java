@@ -3,10 +3,10 @@ package io.craton.hsm.keys;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.mechanism.Algorithm;
-import io.craton.hsm.core.mechanism.KeyDerivation;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.KeyDerivation;
 import java.util.function.Supplier;
 
 /** Whether an operation uses a key itself or one of its {@link MechanismParameters.Subkey subkeys}. */

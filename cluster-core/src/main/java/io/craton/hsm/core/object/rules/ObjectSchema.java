@@ -15,11 +15,11 @@ import static io.craton.hsm.core.object.rules.AttributeRule.fixed;
 import static io.craton.hsm.core.object.rules.AttributeRule.optional;
 
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.mechanism.KeyDerivation;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.object.ObjectClass;
 import java.util.Collections;
 import java.util.EnumMap;

@@ -14,6 +14,7 @@ public enum MechanismFamily {
     STATEFUL("HSS and XMSS", "(HSS|XMSS).*"),
     KEM("ML-KEM and X-Wing", "(ML_KEM|CRATON_XWING).*"),
     AES("AES", "AES_.*"),
+    CHACHA20("ChaCha20", "CHACHA20_.*"),
     HMAC("HMAC", ".*_HMAC.*|(SHA|GENERIC).*_KEY_GEN"),
     DIGEST("Digests", "SHA[0-9_]+"),
     DERIVATION("Key derivation", "(HKDF|SP800|PKCS5|CONCATENATE|XOR|EXTRACT).*|.*_KEY_DERIVATION"),

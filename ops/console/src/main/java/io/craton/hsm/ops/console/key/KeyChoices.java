@@ -35,7 +35,10 @@ public final class KeyChoices {
     private static String title(KeySpec.Family family) {
         String name = family.name().equals("generic-secret")
                 ? "Generic secret (HMAC)"
-                : family.name().toUpperCase(Locale.ROOT).replaceFirst("^ED", "Ed");
+                : family.name()
+                        .toUpperCase(Locale.ROOT)
+                        .replaceFirst("^ED", "Ed")
+                        .replace("CHACHA", "ChaCha");
         return name
                 + (family.type().isSecret() ? " key" : " key pair")
                 + (family.type().isStateful() ? " (stateful)" : "");

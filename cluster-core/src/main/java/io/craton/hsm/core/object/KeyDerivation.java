@@ -1,7 +1,8 @@
-package io.craton.hsm.core.mechanism;
+package io.craton.hsm.core.object;
 
-import io.craton.hsm.core.object.AttributeType;
-import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.Operation;
 
 /**
  * Whether a key works only through subkeys, one for each context that a caller names. A subkey is HKDF-SHA256 (RFC 5869)
