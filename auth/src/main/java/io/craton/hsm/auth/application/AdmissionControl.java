@@ -22,6 +22,12 @@ public final class AdmissionControl {
     /** How long a request waits for a confirmation. It is then repeated, here or on another node. */
     private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    /** The same for HTTP clients, many of which do not repeat a request. */
+    private static final long REQUEST_WAIT_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    /** How long the list is kept confirmed after a request to the KMS listener. */
+    private static final long IN_USE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     /** The open gateway. */
     public interface Gateway {
         boolean hasConnections();
@@ -35,6 +41,7 @@ public final class AdmissionControl {
     private final Consumer<String> refused;
     private volatile AllowList list;
     private volatile long confirmedNanos = System.nanoTime() - VALIDITY_NANOS;
+    private volatile long requestedNanos = System.nanoTime() - IN_USE_NANOS;
     private volatile @Nullable Gateway gateway;
 
     /**
@@ -72,10 +79,10 @@ public final class AdmissionControl {
         notifyAll();
     }
 
-    /** Whether any client is connected, so that the list must be kept confirmed. */
+    /** Whether any client is connected or has recently sent a request, so that the list must be kept confirmed. */
     public boolean isInUse() {
         Gateway open = gateway;
-        return open != null && open.hasConnections();
+        return (open != null && open.hasConnections()) || System.nanoTime() - requestedNanos < IN_USE_NANOS;
     }
 
     public AllowList list() {
@@ -84,15 +91,25 @@ public final class AdmissionControl {
 
     /** Whether the list may be used. Waits briefly if it is too old. */
     public boolean awaitUsable() {
-        return isUsable() || awaitConfirmation();
+        return isUsable() || awaitConfirmation(WAIT_NANOS);
+    }
+
+    /** As {@link #awaitUsable}, for a client that has no connection to the gateway. Keeps the list {@link #isInUse}. */
+    boolean awaitUsableForRequest() {
+        long now = System.nanoTime();
+        if (now - requestedNanos >= WAIT_NANOS) {
+            requestedNanos = now;
+            connected.run();
+        }
+        return isUsable() || awaitConfirmation(REQUEST_WAIT_NANOS);
     }
 
     private boolean isUsable() {
         return System.nanoTime() - confirmedNanos < VALIDITY_NANOS || needsNoConfirmation.getAsBoolean();
     }
 
-    private synchronized boolean awaitConfirmation() {
-        long deadline = System.nanoTime() + WAIT_NANOS;
+    private synchronized boolean awaitConfirmation(long waitNanos) {
+        long deadline = System.nanoTime() + waitNanos;
         try {
             while (!isUsable() && deadline - System.nanoTime() > 0) {
                 TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());

@@ -1,6 +1,7 @@
 package io.craton.hsm.auth.application;
 
 import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.core.application.JwtIssuer;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.id.SlotSet;
@@ -48,7 +49,15 @@ public final class AllowList {
     /** The common names that the wildcard does not admit: those of applications and of their subjects. */
     private final Set<String> names = new HashSet<>();
 
+    private final BearerCredentials bearers;
+
+    /** A list without JWT issuers. */
     public AllowList(List<RegisteredApplication> applications) {
+        this(applications, List.of());
+    }
+
+    public AllowList(List<RegisteredApplication> applications, List<JwtIssuer> issuers) {
+        bearers = new BearerCredentials(applications, issuers);
         List<Entry> all = new ArrayList<>();
         for (RegisteredApplication application : applications) {
             names.add(application.name());
@@ -65,6 +74,10 @@ public final class AllowList {
         all.stream()
                 .filter(entry -> isLocal(entry.credential()) && !isTriedFirst(entry))
                 .forEach(local::add);
+    }
+
+    BearerCredentials bearers() {
+        return bearers;
     }
 
     private static boolean isTriedFirst(Entry entry) {

@@ -22,10 +22,10 @@ import java.util.Set;
  * All HTTP traffic to a provider. It refuses addresses that are not {@linkplain OidcSettings#isSafe safe}, even if the
  * provider publishes them. Thread-safe.
  */
-final class ProviderHttp implements HTTPRequestSender, ResourceRetriever, AutoCloseable {
+public final class ProviderHttp implements HTTPRequestSender, ResourceRetriever, AutoCloseable {
     private final BoundedHttp http;
 
-    ProviderHttp(Set<X509Certificate> authorities, Duration deadline) {
+    public ProviderHttp(Set<X509Certificate> authorities, Duration deadline) {
         this.http = new BoundedHttp(authorities, deadline);
     }
 
@@ -45,7 +45,7 @@ final class ProviderHttp implements HTTPRequestSender, ResourceRetriever, AutoCl
     }
 
     /** The document at {@code address}. */
-    String get(URI address) throws IOException {
+    public String get(URI address) throws IOException {
         HttpResponse<byte[]> answer = http.exchange(HttpRequest.newBuilder(safe(address))
                 .header("Accept", "application/json")
                 .build());

@@ -465,6 +465,30 @@ public enum AdminOperation {
             MANAGE_APPLICATIONS,
             "Delete a revoked application, which unblocks its credentials",
             Trait.APPROVAL),
+    API_TOKEN_CREATE(
+            "api-token.create",
+            POST,
+            "/api/v1/applications/{name}/api-tokens",
+            MANAGE_APPLICATIONS,
+            "Create an API token for an application, which is shown once",
+            Trait.APPROVAL,
+            Trait.RETURNS_SECRET),
+    JWT_ISSUER_LIST(
+            "jwt-issuer.list", GET, "/api/v1/jwt-issuers", VIEW_STATUS, "List the issuers of applications' JWTs"),
+    JWT_ISSUER_SET(
+            "jwt-issuer.set",
+            PUT,
+            "/api/v1/jwt-issuers/{name}",
+            MANAGE_APPLICATIONS,
+            "Add or replace an issuer of applications' JWTs",
+            Trait.APPROVAL),
+    JWT_ISSUER_REMOVE(
+            "jwt-issuer.remove",
+            DELETE,
+            "/api/v1/jwt-issuers/{name}",
+            MANAGE_APPLICATIONS,
+            "Remove an issuer, so that no node accepts its JWTs",
+            Trait.APPROVAL),
 
     // Objects and keys
     TOKEN_SESSION_OPEN(

@@ -15,7 +15,7 @@ import java.util.List;
 
 /**
  * The persisted form of the {@link ApplicationRegistry} and its events, as {@link SmallRecord}s. Lists start with a
- * two-byte count. Credentials and grants are stored as their text. Equal values encode to equal bytes. Invalid input
+ * two-byte count. Credentials and grants are stored as their text, which the digest and the expiry of an API token follow. Equal values encode to equal bytes. Invalid input
  * throws {@link CorruptRecordException}. Stateless.
  */
 public final class ApplicationCodec {
@@ -27,6 +27,7 @@ public final class ApplicationCodec {
     private static final int STORED = 2;
     private static final int DELETED = 3;
     private static final int RENEWED = 4;
+    private static final int ISSUERS_STORED = 5;
 
     private interface ElementWriter<T> {
         void write(DataOutputStream out, T element) throws IOException;
@@ -39,6 +40,9 @@ public final class ApplicationCodec {
             out.writeLong(registry.revision());
             writeList(out, registry.applications(), ApplicationCodec::write);
             out.writeUTF(registry.fileDigest().toHex());
+            if (!registry.issuers().isEmpty()) {
+                writeList(out, registry.issuers(), ApplicationCodec::write);
+            }
         });
     }
 
@@ -46,7 +50,10 @@ public final class ApplicationCodec {
         return read(
                 bytes,
                 in -> new ApplicationRegistry(
-                        in.readLong(), readList(in, ApplicationCodec::application), Octets.ofHex(in.readUTF())));
+                        in.readLong(),
+                        readList(in, ApplicationCodec::application),
+                        Octets.ofHex(in.readUTF()),
+                        in.available() == 0 ? List.of() : readList(in, ApplicationCodec::issuer)));
     }
 
     public static byte[] encodeEvent(ApplicationEvent event) {
@@ -65,6 +72,10 @@ public final class ApplicationCodec {
                     out.writeByte(DELETED);
                     out.writeUTF(name);
                 }
+                case ApplicationEvent.IssuersStored(List<JwtIssuer> issuers) -> {
+                    out.writeByte(ISSUERS_STORED);
+                    writeList(out, issuers, ApplicationCodec::write);
+                }
                 case ApplicationEvent.Renewed _ -> out.writeByte(RENEWED);
             }
         });
@@ -76,6 +87,7 @@ public final class ApplicationCodec {
                 new ApplicationEvent.Imported(readList(in, ApplicationCodec::application), Octets.ofHex(in.readUTF()));
             case STORED -> new ApplicationEvent.Stored(application(in));
             case DELETED -> new ApplicationEvent.Deleted(in.readUTF());
+            case ISSUERS_STORED -> new ApplicationEvent.IssuersStored(readList(in, ApplicationCodec::issuer));
             case RENEWED -> new ApplicationEvent.Renewed();
             default -> throw new CorruptRecordException(WHAT + ": unknown event type");
         });
@@ -85,8 +97,8 @@ public final class ApplicationCodec {
         out.writeUTF(application.name());
         out.writeLong(application.generation());
         out.writeUTF(application.description());
-        writeList(out, application.credentials(), (to, credential) -> to.writeUTF(credential.text()));
-        writeList(out, application.blocked(), (to, credential) -> to.writeUTF(credential.text()));
+        writeList(out, application.credentials(), ApplicationCodec::write);
+        writeList(out, application.blocked(), ApplicationCodec::write);
         writeList(out, application.policy().grants(), (to, grant) -> to.writeUTF(grant.text()));
         out.writeInt(application.policy().rates().signaturesPerSecond());
         out.writeInt(application.policy().rates().operationsPerSecond());
@@ -103,13 +115,38 @@ public final class ApplicationCodec {
                 in.readUTF(),
                 in.readLong(),
                 in.readUTF(),
-                readList(in, from -> Credential.decode(from.readUTF())),
-                readList(in, from -> Credential.decode(from.readUTF())),
+                readList(in, ApplicationCodec::credential),
+                readList(in, ApplicationCodec::credential),
                 new AccessPolicy(
                         readList(in, from -> Grant.parse(from.readUTF())), new Rates(in.readInt(), in.readInt())),
                 new ResourceLimits(in.readInt(), in.readInt(), in.readInt()),
                 in.readBoolean(),
                 new Author(in.readUTF(), in.readLong()));
+    }
+
+    private static void write(DataOutputStream out, Credential credential) throws IOException {
+        out.writeUTF(credential.text());
+        if (credential instanceof Credential.ApiToken token) {
+            out.writeUTF(token.digest());
+            out.writeLong(token.expiresMillis());
+        }
+    }
+
+    private static Credential credential(DataInputStream in) throws IOException {
+        Credential credential = Credential.decode(in.readUTF());
+        return credential instanceof Credential.ApiToken token
+                ? new Credential.ApiToken(token.id(), in.readUTF(), in.readLong())
+                : credential;
+    }
+
+    private static void write(DataOutputStream out, JwtIssuer it) throws IOException {
+        for (String field : List.of(it.name(), it.issuer(), it.audience(), it.jwksUrl(), it.jwks(), it.authorities())) {
+            out.writeUTF(field);
+        }
+    }
+
+    private static JwtIssuer issuer(DataInputStream in) throws IOException {
+        return new JwtIssuer(in.readUTF(), in.readUTF(), in.readUTF(), in.readUTF(), in.readUTF(), in.readUTF());
     }
 
     private static <T> void writeList(DataOutputStream out, List<T> list, ElementWriter<T> writer) throws IOException {

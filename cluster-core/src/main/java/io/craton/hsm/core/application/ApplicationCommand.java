@@ -40,6 +40,12 @@ public sealed interface ApplicationCommand {
     /** Forgets a revoked application, so that its credentials are no longer blocked. */
     record Delete(String name) implements ApplicationCommand {}
 
+    /** Adds a JWT issuer, or replaces the one with this name. */
+    record SetIssuer(JwtIssuer issuer) implements ApplicationCommand {}
+
+    /** The credentials that name the issuer stay, and match nothing. */
+    record RemoveIssuer(String name) implements ApplicationCommand {}
+
     /** Removes a slot from every grant that names it. Grants for all slots stay. */
     record WithdrawSlot(SlotId slot) implements ApplicationCommand {}
 }

@@ -17,6 +17,13 @@ public sealed interface ApplicationEvent {
 
     record Deleted(String name) implements ApplicationEvent {}
 
+    /** Replaces all JWT issuers. */
+    record IssuersStored(List<JwtIssuer> issuers) implements ApplicationEvent {
+        public IssuersStored {
+            issuers = List.copyOf(issuers);
+        }
+    }
+
     /** Changes nothing. It forces a snapshot when the cluster key is replaced. */
     record Renewed() implements ApplicationEvent {}
 }

@@ -9,6 +9,7 @@ import io.craton.hsm.core.application.RegisteredApplication.Author;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.SlotSet;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -91,15 +92,21 @@ public final class ApplicationMachine {
             case ApplicationCommand.RemoveGrant(String name, Grant grant) -> active(name, it -> removeGrant(it, grant));
             case ApplicationCommand.Revoke(String name) -> existing(name, this::revoke);
             case ApplicationCommand.Delete(String name) -> existing(name, ApplicationMachine::delete);
+            case ApplicationCommand.SetIssuer(JwtIssuer issuer) -> bounded(setIssuer(issuer));
+            case ApplicationCommand.RemoveIssuer(String name) -> removeIssuer(name);
             case ApplicationCommand.WithdrawSlot(SlotId slot) -> withdraw(slot);
         };
     }
 
-    private Decision create(String name, Settings settings) {
+    static void requireName(String name) {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
                     "a name has 1 to 64 letters, digits, dots, hyphens and underscores, and starts with a letter or digit");
         }
+    }
+
+    private Decision create(String name, Settings settings) {
+        requireName(name);
         Optional<RegisteredApplication> former = registry.find(name);
         if (former.isPresent() && !former.get().revoked()) {
             return new Decision.Refused(Reason.CONFLICT, "The application " + name + " already exists.");
@@ -120,14 +127,24 @@ public final class ApplicationMachine {
     private Decision change(RegisteredApplication application, Settings settings) {
         List<Credential> added = settings.addedCredentials();
         List<Credential> removed = settings.removedCredentials();
-        Optional<Decision> refusal = checkCredentials(application, added, removed);
+        Optional<Decision> refusal =
+                checkCredentials(application, added, removed).or(() -> checkBearers(added));
         if (refusal.isPresent()) {
             return refusal.get();
         }
         List<Credential> credentials = union(without(application.credentials(), removed), added);
         List<Credential> blocked = without(union(application.blocked(), removed), added);
-        if (credentials.isEmpty()) {
-            throw new IllegalArgumentException("an application needs at least one credential");
+        if (added.stream().anyMatch(Credential.ApiToken.class::isInstance)) {
+            credentials = credentials.stream()
+                    .filter(it -> !(it instanceof Credential.ApiToken token && token.isExpired(author.atMillis())))
+                    .toList();
+        }
+        if (credentials.stream().filter(Credential.ApiToken.class::isInstance).count()
+                > Credential.ApiToken.MAX_VALID) {
+            return new Decision.Refused(
+                    Reason.CONFLICT,
+                    "The application " + application.name() + " already has " + Credential.ApiToken.MAX_VALID
+                            + " valid API tokens. Revoke one with 'craton-admin application api-token revoke'.");
         }
         if (credentials.size() > 1 && credentials.stream().anyMatch(Credential::isWildcard)) {
             throw new IllegalArgumentException("a wildcard must be the only credential of its application");
@@ -137,8 +154,12 @@ public final class ApplicationMachine {
                     Reason.FULL,
                     "An application can have at most " + MAX_CREDENTIALS + " current and former credentials.");
         }
+        return storeAndUnblock(with(application.withCredentials(credentials, blocked), settings), added);
+    }
+
+    private Decision storeAndUnblock(RegisteredApplication application, List<Credential> added) {
         List<ApplicationEvent> events = new ArrayList<>();
-        events.add(new ApplicationEvent.Stored(with(application.withCredentials(credentials, blocked), settings)));
+        events.add(new ApplicationEvent.Stored(application));
         for (RegisteredApplication other : registry.applications()) {
             List<Credential> stillBlocked = without(other.blocked(), added);
             if (!other.name().equals(application.name()) && !stillBlocked.equals(other.blocked())) {
@@ -166,6 +187,43 @@ public final class ApplicationMachine {
                                 "The credential " + taken.text() + " belongs to the application " + other.name()
                                         + ".")))
                 .findFirst();
+    }
+
+    private Optional<Decision> checkBearers(List<Credential> added) {
+        for (Credential credential : added) {
+            if (credential instanceof Credential.ApiToken token
+                    && token.digest().isEmpty()) {
+                throw new IllegalArgumentException(
+                        "create an API token with 'craton-admin application api-token create'");
+            }
+            if (credential instanceof Credential.Jwt jwt
+                    && registry.issuer(jwt.issuer()).isEmpty()) {
+                return Optional.of(new Decision.Refused(
+                        Reason.NOT_FOUND,
+                        "There is no such JWT issuer. Add it with 'craton-admin application jwt-issuer set'."));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Decision setIssuer(JwtIssuer issuer) {
+        List<JwtIssuer> issuers = Stream.concat(issuersExcept(issuer.name()).stream(), Stream.of(issuer))
+                .sorted(Comparator.comparing(JwtIssuer::name))
+                .toList();
+        return issuers.size() > JwtIssuer.MAX_ISSUERS
+                ? new Decision.Refused(
+                        Reason.FULL, "A cluster can have at most " + JwtIssuer.MAX_ISSUERS + " JWT issuers.")
+                : new Decision.Accepted(List.of(new ApplicationEvent.IssuersStored(issuers)));
+    }
+
+    private Decision removeIssuer(String name) {
+        return registry.issuer(name).isEmpty()
+                ? new Decision.Refused(Reason.NOT_FOUND, "There is no such JWT issuer.")
+                : new Decision.Accepted(List.of(new ApplicationEvent.IssuersStored(issuersExcept(name))));
+    }
+
+    private List<JwtIssuer> issuersExcept(String name) {
+        return registry.issuers().stream().filter(it -> !it.name().equals(name)).toList();
     }
 
     private RegisteredApplication with(RegisteredApplication application, Settings settings) {
@@ -311,7 +369,9 @@ public final class ApplicationMachine {
         return Stream.concat(some.stream(), more.stream()).distinct().toList();
     }
 
+    /** Compares texts, because a request names an API token only by its ID. */
     private static List<Credential> without(List<Credential> some, List<Credential> removed) {
-        return some.stream().filter(it -> !removed.contains(it)).toList();
+        List<String> texts = removed.stream().map(Credential::text).toList();
+        return some.stream().filter(it -> !texts.contains(it.text())).toList();
     }
 }

@@ -12,11 +12,22 @@ import java.util.Optional;
  * @param applications in the order in which they were imported or created
  * @param fileDigest identifies the entries that were imported
  */
-public record ApplicationRegistry(long revision, List<RegisteredApplication> applications, Octets fileDigest) {
+public record ApplicationRegistry(
+        long revision, List<RegisteredApplication> applications, Octets fileDigest, List<JwtIssuer> issuers) {
     public static final ApplicationRegistry BLANK = new ApplicationRegistry(0, List.of(), Octets.wrap(new byte[0]));
 
     public ApplicationRegistry {
         applications = List.copyOf(applications);
+        issuers = List.copyOf(issuers);
+    }
+
+    /** A registry without JWT issuers. */
+    public ApplicationRegistry(long revision, List<RegisteredApplication> applications, Octets fileDigest) {
+        this(revision, applications, fileDigest, List.of());
+    }
+
+    public Optional<JwtIssuer> issuer(String name) {
+        return issuers.stream().filter(it -> it.name().equals(name)).findFirst();
     }
 
     public boolean isImported() {
@@ -34,6 +45,8 @@ public record ApplicationRegistry(long revision, List<RegisteredApplication> app
             case ApplicationEvent.Stored(RegisteredApplication application) -> next(with(application));
             case ApplicationEvent.Deleted(String name) ->
                 next(applications.stream().filter(it -> !it.name().equals(name)).toList());
+            case ApplicationEvent.IssuersStored(List<JwtIssuer> stored) ->
+                new ApplicationRegistry(revision + 1, applications, fileDigest, stored);
             case ApplicationEvent.Renewed _ -> this;
         };
     }
@@ -54,6 +67,6 @@ public record ApplicationRegistry(long revision, List<RegisteredApplication> app
     }
 
     private ApplicationRegistry next(List<RegisteredApplication> changed) {
-        return new ApplicationRegistry(revision + 1, changed, fileDigest);
+        return new ApplicationRegistry(revision + 1, changed, fileDigest, issuers);
     }
 }

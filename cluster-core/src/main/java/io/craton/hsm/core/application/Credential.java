@@ -1,5 +1,11 @@
 package io.craton.hsm.core.application;
 
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import javax.security.auth.x500.X500Principal;
 
 /** How a process proves that it belongs to an application. Its {@linkplain #text text} is persisted. */
@@ -27,6 +33,62 @@ public sealed interface Credential {
     /** Root, the node's user and the members of its group, unless they belong to another application. */
     record AnyLocalUser() implements Credential {}
 
+    /**
+     * A bearer token that the cluster has generated. Its {@linkplain #text text} has only the ID.
+     *
+     * @param digest the SHA-256 of the token in hexadecimal; empty in a mere reference, as {@link #parse} returns it
+     */
+    record ApiToken(String id, String digest, long expiresMillis) implements Credential {
+        public static final int ID_CHARS = 16;
+
+        /** For each application: the token in use, and its successor. */
+        public static final int MAX_VALID = 2;
+
+        public ApiToken {
+            if (!id.matches("[0-9a-f]{" + ID_CHARS + "}")) {
+                throw new IllegalArgumentException("the ID of an API token has " + ID_CHARS + " hexadecimal digits");
+            }
+        }
+
+        public boolean isExpired(long nowMillis) {
+            return nowMillis >= expiresMillis;
+        }
+    }
+
+    /**
+     * The JWTs of a {@link JwtIssuer} that have all these claims.
+     *
+     * @param claims sorted by name; a value may end in {@code *} for a prefix
+     */
+    record Jwt(String issuer, Map<String, String> claims) implements Credential {
+        public Jwt {
+            claims = Collections.unmodifiableMap(new TreeMap<>(claims));
+        }
+
+        private static Jwt decode(String text) {
+            List<String> parts = List.of(text.split(",", -1));
+            Map<String, String> claims = new TreeMap<>();
+            for (String claim : parts.subList(1, parts.size())) {
+                String[] pair = claim.split("=", 2);
+                if (!claim.matches("[^\\s=]+=[^*]+\\*?") || claims.put(pair[0], pair[1]) != null) {
+                    throw new IllegalArgumentException(
+                            "name each claim once, as NAME=VALUE; a * can only follow a prefix, at the end of a value");
+                }
+            }
+            if (claims.keySet().stream().allMatch(Set.of("iss", "aud")::contains)) {
+                throw new IllegalArgumentException(
+                        "a JWT credential needs a claim besides iss and aud, as in jwt:ISSUER,sub=VALUE");
+            }
+            return new Jwt(parts.getFirst(), claims);
+        }
+
+        private String join(String separator) {
+            return claims.entrySet().stream()
+                    .map(claim -> claim.getKey() + "=" + claim.getValue())
+                    .collect(Collectors.joining(separator));
+        }
+    }
+
     /** @throws IllegalArgumentException with a message for the operator */
     static Credential parse(String text) {
         Credential credential = decode(text);
@@ -53,11 +115,13 @@ public sealed interface Credential {
             case "certificate:" -> new Enrolled(value);
             case "user:" -> new UnixUser(value);
             case "group:" -> new UnixGroup(value);
+            case "token:" -> new ApiToken(value, "", 0);
+            case "jwt:" -> Jwt.decode(value);
             case "any-certificate" -> new AnyCertificate();
             case "any-local-user" -> new AnyLocalUser();
             default ->
                 throw new IllegalArgumentException("a credential is cn:NAME, subject:SUBJECT, user:NAME, group:NAME,"
-                        + " certificate:SHA256, any-certificate or any-local-user");
+                        + " certificate:SHA256, jwt:ISSUER,CLAIM=VALUE, token:ID, any-certificate or any-local-user");
         };
     }
 
@@ -77,6 +141,8 @@ public sealed interface Credential {
             case Enrolled(String fingerprint) -> "certificate:" + fingerprint;
             case UnixUser(String user) -> "user:" + user;
             case UnixGroup(String group) -> "group:" + group;
+            case ApiToken token -> "token:" + token.id();
+            case Jwt jwt -> "jwt:" + jwt.issuer() + "," + jwt.join(",");
             case AnyCertificate _ -> "any-certificate";
             case AnyLocalUser _ -> "any-local-user";
         };
@@ -90,9 +156,16 @@ public sealed interface Credential {
             case Enrolled(String fingerprint) -> "self-signed certificate with SHA-256 " + fingerprint;
             case UnixUser(String user) -> "Unix user " + user;
             case UnixGroup(String group) -> "Unix group " + group;
+            case ApiToken token -> "API token " + token.id();
+            case Jwt jwt -> "JWT from " + jwt.issuer() + " with " + jwt.join(" and ");
             case AnyCertificate _ -> "any other valid client certificate";
             case AnyLocalUser _ -> "any other process of root, the node's user or the node's group";
         };
+    }
+
+    /** Whether only the KMS listener accepts it. */
+    default boolean isBearer() {
+        return this instanceof ApiToken || this instanceof Jwt;
     }
 
     default boolean isWildcard() {

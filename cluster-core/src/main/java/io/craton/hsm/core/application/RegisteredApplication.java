@@ -29,7 +29,10 @@ public record RegisteredApplication(
 
     public RegisteredApplication {
         credentials = List.copyOf(credentials);
-        blocked = List.copyOf(blocked);
+        // No wildcard admits an API token.
+        blocked = blocked.stream()
+                .filter(it -> !(it instanceof Credential.ApiToken))
+                .toList();
         if (name.isEmpty()
                 || (revoked && !(credentials.isEmpty() && policy.slots().isEmpty()))) {
             throw new IllegalArgumentException("an application has a name, and no access once it is revoked");
@@ -38,6 +41,14 @@ public record RegisteredApplication(
 
     public boolean isImported() {
         return generation == IMPORTED;
+    }
+
+    /** Including expired ones, which stay until the next one is created. */
+    public List<Credential.ApiToken> apiTokens() {
+        return credentials.stream()
+                .filter(Credential.ApiToken.class::isInstance)
+                .map(Credential.ApiToken.class::cast)
+                .toList();
     }
 
     /** Whether it admits callers that no other application names. */

@@ -3,12 +3,10 @@ package io.craton.hsm.gateway;
 import io.craton.hsm.auth.application.ClientIdentity;
 import io.craton.hsm.auth.application.CommonName;
 import io.craton.hsm.auth.application.LocalUser;
-import io.craton.hsm.core.tls.EnrolledClients;
 import java.io.IOException;
 import java.nio.channels.ByteChannel;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
-import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -72,16 +70,7 @@ sealed interface ClientConnection {
     record Remote(TlsChannel channel) implements ClientConnection {
         @Override
         public ClientIdentity identity() throws IOException {
-            X509Certificate certificate = channel.peerCertificate();
-            Optional<String> enrolled = EnrolledClients.applicationFingerprint(certificate);
-            if (enrolled.isPresent()) {
-                return new ClientIdentity.Enrolled(enrolled.get(), channel.address());
-            }
-            return new ClientIdentity.Remote(
-                    certificate.getSubjectX500Principal().getName(),
-                    CommonName.of(certificate),
-                    IssuedSlots.of(certificate),
-                    channel.address());
+            return ClientIdentity.of(channel.peerCertificate(), channel.address());
         }
 
         /** Proxies and firewalls close the connections of processes that are still running. */

@@ -11,7 +11,8 @@ public enum Purpose {
     OPERATOR(7),
     BACKUP(8),
     RING(9),
-    ATTESTATION(12);
+    ATTESTATION(12),
+    APPLICATION_SIGN_IN(13);
 
     private final byte id;
 

@@ -13,6 +13,7 @@ import io.craton.hsm.ops.route.Route.Text;
 import io.craton.hsm.ops.route.TokenSessions;
 import io.craton.hsm.ops.route.UnknownOutcome;
 import io.craton.hsm.ops.route.application.ApplicationResource;
+import io.craton.hsm.ops.route.application.CredentialResource;
 import io.craton.hsm.ops.route.application.RegistryResource;
 import io.craton.hsm.ops.route.application.TokenSessionResource;
 import io.craton.hsm.ops.route.audit.AuditQueryResource;
@@ -134,6 +135,7 @@ public final class Api {
                                         node, tokenFiles, configuration.pkcs11().minPinBytes())
                                 .routes(),
                         new RegistryResource(node).routes(),
+                        new CredentialResource(node).routes(),
                         new ApplicationResource(node).routes(),
                         new TokenSessionResource(node, sessions).routes(),
                         KeyRoutes.all(

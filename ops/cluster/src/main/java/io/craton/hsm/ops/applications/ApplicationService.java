@@ -11,6 +11,9 @@ import io.craton.hsm.actors.message.Consensus;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.auth.application.AdmissionControl;
 import io.craton.hsm.auth.application.Application;
+import io.craton.hsm.auth.application.ApplicationAuthenticator;
+import io.craton.hsm.auth.application.RegistryAuthenticator;
+import io.craton.hsm.auth.application.SignInTokens;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.application.ApplicationCodec;
 import io.craton.hsm.core.application.ApplicationCommand;
@@ -20,14 +23,20 @@ import io.craton.hsm.core.application.ApplicationMachine.Decision;
 import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.RegisteredApplication.Author;
+import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.crypto.seal.Purpose;
+import io.craton.hsm.ops.audit.OperatorTrail;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import javax.net.ssl.X509TrustManager;
+import org.slf4j.LoggerFactory;
 
 /** Reads and changes the registry of applications, and keeps this node's gateway in step with it. Thread-safe. */
 public final class ApplicationService implements AutoCloseable {
@@ -111,6 +120,24 @@ public final class ApplicationService implements AutoCloseable {
         return follower.admission();
     }
 
+    /**
+     * A new authenticator for a listener.
+     *
+     * @param clients checks chains against the listener's current CAs and revocation lists
+     */
+    public ApplicationAuthenticator authenticator(ClusterKey key, X509TrustManager clients, OperatorTrail trail) {
+        return new RegistryAuthenticator(
+                admission(),
+                new SignInTokens(
+                        message -> key.authenticate(Purpose.APPLICATION_SIGN_IN, message),
+                        (message, tag) -> key.verify(Purpose.APPLICATION_SIGN_IN, message, tag)),
+                clients,
+                (address, reason) -> trail.refusedAnonymous(
+                        address, Act.of("AuthenticateApplication"), "INVALID_CREDENTIAL", reason, ""),
+                LoggerFactory.getLogger(ApplicationService.class)::warn,
+                clock);
+    }
+
     /** The registry that is in effect on this node. Before the import, it has the entries of the file. Does not block. */
     public ApplicationRegistry current() {
         return follower.current();
@@ -130,7 +157,7 @@ public final class ApplicationService implements AutoCloseable {
 
     /** What {@link #change} would decide. Changes nothing. */
     public static Decision check(ApplicationRegistry registry, ApplicationCommand command) {
-        return decide(registry, command, new Author("", 0));
+        return decide(registry, command, new Author("", System.currentTimeMillis()));
     }
 
     private static Decision decide(ApplicationRegistry registry, ApplicationCommand command, Author author) {

@@ -52,7 +52,10 @@ final class RegistryFollower implements AutoCloseable {
         this.source = source;
         this.current = unconfirmed;
         this.admission = new AdmissionControl(
-                new AllowList(unconfirmed.applications()), isCutOff, () -> LockSupport.unpark(thread), refused);
+                new AllowList(unconfirmed.applications(), unconfirmed.issuers()),
+                isCutOff,
+                () -> LockSupport.unpark(thread),
+                refused);
     }
 
     void start() {
@@ -107,7 +110,7 @@ final class RegistryFollower implements AutoCloseable {
         try {
             ApplicationRegistry registry = source.read();
             if (!registry.equals(current)) {
-                admission.replace(new AllowList(registry.applications()));
+                admission.replace(new AllowList(registry.applications(), registry.issuers()));
             }
             admission.confirm(beganNanos);
             publish(registry);

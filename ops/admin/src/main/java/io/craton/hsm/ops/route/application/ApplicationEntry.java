@@ -7,6 +7,7 @@ import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.ResourceLimits;
 import io.craton.hsm.ops.route.NodeAccess;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ public record ApplicationEntry(
         boolean imported,
         boolean wildcard,
         List<Rule> credentials,
+        List<ApiTokenEntry> apiTokens,
         List<Rule> blockedCredentials,
         List<Rule> grants,
         Limits limits,
@@ -39,6 +41,9 @@ public record ApplicationEntry(
      * @param text the form that requests use
      */
     public record Rule(String text, String words) {}
+
+    /** @param state {@code valid}, {@code expiring} (within two weeks, and without a successor) or {@code expired} */
+    public record ApiTokenEntry(String id, String state, String expiresAt) {}
 
     /** 0 means no limit for the rates, and the node's default for the others. */
     public record Limits(
@@ -61,6 +66,7 @@ public record ApplicationEntry(
                 application.isImported(),
                 application.isWildcard(),
                 rules(application.credentials()),
+                apiTokens(application, System.currentTimeMillis()),
                 rules(application.blocked()),
                 grants.stream()
                         .map(it -> new Rule(it.text(), tokens.describe(it)))
@@ -73,6 +79,18 @@ public record ApplicationEntry(
                         limits.requestMegabytes()),
                 application.changed().name(),
                 changedMillis == 0 ? null : Instant.ofEpochMilli(changedMillis).toString());
+    }
+
+    private static List<ApiTokenEntry> apiTokens(RegisteredApplication application, long nowMillis) {
+        long soonMillis = nowMillis + Duration.ofDays(14).toMillis();
+        String ifValid =
+                application.apiTokens().stream().allMatch(it -> it.isExpired(soonMillis)) ? "expiring" : "valid";
+        return application.apiTokens().stream()
+                .map(it -> new ApiTokenEntry(
+                        it.id(),
+                        it.isExpired(nowMillis) ? "expired" : ifValid,
+                        Instant.ofEpochMilli(it.expiresMillis()).toString()))
+                .toList();
     }
 
     private static List<Rule> rules(List<Credential> credentials) {

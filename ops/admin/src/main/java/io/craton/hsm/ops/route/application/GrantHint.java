@@ -2,9 +2,15 @@ package io.craton.hsm.ops.route.application;
 
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.view.TokenDescription;
+import io.craton.hsm.actors.view.TokenDetails;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.core.application.RegisteredApplication;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.TokenSlots;
 import io.craton.hsm.core.key.Key;
@@ -30,15 +36,38 @@ final class GrantHint {
 
     private GrantHint() {}
 
-    /** Blocks for a few seconds at most. A grant on all keys gets no hint. */
+    /** Blocks for a few seconds at most. A grant on all keys gets no hint, nor one that is meant for future keys. */
     static Optional<String> of(NodeAccess node, ApiCall<?> call, Grant grant) {
         ApiCall<?> brief = call.withDeadline(System.nanoTime() + TIMEOUT.toNanos());
         try {
-            return node.admin().filter(_ -> !grant.keys().isEmpty()).flatMap(admin -> of(node, admin, brief, grant));
+            return node.admin()
+                    .filter(_ -> !grant.keys().isEmpty() && !grant.rights().contains(Right.CREATE))
+                    .flatMap(admin -> of(node, admin, brief, grant));
         } catch (Refusal unanswered) {
             // The grant is in effect, so its reply must not be a failure.
             return Optional.empty();
         }
+    }
+
+    /** A warning if the application has no credential for PKCS#11, and the grant names a token that needs a PIN. */
+    static Optional<String> ofAttendedToken(NodeAccess node, RegisteredApplication application, Grant grant) {
+        if (!application.credentials().stream().allMatch(Credential::isBearer)) {
+            return Optional.empty();
+        }
+        long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
+        return node.admin().stream()
+                .flatMap(admin -> GrantedTokens.listedSlots(grant).stream()
+                        .map(slot -> admin.tokenManager().inspect(new SlotId(slot), deadlineNanos)))
+                .flatMap(outcome ->
+                        outcome instanceof Outcome.Done<TokenDetails>(TokenDetails token) && !token.isUnattended()
+                                ? Stream.of(token.description().view())
+                                : Stream.empty())
+                .filter(TokenView::initialized)
+                .findFirst()
+                .map(token -> "API tokens and JWTs work only with unattended tokens, and "
+                        + Wording.token(token.label(), token.slot().value())
+                        + " is not. Run 'craton-admin token unattended on --slot "
+                        + token.slot().value() + "'.");
     }
 
     private static Optional<String> of(NodeAccess node, AdminService admin, ApiCall<?> call, Grant grant) {

@@ -36,6 +36,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The registered applications. {@link ApplicationResource} has their processes and sessions. */
@@ -54,7 +56,7 @@ public final class RegistryResource {
     /** @param replicated false while the cluster reads applications from the configuration files */
     public record RegisteredApplications(boolean replicated, List<ApplicationEntry> applications) {}
 
-    /** @param credentials by default, the certificate whose common name is {@code name} */
+    /** @param credentials by default, the certificate whose common name is {@code name}; or only {@code none} */
     record NewApplication(
             String name,
             @Nullable String description,
@@ -84,7 +86,7 @@ public final class RegistryResource {
     /**
      * A committed change.
      *
-     * @param application absent if it was deleted
+     * @param application absent if it was deleted, and after a change of a JWT issuer
      * @param unconfirmedNodes the nodes that have not confirmed that the change is in effect
      * @param sessionsClosed only for a revocation: whether every token has confirmed the end of the sessions
      * @param words what is in effect, in sentences, with a hint if a new grant matches no key
@@ -96,7 +98,7 @@ public final class RegistryResource {
             @Nullable Boolean sessionsClosed,
             String words) {}
 
-    private interface Step<R> {
+    interface Step<R> {
         R with(ApplicationService service) throws UnavailableException;
     }
 
@@ -200,12 +202,15 @@ public final class RegistryResource {
     }
 
     private static ApplicationCommand create(NewApplication request) {
-        List<Credential> credentials = credentials(request.credentials());
+        boolean hasNone = List.of("none").equals(request.credentials());
+        List<Credential> credentials = hasNone ? List.of() : credentials(request.credentials());
         return new ApplicationCommand.Create(
                 request.name(),
                 new Settings(
                         request.description(),
-                        credentials.isEmpty() ? List.of(new Credential.CommonName(request.name())) : credentials,
+                        credentials.isEmpty() && !hasNone
+                                ? List.of(new Credential.CommonName(request.name()))
+                                : credentials,
                         List.of(),
                         request.connections(),
                         request.sessions(),
@@ -243,7 +248,7 @@ public final class RegistryResource {
     }
 
     /** @param command throws {@link IllegalArgumentException} if the request is invalid */
-    private <Q extends Record> Route<Q, ApplicationChanged> change(
+    <Q extends Record> Route<Q, ApplicationChanged> change(
             AdminOperation operation, Class<Q> request, Function<ApiCall<Q>, ApplicationCommand> command) {
         return new Route<>(
                         operation,
@@ -254,22 +259,27 @@ public final class RegistryResource {
     }
 
     private ChangeSummary describe(ApplicationCommand command, ApiCall<?> call) {
-        return serve(service -> {
-            ApplicationRegistry registry = service.read();
-            if (ApplicationService.check(registry, command) instanceof Decision.Refused refusal) {
-                throw refused(refusal);
-            }
-            return RegistryWords.of(access, registry, command, call.deadlineNanos());
-        });
+        return RegistryWords.of(access, accepting(command), command, call.deadlineNanos());
     }
 
-    private ApplicationChanged execute(ApplicationCommand command, ApiCall<?> call) {
+    /** The current registry, if it would accept the command. */
+    ApplicationRegistry accepting(ApplicationCommand command) {
+        ApplicationRegistry registry = serve(ApplicationService::read);
+        if (ApplicationService.check(registry, command) instanceof Decision.Refused refusal) {
+            throw refused(refusal);
+        }
+        return registry;
+    }
+
+    ApplicationChanged execute(ApplicationCommand command, ApiCall<?> call) {
         String name = command instanceof ApplicationCommand.Create create ? create.name() : call.parameter(NAME);
         return serve(service -> switch (service.change(
                 command, call.caller().id().toString())) {
             case Result.Refused(Decision.Refused refusal) -> throw refused(refusal);
             case Result.Changed(ApplicationRegistry registry, List<String> unconfirmed) -> {
-                Optional<RegisteredApplication> application = registry.find(name);
+                Optional<RegisteredApplication> application = registry.find(name)
+                        .filter(_ -> !(command instanceof ApplicationCommand.SetIssuer
+                                || command instanceof ApplicationCommand.RemoveIssuer));
                 Boolean sessionsClosed = application
                         .filter(RegisteredApplication::revoked)
                         .map(it -> evict(it, call))
@@ -278,14 +288,19 @@ public final class RegistryResource {
                         application.map(it -> ApplicationEntry.of(it, access)).orElse(null),
                         unconfirmed,
                         sessionsClosed,
-                        words(unconfirmed, sessionsClosed) + hint(command, call));
+                        words(unconfirmed, sessionsClosed) + hint(command, application, call));
             }
         });
     }
 
-    private String hint(ApplicationCommand command, ApiCall<?> call) {
+    private String hint(ApplicationCommand command, Optional<RegisteredApplication> application, ApiCall<?> call) {
         return command instanceof ApplicationCommand.AddGrant(String _, Grant grant)
-                ? GrantHint.of(access, call, grant).map(hint -> " " + hint).orElse("")
+                ? Stream.of(
+                                GrantHint.of(access, call, grant),
+                                application.flatMap(it -> GrantHint.ofAttendedToken(access, it, grant)))
+                        .flatMap(Optional::stream)
+                        .map(hint -> " " + hint)
+                        .collect(Collectors.joining())
                 : "";
     }
 
@@ -330,7 +345,7 @@ public final class RegistryResource {
         return new Refusal(kind, refusal.message());
     }
 
-    private <R> R serve(Step<R> step) {
+    <R> R serve(Step<R> step) {
         try {
             return step.with(ServingNode.require(access.applications()));
         } catch (UnavailableException e) {

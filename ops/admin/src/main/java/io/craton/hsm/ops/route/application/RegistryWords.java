@@ -8,6 +8,7 @@ import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.ApplicationCommand.Settings;
 import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.core.application.JwtIssuer;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
@@ -35,10 +36,7 @@ final class RegistryWords {
             case ApplicationCommand.Create(String name, Settings settings) ->
                 ChangeSummary.of("Create application " + quote(name) + " without access: " + changes(settings));
             case ApplicationCommand.Change(String name, Settings settings) ->
-                about(registry, name, "Change application " + quote(name) + ": " + changes(settings))
-                        .basedOn(find(registry, name).policy().grants().stream()
-                                .map(Grant::text)
-                                .toList());
+                aboutHolders(registry, name, "Change application " + quote(name) + ": " + changes(settings));
             case ApplicationCommand.AddGrant(String name, Grant grant) -> {
                 for (int slot : GrantedTokens.listedSlots(grant)) {
                     if (slot >= ServingNode.hsm(node).slots()) {
@@ -67,9 +65,40 @@ final class RegistryWords {
                         registry,
                         name,
                         "Delete revoked application " + quote(name) + ": a wildcard may then admit its credentials");
+            case ApplicationCommand.SetIssuer(JwtIssuer issuer) ->
+                aboutIssuer(
+                        registry,
+                        issuer.name(),
+                        "Accept JWTs of " + quote(issuer.issuer()) + " for the audience " + quote(issuer.audience())
+                                + " (" + issuer.describeKeys() + ") as issuer ");
+            case ApplicationCommand.RemoveIssuer(String name) -> aboutIssuer(registry, name, "Remove JWT issuer ");
             case ApplicationCommand.WithdrawSlot(SlotId slot) ->
                 ChangeSummary.of("Remove slot " + slot.value() + " from all grants");
         };
+    }
+
+    /** The new token has no ID yet, and gets all grants of the application. */
+    static ChangeSummary ofApiToken(ApplicationRegistry registry, String name, int days) {
+        return aboutHolders(
+                registry,
+                name,
+                "Give the requester an API token of application " + quote(name) + ", valid for "
+                        + Wording.count(days, "day"));
+    }
+
+    private static ChangeSummary aboutHolders(ApplicationRegistry registry, String name, String words) {
+        return about(registry, name, words)
+                .basedOn(find(registry, name).policy().grants().stream()
+                        .map(Grant::text)
+                        .toList());
+    }
+
+    private static ChangeSummary aboutIssuer(ApplicationRegistry registry, String name, String beginning) {
+        List<String> users = CredentialResource.usersOf(registry, name);
+        return ChangeSummary.of(beginning + quote(name) + ", which " + Wording.count(users.size(), "application")
+                        + (users.size() == 1 ? " uses" : " use"))
+                .basedOn(users)
+                .basedOn(registry.issuer(name));
     }
 
     private static ChangeSummary grant(ApplicationRegistry registry, String name, Grant grant, GrantedTokens tokens) {

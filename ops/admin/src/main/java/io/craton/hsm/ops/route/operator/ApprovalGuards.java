@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.route.operator;
 
+import static io.craton.hsm.core.admin.AdminOperation.API_TOKEN_CREATE;
 import static io.craton.hsm.core.admin.AdminOperation.APPLICATION_CREATE;
 import static io.craton.hsm.core.admin.AdminOperation.APPLICATION_EVICT;
 import static io.craton.hsm.core.admin.AdminOperation.APPLICATION_GRANT;
@@ -16,6 +17,8 @@ import static io.craton.hsm.core.admin.AdminOperation.BREAK_GLASS_ROTATE;
 import static io.craton.hsm.core.admin.AdminOperation.CLUSTER_KEY_FINISH;
 import static io.craton.hsm.core.admin.AdminOperation.CLUSTER_KEY_PROTECT;
 import static io.craton.hsm.core.admin.AdminOperation.GROUP_TRANSFER_LEADERSHIP;
+import static io.craton.hsm.core.admin.AdminOperation.JWT_ISSUER_REMOVE;
+import static io.craton.hsm.core.admin.AdminOperation.JWT_ISSUER_SET;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_ACTIVATE;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_COMPROMISE;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_CSR;
@@ -155,7 +158,13 @@ final class ApprovalGuards {
             like(APPLICATION_EVICT, SESSION_CLOSE),
             like(SESSION_CLOSE, APPLICATION_EVICT),
             // A new credential gets all grants of the application.
-            like(APPLICATION_SET, APPLICATION_GRANT, APPLICATION_CREATE).when(Proposal::addsCredential),
+            like(APPLICATION_SET, APPLICATION_GRANT, APPLICATION_CREATE, API_TOKEN_CREATE, JWT_ISSUER_SET)
+                    .when(Proposal::addsCredential),
+            like(API_TOKEN_CREATE, APPLICATION_SET, APPLICATION_GRANT, APPLICATION_CREATE),
+            // Whoever chooses the keys of an issuer can act as its applications, or lock them out.
+            like(JWT_ISSUER_SET, APPLICATION_SET, APPLICATION_GRANT, APPLICATION_CREATE, API_TOKEN_CREATE),
+            like(JWT_ISSUER_SET, JWT_ISSUER_REMOVE, APPLICATION_UNGRANT, APPLICATION_REVOKE),
+            like(JWT_ISSUER_REMOVE, APPLICATION_SET, APPLICATION_UNGRANT, APPLICATION_REVOKE),
             like(APPLICATION_SET, APPLICATION_UNGRANT, APPLICATION_REVOKE).when(Proposal::removesCredential),
             like(APPLICATION_UNGRANT, APPLICATION_REVOKE),
             like(APPLICATION_REVOKE, APPLICATION_UNGRANT, APPLICATION_EVICT, SESSION_CLOSE),

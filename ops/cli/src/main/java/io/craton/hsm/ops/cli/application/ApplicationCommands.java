@@ -38,6 +38,8 @@ import picocli.CommandLine.Parameters;
             ApplicationCommands.Create.class,
             ApplicationCommands.Change.class,
             ClientCertificateCommands.EnrolApplication.class,
+            ApiTokenCommands.class,
+            JwtIssuerCommands.class,
             ApplicationCommands.AddGrant.class,
             ApplicationCommands.RemoveGrant.class,
             ApplicationCommands.Revoke.class,
@@ -47,7 +49,7 @@ public final class ApplicationCommands {
     private static final String EXAMPLES = "%nExamples:%n";
     private static final String CREDENTIALS =
             "cn:NAME or subject:SUBJECT of a certificate, user:NAME or group:NAME on a node's machine,"
-                    + " any-certificate or any-local-user. Repeatable.";
+                    + " jwt:ISSUER,CLAIM=VALUE, any-certificate or any-local-user. Repeatable.";
 
     private ApplicationCommands() {}
 
@@ -190,7 +192,8 @@ public final class ApplicationCommands {
         @Option(
                 names = "--credential",
                 paramLabel = "CREDENTIAL",
-                description = CREDENTIALS + " Default: cn: and the name of the application.")
+                description = CREDENTIALS
+                        + " Default: cn: and the name of the application. Use none if it gets only API tokens.")
         private List<String> credentials = new ArrayList<>();
 
         @Mixin

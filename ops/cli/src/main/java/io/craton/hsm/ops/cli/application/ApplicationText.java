@@ -38,6 +38,9 @@ final class ApplicationText {
         table.row("Description:", application.path("description").asText());
         table.row("State:", application.path("state").asText());
         rows(table, "Credentials:", rules(application.path("credentials")), "none");
+        if (!application.path("apiTokens").isEmpty()) {
+            rows(table, "API tokens:", apiTokens(application.path("apiTokens")), "");
+        }
         if (!application.path("blockedCredentials").isEmpty()) {
             rows(table, "Blocked:", rules(application.path("blockedCredentials")), "");
         }
@@ -54,6 +57,13 @@ final class ApplicationText {
             table.row("Origin:", "configuration file; the slots in a certificate restrict it further");
         }
         return table.toString();
+    }
+
+    private static List<String> apiTokens(JsonNode tokens) {
+        return tokens.valueStream()
+                .map(it -> it.path("id").asText() + "  (" + it.path("state").asText() + "; expiry "
+                        + it.path("expiresAt").asText() + ")")
+                .toList();
     }
 
     private static List<String> rules(JsonNode rules) {

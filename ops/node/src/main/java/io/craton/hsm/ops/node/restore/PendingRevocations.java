@@ -11,7 +11,6 @@ import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.signin.OperatorRegister;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.Credential;
@@ -173,7 +172,10 @@ public record PendingRevocations(
                 change(new ApplicationCommand.RemoveGrant(name, Grant.parse(grant)));
             case Revocation.OfCertificate(String name, String serial) ->
                 revoke(new CertificateRevocation(name, serial, AUTHOR, atMillis));
-            case Revocation.OfCredential it -> remove(it);
+            case Revocation.OfCredential(String name, Credential credential) ->
+                change(new ApplicationCommand.Change(
+                        name, ApplicationCommand.Settings.of(List.of(), List.of(credential))));
+            case Revocation.OfJwtIssuer(String name) -> change(new ApplicationCommand.RemoveIssuer(name));
             case Revocation.OfApplicationPin it -> revoke(it, deadlineNanos);
             case Revocation.OfUnattended(int slot) -> restrict(slot, new UnattendedChange.Disabled(), deadlineNanos);
             case Revocation.OfBreakGlass _ -> signIns.disableBreakGlass();
@@ -244,20 +246,6 @@ public record PendingRevocations(
                         .contains(fault)) {
             throw new UnavailableException("slot " + slot + " returned " + fault);
         }
-    }
-
-    /** An application needs a credential, and its successor is lost. It gets a digest that no certificate has. */
-    private void remove(Revocation.OfCredential it) throws UnavailableException {
-        List<Credential> removed = List.of(it.credential());
-        boolean isLast = applications
-                .read()
-                .find(it.application())
-                .filter(found -> found.credentials().equals(removed))
-                .isPresent();
-        Credential unusable =
-                new Credential.Enrolled(Sha256.hex(it.application().getBytes(StandardCharsets.UTF_8)));
-        change(new ApplicationCommand.Change(
-                it.application(), ApplicationCommand.Settings.of(isLast ? List.of(unusable) : List.of(), removed)));
     }
 
     /** A refusal means that the backup does not have the application or the grant. */

@@ -26,6 +26,8 @@ sealed interface Revocation {
 
     record OfCredential(String application, Credential credential) implements Revocation {}
 
+    record OfJwtIssuer(String name) implements Revocation {}
+
     /** The PIN that the backup has for an application was revoked, removed or replaced. */
     record OfApplicationPin(int slot, String application) implements Revocation {}
 
@@ -75,6 +77,7 @@ sealed interface Revocation {
                         name,
                         CertificateRevocation.serialOf(details.path("serial").asText())));
             case APPLICATION_SET -> credentials(details, "removeCredentials");
+            case JWT_ISSUER_REMOVE -> List.of(new OfJwtIssuer(name));
             case PIN_SET, PIN_REVOKE, PIN_REMOVE -> pin(record);
             case TOKEN_SET_UNATTENDED ->
                 details.path("unattended").asBoolean() ? List.of() : List.of(new OfUnattended(record.slot()));
@@ -111,6 +114,7 @@ sealed interface Revocation {
                 isInBackup && details.path("unattended").asBoolean()
                         ? List.of(new OfUnattended(record.slot()))
                         : List.of();
+            case JWT_ISSUER_SET -> isInBackup ? List.of(new OfJwtIssuer(name)) : List.of();
             case ROLE_GRANT -> roles(details);
             case APPLICATION_CREATE ->
                 isInBackup ? List.of(new OfApplication(name, false), new OfApplication(name, true)) : List.of();

@@ -1,4 +1,4 @@
-package io.craton.hsm.gateway;
+package io.craton.hsm.auth.application;
 
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.SlotSet;

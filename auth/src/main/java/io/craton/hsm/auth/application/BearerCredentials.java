@@ -1,0 +1,110 @@
+package io.craton.hsm.auth.application;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.core.application.JwtIssuer;
+import io.craton.hsm.core.application.RegisteredApplication;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The part of an {@link AllowList} for API tokens and JWTs. Immutable. */
+final class BearerCredentials {
+    /**
+     * A credential and its application.
+     *
+     * @param binding a digest that changes with the credential, its issuer, and the generation of its application
+     */
+    record Held(Credential credential, RegisteredApplication application, Octets binding) {}
+
+    private final List<JwtIssuer> issuers;
+    private final Map<String, Held> apiTokens = new HashMap<>();
+    private final Map<Octets, Held> byBinding = new HashMap<>();
+
+    /** By the name of the issuer. Includes those of revoked applications, which must not fall back to a wider match. */
+    private final Map<String, List<Held>> jwts = new HashMap<>();
+
+    BearerCredentials(List<RegisteredApplication> applications, List<JwtIssuer> issuers) {
+        this.issuers = issuers;
+        Map<String, Octets> definitions = new HashMap<>();
+        issuers.forEach(issuer -> definitions.put(issuer.name(), digest(issuer.toString())));
+        for (RegisteredApplication application : applications) {
+            for (Credential credential : application.revoked() ? application.blocked() : application.credentials()) {
+                if (credential instanceof Credential.ApiToken token) {
+                    apiTokens.put(token.id(), hold(token, application, token.digest()));
+                } else if (credential instanceof Credential.Jwt jwt && definitions.containsKey(jwt.issuer())) {
+                    jwts.computeIfAbsent(jwt.issuer(), _ -> new ArrayList<>())
+                            .add(hold(
+                                    jwt,
+                                    application,
+                                    definitions.get(jwt.issuer()).toHex()));
+                }
+            }
+        }
+    }
+
+    private Held hold(Credential credential, RegisteredApplication application, String basis) {
+        Held held = new Held(
+                credential,
+                application,
+                digest(application.generation() + "\n" + application.name() + "\n" + credential.text() + "\n" + basis));
+        if (!application.revoked()) {
+            byBinding.put(held.binding(), held);
+        }
+        return held;
+    }
+
+    private static Octets digest(String text) {
+        return Octets.wrap(Sha256.newDigest().digest(text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    List<JwtIssuer> issuers() {
+        return issuers;
+    }
+
+    Held ofApiToken(String token, Instant now) throws InvalidProof {
+        Held held = ApiTokens.idOf(token).map(apiTokens::get).orElse(null);
+        if (held == null || !(held.credential() instanceof Credential.ApiToken stored)) {
+            throw new InvalidProof("the API token is unknown or revoked");
+        }
+        if (!ApiTokens.matches(token, stored)) {
+            throw new InvalidProof("wrong secret for the API token " + stored.id());
+        }
+        if (stored.isExpired(now.toEpochMilli())) {
+            throw new InvalidProof(held.application().name(), "the API token " + stored.id() + " has expired");
+        }
+        return held;
+    }
+
+    /** The only application that the claims match. */
+    Held ofJwt(VerifiedJwt jwt) throws InvalidProof {
+        List<Held> matches = jwt.issuers().stream()
+                .flatMap(issuer -> jwts.getOrDefault(issuer, List.of()).stream())
+                .filter(held -> held.credential() instanceof Credential.Jwt rule && jwt.matches(rule))
+                .toList();
+        List<String> names = matches.stream()
+                .map(held -> held.application().name())
+                .distinct()
+                .toList();
+        if (names.isEmpty()) {
+            throw new InvalidProof("no application matches the JWT of " + jwt.subject());
+        }
+        if (names.size() > 1) {
+            throw new InvalidProof("the JWT matches several applications: " + String.join(", ", names));
+        }
+        if (matches.getFirst().application().revoked()) {
+            throw new InvalidProof(names.getFirst(), "the application " + names.getFirst() + " is revoked");
+        }
+        return matches.getFirst();
+    }
+
+    /** Empty if the credential is no longer valid. */
+    Optional<Held> bound(Octets binding) {
+        return Optional.ofNullable(byBinding.get(binding));
+    }
+}

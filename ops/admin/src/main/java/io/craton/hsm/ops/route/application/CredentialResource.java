@@ -1,0 +1,182 @@
+package io.craton.hsm.ops.route.application;
+
+import io.craton.hsm.auth.application.ApiTokens;
+import io.craton.hsm.auth.application.IssuerKeys;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.application.ApplicationCommand;
+import io.craton.hsm.core.application.ApplicationRegistry;
+import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.core.application.JwtIssuer;
+import io.craton.hsm.core.application.RegisteredApplication;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.tls.CertificatesPem;
+import io.craton.hsm.crypto.random.ModuleRandom;
+import io.craton.hsm.ops.api.Digested;
+import io.craton.hsm.ops.api.NotCached;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.ResultOnRecord;
+import io.craton.hsm.ops.api.Unrecorded;
+import io.craton.hsm.ops.applications.ApplicationService;
+import io.craton.hsm.ops.route.ApiCall;
+import io.craton.hsm.ops.route.ChangeSummary;
+import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.application.RegistryResource.ApplicationChanged;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** API tokens and JWT issuers. An API token is revoked like every credential, through {@link RegistryResource}. */
+public final class CredentialResource {
+    static final int DEFAULT_DAYS = 90;
+    static final int MAX_DAYS = 3_650;
+
+    private static final String NAME = "name";
+
+    /** @param days how long the token is valid; 90 by default */
+    record ApiTokenRequest(@Nullable Integer days) implements OnRecord {}
+
+    /** @param token the cluster keeps only its digest */
+    record NewApiToken(
+            @Unrecorded String token,
+            String id,
+            String expiresAt,
+            @Unrecorded List<String> unconfirmedNodes,
+            @Unrecorded String words)
+            implements NotCached, ResultOnRecord {
+        @Override
+        public String toString() {
+            return "(secret)";
+        }
+    }
+
+    /**
+     * Without {@code jwksUrl} and {@code jwks}, the keys are found by OpenID Connect Discovery.
+     *
+     * @param issuer the value of the claim {@code iss}
+     * @param audience a value that the claim {@code aud} must have
+     * @param jwks a JWKS document with the issuer's public keys
+     * @param authorities the CAs of the issuer's HTTPS server, in PEM
+     */
+    record JwtIssuerRequest(
+            String issuer,
+            String audience,
+            @Nullable String jwksUrl,
+            @Digested @Nullable String jwks,
+            @Digested @Nullable String authorities)
+            implements OnRecord {}
+
+    record JwtIssuers(List<JwtIssuerEntry> issuers) {}
+
+    /**
+     * @param keys where the keys come from, in words
+     * @param applications those with a credential of this issuer
+     */
+    record JwtIssuerEntry(
+            String name,
+            String issuer,
+            String audience,
+            String jwksUrl,
+            String jwks,
+            String authorities,
+            String keys,
+            List<String> applications) {}
+
+    private final RegistryResource registry;
+
+    public CredentialResource(NodeAccess access) {
+        this.registry = new RegistryResource(access);
+    }
+
+    public List<Route<?, ?>> routes() {
+        return List.of(
+                new Route<>(AdminOperation.API_TOKEN_CREATE, ApiTokenRequest.class, NewApiToken.class, this::create)
+                        .describedBy(this::describe),
+                new Route<>(AdminOperation.JWT_ISSUER_LIST, Nothing.class, JwtIssuers.class, _ -> issuers()),
+                registry.change(AdminOperation.JWT_ISSUER_SET, JwtIssuerRequest.class, CredentialResource::setIssuer),
+                registry.change(
+                        AdminOperation.JWT_ISSUER_REMOVE,
+                        Nothing.class,
+                        call -> new ApplicationCommand.RemoveIssuer(call.parameter(NAME))));
+    }
+
+    private NewApiToken create(ApiCall<ApiTokenRequest> call) {
+        ApiTokens.Issued issued = issue(call);
+        ApplicationChanged changed = registry.execute(adding(issued, call), call);
+        return new NewApiToken(
+                issued.token(),
+                issued.credential().id(),
+                Instant.ofEpochMilli(issued.credential().expiresMillis()).toString(),
+                changed.unconfirmedNodes(),
+                changed.words());
+    }
+
+    /** The token that is checked here is never stored. */
+    private ChangeSummary describe(ApiCall<ApiTokenRequest> call) {
+        return RegistryWords.ofApiToken(
+                registry.accepting(adding(issue(call), call)), call.parameter(NAME), days(call));
+    }
+
+    private static ApiTokens.Issued issue(ApiCall<ApiTokenRequest> call) {
+        return ApiTokens.issue(
+                ModuleRandom.secure(),
+                Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(Duration.ofDays(days(call))));
+    }
+
+    private static int days(ApiCall<ApiTokenRequest> call) {
+        int days = Objects.requireNonNullElse(call.request().days(), DEFAULT_DAYS);
+        if (days < 1 || days > MAX_DAYS) {
+            throw Refusal.malformed("An API token is valid for 1 to " + MAX_DAYS + " days.");
+        }
+        return days;
+    }
+
+    private static ApplicationCommand adding(ApiTokens.Issued issued, ApiCall<?> call) {
+        return new ApplicationCommand.Change(
+                call.parameter(NAME), ApplicationCommand.Settings.of(List.of(issued.credential()), List.of()));
+    }
+
+    private static ApplicationCommand setIssuer(ApiCall<JwtIssuerRequest> call) {
+        JwtIssuerRequest request = call.request();
+        JwtIssuer issuer = new JwtIssuer(
+                call.parameter(NAME),
+                request.issuer(),
+                request.audience(),
+                Objects.requireNonNullElse(request.jwksUrl(), ""),
+                Objects.requireNonNullElse(request.jwks(), "").strip(),
+                CertificatesPem.write(CertificatesPem.read(
+                        Objects.requireNonNullElse(request.authorities(), "").strip())));
+        IssuerKeys.check(issuer);
+        return new ApplicationCommand.SetIssuer(issuer);
+    }
+
+    private JwtIssuers issuers() {
+        ApplicationRegistry all = registry.serve(ApplicationService::read);
+        return new JwtIssuers(all.issuers().stream()
+                .map(it -> new JwtIssuerEntry(
+                        it.name(),
+                        it.issuer(),
+                        it.audience(),
+                        it.jwksUrl(),
+                        it.jwks(),
+                        it.authorities(),
+                        it.describeKeys(),
+                        usersOf(all, it.name())))
+                .toList());
+    }
+
+    /** The names of the applications with a credential of this issuer. */
+    static List<String> usersOf(ApplicationRegistry all, String issuer) {
+        return all.applications().stream()
+                .filter(application -> application.credentials().stream()
+                        .anyMatch(it ->
+                                it instanceof Credential.Jwt jwt && jwt.issuer().equals(issuer)))
+                .map(RegisteredApplication::name)
+                .sorted()
+                .toList();
+    }
+}

@@ -1,0 +1,130 @@
+package io.craton.hsm.ops.cli.application;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.tls.CertificatesPem;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.command.Confirmation;
+import io.craton.hsm.ops.cli.command.InputFiles;
+import io.craton.hsm.ops.cli.command.OperationCommand;
+import io.craton.hsm.ops.cli.command.TextTable;
+import io.craton.hsm.ops.program.ExitCode;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code application jwt-issuer} commands. */
+@Command(
+        name = "jwt-issuer",
+        description = "Manage the issuers whose JWTs applications can present.",
+        subcommands = {JwtIssuerCommands.ListAll.class, JwtIssuerCommands.Store.class, JwtIssuerCommands.Remove.class})
+final class JwtIssuerCommands {
+    private JwtIssuerCommands() {}
+
+    @Command(name = "list")
+    static final class ListAll extends OperationCommand {
+        ListAll() {
+            super(AdminOperation.JWT_ISSUER_LIST);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            JsonNode list = request();
+            TextTable table = new TextTable("NAME", "ISSUER", "AUDIENCE", "KEYS", "APPLICATIONS");
+            for (JsonNode issuer : list.path("issuers")) {
+                table.row(
+                        issuer.path("name").asText(),
+                        issuer.path("issuer").asText(),
+                        issuer.path("audience").asText(),
+                        issuer.path("keys").asText(),
+                        issuer.path("applications")
+                                .valueStream()
+                                .map(JsonNode::asText)
+                                .collect(Collectors.joining(", ")));
+            }
+            print(list, table::toString);
+            return ExitCode.OK;
+        }
+    }
+
+    @Command(
+            name = "set",
+            footer = {
+                "",
+                "Without --jwks-url and --jwks-file, the nodes find the keys by OpenID Connect Discovery.",
+                "",
+                "Example: craton-admin application jwt-issuer set gitlab --issuer https://gitlab.com --audience craton"
+            })
+    static final class Store extends OperationCommand {
+        @Parameters(paramLabel = "NAME", description = "Name of the issuer in credentials.")
+        private String name = "";
+
+        @Option(names = "--issuer", required = true, paramLabel = "URL", description = "Value of the claim iss.")
+        private String issuer = "";
+
+        @Option(
+                names = "--audience",
+                required = true,
+                paramLabel = "TEXT",
+                description = "Value that the claim aud must have. Use one that no other service accepts.")
+        private String audience = "";
+
+        @Option(names = "--jwks-url", paramLabel = "URL", description = "Where the nodes fetch the issuer's keys.")
+        private @Nullable String jwksUrl;
+
+        @Option(names = "--jwks-file", paramLabel = "FILE", description = "The issuer's public keys, as JWKS.")
+        private @Nullable Path jwks;
+
+        @Option(names = "--issuer-ca", paramLabel = "FILE", description = "CAs of the issuer's HTTPS server, in PEM.")
+        private @Nullable Path authorities;
+
+        Store() {
+            super(AdminOperation.JWT_ISSUER_SET);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            RequestBody body = new RequestBody().put("issuer", issuer).put("audience", audience);
+            if (jwksUrl != null) {
+                body.put("jwksUrl", jwksUrl);
+            }
+            if (jwks != null) {
+                body.put("jwks", InputFiles.text(jwks));
+            }
+            if (authorities != null) {
+                body.put("authorities", CertificatesPem.write(InputFiles.certificates(authorities)));
+            }
+            JsonNode reply = send(body, name);
+            return done(
+                    reply,
+                    "JWT issuer " + name + " saved. " + reply.path("words").asText());
+        }
+    }
+
+    @Command(name = "remove")
+    static final class Remove extends OperationCommand {
+        @Parameters(paramLabel = "NAME", description = "Name of the issuer.")
+        private String name = "";
+
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
+        Remove() {
+            super(AdminOperation.JWT_ISSUER_REMOVE);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            confirmation.require(() -> "No node will accept the JWTs of " + name + ", or the sign-ins made with them.");
+            JsonNode reply = request(name);
+            return done(
+                    reply,
+                    "JWT issuer " + name + " removed. " + reply.path("words").asText());
+        }
+    }
+}
