@@ -2,6 +2,7 @@ package io.craton.hsm.ops.kms.vault.transit;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.kms.vault.Parameters;
@@ -71,7 +72,7 @@ record Batch(int failedStatus, UnaryOperator<ObjectNode> failed) {
         private int succeeded;
         private long chars;
 
-        /** A refusal that is not the fault of one item. The remaining items get it without an attempt. */
+        /** A refusal that is not the fault of one item, such as a missing key. The remaining items get it without an attempt. */
         private @Nullable Refusal stop;
 
         ObjectNode add(Parameters item, Function<Parameters, ObjectNode> operation) {
@@ -90,7 +91,8 @@ record Batch(int failedStatus, UnaryOperator<ObjectNode> failed) {
                 }
                 return result;
             } catch (Refusal refusal) {
-                if (VaultErrors.status(refusal) != BAD_REQUEST && refusal.kind() != ProblemKind.TOO_LARGE) {
+                boolean isBadItem = VaultErrors.status(refusal) == BAD_REQUEST || refusal.kind() == ProblemKind.TOO_LARGE;
+                if (!isBadItem || refusal.is(Fault.OBJECT_HANDLE_INVALID)) {
                     stop = refusal;
                 }
                 return failure(refusal);

@@ -66,16 +66,14 @@ final class TransitCiphers {
         } catch (Refusal refusal) {
             // The usual cause is a mistyped name. A taken name must not show that a hidden key exists.
             boolean isDenied = refusal.kind() == ProblemKind.NOT_ALLOWED || refusal.kind() == ProblemKind.NAME_TAKEN;
-            throw isDenied
-                    ? new Refusal(
-                            ProblemKind.NOT_FOUND,
-                            missing.getMessage() + " Check the name. Creating the key needs the right \"create\".")
-                    : refusal;
+            String text = isDenied
+                    ? missing.getMessage() + " Check the name. Creating the key needs the right \"create\"."
+                    : refusal.getMessage();
+            throw new Refusal(isDenied ? missing.kind() : refusal.kind(), Fault.OBJECT_HANDLE_INVALID, text);
         }
     }
 
     static Reply decrypt(VaultCall call) {
-        keyType(call);
         return DECRYPTIONS.run(call, item -> Reply.object().put("plaintext", decrypt(call, item)));
     }
 
@@ -87,7 +85,6 @@ final class TransitCiphers {
     }
 
     static Reply rewrap(VaultCall call) {
-        keyType(call);
         return REWRAPPINGS.run(call, item -> {
             byte[] plaintext = decrypt(call, item);
             try {

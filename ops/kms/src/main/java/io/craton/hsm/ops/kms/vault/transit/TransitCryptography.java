@@ -116,7 +116,7 @@ public final class TransitCryptography {
         return version;
     }
 
-    /** Also refuses a whole batch whose key does not exist. Data counts as a generic secret, which has no signatures. */
+    /** Data counts as a generic secret, which has no signatures. */
     static KeyType keyType(VaultCall call) {
         return call.keys()
                 .operations()

@@ -112,7 +112,6 @@ final class TransitSignatures {
     }
 
     private static Reply mac(VaultCall call, String kind, MechanismChoice choice) {
-        keyType(call);
         return OTHERS.run(call, item -> {
             KeyOperations.Result mac = operations(call, item).using(choice).mac(call.name(), input(call, item, true));
             ObjectNode result = Reply.object()

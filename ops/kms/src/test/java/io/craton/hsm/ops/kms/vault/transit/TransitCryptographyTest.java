@@ -232,6 +232,7 @@ class TransitCryptographyTest {
                 .hasSize(Parameters.MAX_ITEMS);
         assertRefused(batchOf("hmac/k", Parameters.MAX_ITEMS + 1), "at most");
         assertRefused(batchOf("hmac/k", 0), "is empty");
+        assertRefused(batchOf("hmac/missing", 2), "has no key named");
 
         Answer signatures = batchOf("sign/long", Parameters.MAX_ITEMS);
         List<String> made = signatures.json().findValuesAsText("signature");
