@@ -91,7 +91,8 @@ record Batch(int failedStatus, UnaryOperator<ObjectNode> failed) {
                 }
                 return result;
             } catch (Refusal refusal) {
-                boolean isBadItem = VaultErrors.status(refusal) == BAD_REQUEST || refusal.kind() == ProblemKind.TOO_LARGE;
+                boolean isBadItem =
+                        VaultErrors.status(refusal) == BAD_REQUEST || refusal.kind() == ProblemKind.TOO_LARGE;
                 if (!isBadItem || refusal.is(Fault.OBJECT_HANDLE_INVALID)) {
                     stop = refusal;
                 }

@@ -9,7 +9,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.object.KeyDerivation;
+import io.craton.hsm.keys.FaultText;
 import io.craton.hsm.keys.KeyOperations;
 import io.craton.hsm.ops.kms.vault.Parameters;
 import io.craton.hsm.ops.kms.vault.Reply;
@@ -58,19 +62,41 @@ final class TransitCiphers {
     }
 
     private static void upsert(VaultCall call, Parameters item, Refusal missing) {
-        if (call.parameters().isSet("convergent_encryption")) {
-            item.refuse("associated_data", "Convergent encryption takes none.");
-        }
+        KeySpec spec = KeySpec.named(
+                switch (word(call.parameters(), "type", "aes256-gcm96")) {
+                    case "aes128-gcm96" -> "aes-128";
+                    case "aes256-gcm96" -> "aes-256";
+                    case "chacha20-poly1305" -> "chacha20";
+                    default ->
+                        throw Refusal.malformed(
+                                "The type of a new key must be aes128-gcm96, aes256-gcm96 or chacha20-poly1305.");
+                });
+        KeyProperties properties = KeyProperties.DEFAULT.withDerivation(derivation(call, item));
         try {
-            throw missing;
+            call.keys().generate(call.name(), spec, properties);
         } catch (Refusal refusal) {
-            // The usual cause is a mistyped name. A taken name must not show that a hidden key exists.
-            boolean isDenied = refusal.kind() == ProblemKind.NOT_ALLOWED || refusal.kind() == ProblemKind.NAME_TAKEN;
-            String text = isDenied
-                    ? missing.getMessage() + " Check the name. Creating the key needs the right \"create\"."
-                    : refusal.getMessage();
-            throw new Refusal(isDenied ? missing.kind() : refusal.kind(), Fault.OBJECT_HANDLE_INVALID, text);
+            if (refusal.kind() == ProblemKind.NOT_ALLOWED) {
+                throw Refusal.of(
+                        Fault.OBJECT_HANDLE_INVALID,
+                        missing.getMessage() + " Check the name. Creating the key needs the right \"create\".");
+            }
+            // If the name is taken, another request was faster, or the key is hidden and is reported as missing again.
+            if (refusal.kind() != ProblemKind.NAME_TAKEN) {
+                throw new Refusal(refusal.kind(), Fault.OBJECT_HANDLE_INVALID, FaultText.of(refusal));
+            }
         }
+    }
+
+    private static KeyDerivation derivation(VaultCall call, Parameters item) {
+        boolean hasContext = item.base64("context").orElse(EMPTY).length > 0;
+        if (!call.parameters().isSet("convergent_encryption")) {
+            return hasContext ? KeyDerivation.CONTEXT : KeyDerivation.NONE;
+        }
+        item.refuse("associated_data", "Convergent encryption takes none.");
+        if (!hasContext) {
+            throw Refusal.malformed("Convergent encryption needs a \"context\".");
+        }
+        return KeyDerivation.CONVERGENT;
     }
 
     static Reply decrypt(VaultCall call) {

@@ -7,17 +7,25 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.actors.admin.TokenManager;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.auth.application.ApplicationAuthenticator;
-import io.craton.hsm.core.access.*;
+import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.access.Rates;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.core.hsm.*;
-import io.craton.hsm.core.id.*;
+import io.craton.hsm.core.hsm.Peer;
+import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.ops.kms.*;
+import io.craton.hsm.ops.kms.KmsAccess;
+import io.craton.hsm.ops.kms.KmsNode;
+import io.craton.hsm.ops.kms.KmsRequest;
+import io.craton.hsm.ops.kms.KmsResponse;
 import io.craton.hsm.ops.kms.vault.adapter.VaultAdapter;
 import java.nio.charset.StandardCharsets;
-import java.util.*;
+import java.util.List;
+import java.util.Map;
 
+/** Calls the Vault adapter on a token in memory. The bearer token is the list of the application's rights. */
 final class TransitToken {
     record Answer(int status, JsonNode json) {
         JsonNode data() {
