@@ -46,7 +46,9 @@ public final class KmsAccess {
         }
         Proof proof =
                 token.<Proof>map(Proof.Bearer::new).orElseGet(() -> new Proof.Certificate(request.certificates()));
-        return authenticator.authenticate(proof, request.address());
+        Authenticated application = authenticator.authenticate(proof, request.address());
+        KmsConnection.authenticatedAs(application.peer().name());
+        return application;
     }
 
     /** @throws Refusal as {@link ApplicationAuthenticator#signIn} */

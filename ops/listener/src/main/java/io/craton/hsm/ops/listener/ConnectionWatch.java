@@ -2,8 +2,11 @@ package io.craton.hsm.ops.listener;
 
 import io.craton.hsm.core.tls.OpenConnections;
 import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.eclipse.jetty.io.Connection;
@@ -19,10 +22,11 @@ import org.eclipse.jetty.util.thread.Scheduler;
 final class ConnectionWatch implements Connection.Listener {
     private static final Duration HANDSHAKE = Duration.ofSeconds(5);
 
-    private final OpenConnections open = OpenConnections.ofOperators();
+    private final OpenConnections open;
     private final Scheduler scheduler;
 
-    ConnectionWatch(Scheduler scheduler) {
+    ConnectionWatch(OpenConnections open, Scheduler scheduler) {
+        this.open = open;
         this.scheduler = scheduler;
     }
 
@@ -36,7 +40,7 @@ final class ConnectionWatch implements Connection.Listener {
                 @Override
                 public void handshakeSucceeded(Event event) {
                     deadline.cancel();
-                    if (isIdentified(event.getSSLEngine().getSession())) {
+                    if (!certificates(event.getSSLEngine().getSession()).isEmpty()) {
                         open.identified(tls);
                     }
                 }
@@ -45,12 +49,14 @@ final class ConnectionWatch implements Connection.Listener {
         }
     }
 
-    private static boolean isIdentified(SSLSession session) {
+    static List<X509Certificate> certificates(SSLSession session) {
         try {
-            return session.getPeerCertificates().length > 0;
+            return Stream.of(session.getPeerCertificates())
+                    .map(X509Certificate.class::cast)
+                    .toList();
         } catch (SSLPeerUnverifiedException e) {
             // The client presented no certificate.
-            return false;
+            return List.of();
         }
     }
 

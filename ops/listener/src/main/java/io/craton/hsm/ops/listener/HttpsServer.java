@@ -1,20 +1,12 @@
 package io.craton.hsm.ops.listener;
 
+import io.craton.hsm.core.tls.OpenConnections;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
-import io.javalin.util.JavalinBindException;
 import io.javalin.util.JavalinException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;
-import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;
-import org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory;
-import org.eclipse.jetty.server.Connector;
-import org.eclipse.jetty.server.HttpConfiguration;
-import org.eclipse.jetty.server.HttpConnectionFactory;
-import org.eclipse.jetty.server.Server;
-import org.eclipse.jetty.server.ServerConnector;
-import org.eclipse.jetty.server.SslConnectionFactory;
 import org.eclipse.jetty.util.thread.VirtualThreadPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,8 +20,6 @@ public final class HttpsServer implements AutoCloseable {
     public static final int MAX_BODY_BYTES = 64 * 1024;
 
     private static final int MAX_CONCURRENT_TASKS = 96;
-    private static final int MAX_HEADER_BYTES = 16 * 1024;
-    private static final Duration IDLE = Duration.ofSeconds(30);
     private static final Duration STOP = Duration.ofSeconds(2);
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpsServer.class);
@@ -56,22 +46,9 @@ public final class HttpsServer implements AutoCloseable {
             });
             server.start();
             return new HttpsServer(server);
-        } catch (JavalinBindException e) {
-            throw new IOException(
-                    "the " + name + " listener cannot listen on " + settings.host() + ":" + settings.port() + ": "
-                            + rootMessage(e),
-                    e);
         } catch (RuntimeException e) {
-            throw new IOException("the " + name + " listener failed to start: " + rootMessage(e), e);
+            throw HttpsConnector.notStarted(name, settings, e);
         }
-    }
-
-    private static String rootMessage(Throwable failure) {
-        Throwable root = failure;
-        while (root.getCause() != null && root.getCause() != root) {
-            root = root.getCause();
-        }
-        return String.valueOf(root.getMessage()).lines().findFirst().orElse("");
     }
 
     /** The port that this listener is bound to. */
@@ -86,32 +63,14 @@ public final class HttpsServer implements AutoCloseable {
         config.http.maxRequestSize = MAX_BODY_BYTES;
         config.http.prefer405over404 = true;
         config.jetty.threadPool = new VirtualThreadPool(MAX_CONCURRENT_TASKS);
-        config.jetty.addConnector((server, http) -> connector(server, http, settings));
+        config.jetty.addConnector((server, http) -> {
+            http.addCustomizer(new HostCheck());
+            return new HttpsConnector(server, http, settings, OpenConnections.ofOperators());
+        });
         config.jetty.modifyServer(server -> {
             server.setStopTimeout(STOP.toMillis());
             server.setHandler(RequestBufferHandler.create());
         });
-    }
-
-    private static Connector connector(Server server, HttpConfiguration http, ListenerSettings settings) {
-        http.setSendServerVersion(false);
-        http.setRequestHeaderSize(MAX_HEADER_BYTES);
-        http.addCustomizer(new HostCheck());
-        ALPNServerConnectionFactory alpn = new ALPNServerConnectionFactory();
-        alpn.setDefaultProtocol("http/1.1");
-        ServerConnector connector = new ServerConnector(
-                server,
-                1,
-                1,
-                new SslConnectionFactory(new ListenerTls(settings.tls()), alpn.getProtocol()),
-                alpn,
-                new HTTP2ServerConnectionFactory(http),
-                new HttpConnectionFactory(http));
-        connector.setHost(settings.host());
-        connector.setPort(settings.port());
-        connector.setIdleTimeout(IDLE.toMillis());
-        connector.addEventListener(new ConnectionWatch(connector.getScheduler()));
-        return connector;
     }
 
     /** Stops listening and waits up to two seconds for requests in progress. */
@@ -121,7 +80,7 @@ public final class HttpsServer implements AutoCloseable {
             server.stop();
         } catch (JavalinException e) {
             // Jetty has stopped anyway. It fails here if a client disconnects at the wrong moment (12.1.12).
-            LOG.warn("an HTTPS listener did not stop gracefully: {}", rootMessage(e));
+            LOG.warn("an HTTPS listener did not stop gracefully: {}", HttpsConnector.rootMessage(e));
         }
     }
 }
