@@ -1,0 +1,41 @@
+package io.craton.hsm.ops.kms.rpc;
+
+import com.google.protobuf.Message;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.keys.VersionedSecrets;
+import io.craton.hsm.ops.kms.rpc.v1.GetSecretRequest;
+import io.craton.hsm.ops.kms.rpc.v1.PutSecretRequest;
+import io.craton.hsm.ops.kms.rpc.v1.Secret;
+import java.util.List;
+
+/** The methods that store and read secrets. {@link KeyMethods} describes, lists and destroys them. */
+final class SecretMethods {
+    private SecretMethods() {}
+
+    static List<RpcMethod> all() {
+        return List.of(
+                RpcMethod.of(PutSecretRequest.getDefaultInstance(), SecretMethods::put),
+                RpcMethod.of(GetSecretRequest.getDefaultInstance(), SecretMethods::get));
+    }
+
+    private static Message put(RpcCall call, PutSecretRequest request) {
+        VersionedSecrets.checkSize(request.getValue().size());
+        VersionedSecrets secrets = call.keys().secrets();
+        Octets value = Octets.of(request.getValue());
+        return KeyMessages.of(
+                request.getCurrentVersion() == 0
+                        ? secrets.create(KeyMessages.newName(request.getName()), value)
+                        : secrets.addVersion(call.findAt(request.getName(), request.getCurrentVersion()), value));
+    }
+
+    private static Message get(RpcCall call, GetSecretRequest request) {
+        Key secret = call.find(request.getName());
+        Key.Version version = request.getVersion() == 0 ? secret.current() : call.version(secret, request.getVersion());
+        return Secret.newBuilder()
+                .setValue(
+                        call.arrays().field(call.keys().secrets().read(version).toByteArray()))
+                .setVersion(version.number())
+                .build();
+    }
+}
