@@ -3,6 +3,8 @@ package io.craton.hsm.ops.kms.protocols;
 import io.craton.hsm.ops.kms.KmsAccess;
 import io.craton.hsm.ops.kms.KmsAdapter;
 import io.craton.hsm.ops.kms.KmsNode;
+import io.craton.hsm.ops.kms.rpc.GrpcAdapter;
+import io.craton.hsm.ops.kms.rpc.RestAdapter;
 import io.craton.hsm.ops.kms.vault.adapter.VaultAdapter;
 import java.util.List;
 
@@ -12,6 +14,6 @@ public final class Protocols {
 
     /** In the order in which they are asked whether they serve a request. */
     public static List<KmsAdapter> all(KmsAccess access, KmsNode node) {
-        return List.of(new VaultAdapter(access, node));
+        return List.of(new GrpcAdapter(access, node), new RestAdapter(access), new VaultAdapter(access, node));
     }
 }
