@@ -14,6 +14,11 @@ public interface ApplicationAuthenticator {
     sealed interface Proof {
         /** An API token, a JWT, or a {@link SignInToken}. */
         record Bearer(String token) implements Proof {
+            /** Whether it has the form of a {@link SignInToken}. */
+            public boolean isSignInToken() {
+                return token.startsWith(SignInTokens.PREFIX);
+            }
+
             @Override
             public String toString() {
                 return "a bearer token";

@@ -31,7 +31,7 @@ public record Mount(String name, Engines engines, KeyService keys) {
      */
     public static Optional<Mount> find(KmsAccess access, KmsRequest request, Authenticated application, String name) {
         boolean isAlias = name.equals(TRANSIT_ALIAS) || name.equals(KV_ALIAS);
-        String label = isAlias ? Optional.<String>empty().orElse(name) : name;
+        String label = isAlias ? access.defaultToken(request, application).orElse(name) : name;
         try {
             return Optional.of(new Mount(name, engines(name, label), access.keys(request, application, label)));
         } catch (Refusal refusal) {
@@ -40,6 +40,16 @@ public record Mount(String name, Engines engines, KeyService keys) {
             }
             throw refusal;
         }
+    }
+
+    /** Whether the path starts with a segment that Vault reserves. */
+    public static boolean isReserved(String name) {
+        return name.equals("sys") || name.equals("auth");
+    }
+
+    /** Whether a path can name the token with this label. */
+    public static boolean isPossible(String label) {
+        return !isReserved(label) && !label.contains("/");
     }
 
     /** @param label of the token that is mounted under this name */

@@ -37,6 +37,14 @@ public record Reply(int status, Form form, @Nullable ObjectNode content) {
         return new Reply(status, Form.DATA, data);
     }
 
+    public static Reply bare(int status, ObjectNode body) {
+        return new Reply(status, Form.BARE, body);
+    }
+
+    public static Reply repeatedAtTop(ObjectNode data) {
+        return new Reply(200, Form.DATA_AND_TOP, data);
+    }
+
     /** The answer to a list request. */
     public static Reply keys(Collection<String> names) {
         ObjectNode data = object();

@@ -89,7 +89,8 @@ public final class Routes {
                 return false;
             }
         }
-        return !path.getLast().isEmpty();
+        // Only the rest of a path may end with a slash.
+        return !path.get(pattern.size() - 1).isEmpty();
     }
 
     private static Parameters parameters(VaultRequest request, Route route, List<String> path) {

@@ -56,7 +56,9 @@ public record VaultRequest(KmsRequest http, Operation operation, List<String> pa
         return new VaultRequest(
                 http,
                 operation,
-                isFolder && operation == Operation.LIST ? path.subList(0, path.size() - 1) : path,
+                isFolder && (operation == Operation.LIST || path.getFirst().equals("sys"))
+                        ? path.subList(0, path.size() - 1)
+                        : path,
                 query);
     }
 

@@ -13,6 +13,9 @@ import io.craton.hsm.ops.kms.vault.Reply;
 import io.craton.hsm.ops.kms.vault.Routes;
 import io.craton.hsm.ops.kms.vault.VaultErrors;
 import io.craton.hsm.ops.kms.vault.VaultRequest;
+import io.craton.hsm.ops.kms.vault.sys.MountTable;
+import io.craton.hsm.ops.kms.vault.sys.ServerStatus;
+import io.craton.hsm.ops.kms.vault.sys.SignIn;
 import io.craton.hsm.ops.kms.vault.transit.TransitCryptography;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +33,13 @@ public final class VaultAdapter implements KmsAdapter {
 
     public VaultAdapter(KmsAccess access, KmsNode node) {
         this.access = access;
-        this.system = List.of();
+        Routes mounts = new Routes("system");
+        Routes internal = new Routes("");
+        Routes token = new Routes("token");
+        new ServerStatus(node).addTo(open);
+        new SignIn(access).addTo(open, token);
+        new MountTable(access).addTo(mounts, internal);
+        this.system = List.of(internal, token, mounts);
     }
 
     private static Routes transit() {
@@ -53,7 +62,7 @@ public final class VaultAdapter implements KmsAdapter {
     public KmsResponse handle(KmsRequest http) {
         VaultRequest request = VaultRequest.of(http);
         String first = request.path().getFirst();
-        if (first.equals("sys") || first.equals("auth")) {
+        if (Mount.isReserved(first)) {
             return open.answer(request, null, null).orElseGet(() -> system(request));
         }
         Authenticated application = access.authenticate(http, request.token());

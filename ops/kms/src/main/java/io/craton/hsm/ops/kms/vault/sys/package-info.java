@@ -1,4 +1,4 @@
-/** The paths of the Vault API under {@code sys/} and {@code auth/}. */
+/** The paths {@code sys/} and {@code auth/} of the Vault API: health, mounts and sign-in. */
 @NullMarked
 package io.craton.hsm.ops.kms.vault.sys;
 
