@@ -118,7 +118,8 @@ public final class ClusteredNode implements NodeAssembly.Running {
     /** Written before the node is published. */
     private @Nullable SelfTestMonitor module;
 
-    private boolean closed;
+    /** Written while holding this object's lock. */
+    private volatile boolean closed;
 
     private ClusteredNode(NodeConfiguration configuration, NodeFoundation foundation) {
         this.configuration = configuration;
@@ -180,6 +181,11 @@ public final class ClusteredNode implements NodeAssembly.Running {
 
     private boolean isDraining() {
         return drain.isDraining();
+    }
+
+    /** Whether load balancers should send requests to this node. */
+    private boolean isReady() {
+        return !closed && serving() && !isDraining();
     }
 
     private List<Counter> gatewayCounts() {
@@ -250,8 +256,9 @@ public final class ClusteredNode implements NodeAssembly.Running {
     }
 
     private synchronized ServingParts startServing() throws NodeStartException {
+        KmsEndpoint kms = new KmsEndpoint(configuration, foundation, this::isReady);
         ServingParts parts =
-                ServingParts.start(configuration, foundation, membership, majority, local, failure::complete);
+                ServingParts.start(configuration, foundation, membership, majority, local, kms, failure::complete);
         tokens = new TokenProbe();
         serving = parts;
         watch.execute(() -> askTokens(parts));
@@ -456,7 +463,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
 
             @Override
             public boolean isReady() {
-                return serving() && !isDraining();
+                return ClusteredNode.this.isReady();
             }
         };
     }

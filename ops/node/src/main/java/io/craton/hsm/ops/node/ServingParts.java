@@ -51,6 +51,7 @@ import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.FormerKeyRemoval;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
 import io.craton.hsm.ops.keyring.KeyReplacement;
+import io.craton.hsm.ops.kms.KmsListener;
 import io.craton.hsm.ops.members.Leaving;
 import io.craton.hsm.ops.members.LeavingEvent;
 import io.craton.hsm.ops.members.MemberKeyService;
@@ -80,8 +81,8 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The components that serve applications: the actor system, its actors and the gateway. They start and stop together,
- * and can be restarted on the same Raft node. Thread-safe.
+ * The components that serve applications: the actor system, its actors, the gateway and the KMS listener. They start and
+ * stop together, and can be restarted on the same Raft node. Thread-safe.
  */
 final class ServingParts implements AutoCloseable {
     private final CryptoModule crypto;
@@ -101,9 +102,13 @@ final class ServingParts implements AutoCloseable {
     private final ApprovalService approvals;
     private final ApplicationService applications;
     private final GatewaySettings gatewaySettings;
+    private final KmsEndpoint kmsEndpoint;
 
     /** Null while the gateway is closed. Written while holding this object's lock. */
     private volatile @Nullable GatewayServer gateway;
+
+    /** Null while the gateway is closed, or if it is not configured. Written while holding this object's lock. */
+    private volatile @Nullable KmsListener kms;
 
     private boolean closed;
 
@@ -124,7 +129,8 @@ final class ServingParts implements AutoCloseable {
             AttestationService attestation,
             ApprovalService approvals,
             ApplicationService applications,
-            GatewaySettings gatewaySettings) {
+            GatewaySettings gatewaySettings,
+            KmsEndpoint kmsEndpoint) {
         this.crypto = crypto;
         this.system = system;
         this.node = node;
@@ -142,6 +148,7 @@ final class ServingParts implements AutoCloseable {
         this.approvals = approvals;
         this.applications = applications;
         this.gatewaySettings = gatewaySettings;
+        this.kmsEndpoint = kmsEndpoint;
     }
 
     /**
@@ -155,6 +162,7 @@ final class ServingParts implements AutoCloseable {
             NodeMembership membership,
             Majority majority,
             NodeFacts facts,
+            KmsEndpoint kms,
             Consumer<String> failed)
             throws NodeStartException {
         NodeCertificates certificates = foundation.certificates();
@@ -284,7 +292,8 @@ final class ServingParts implements AutoCloseable {
                     applications,
                     gateway(configuration.gateway(), certificates, raft.name())
                             .withAdmission(applications.admission())
-                            .withApprovedMode(crypto.isInApprovedMode()));
+                            .withApprovedMode(crypto.isInApprovedMode()),
+                    kms);
             if (membership.mayServe()) {
                 parts.openGateway();
             }
@@ -412,22 +421,29 @@ final class ServingParts implements AutoCloseable {
         return agreed.state(AuditTreeUpdater.KIND);
     }
 
-    /** Opens the gateway, unless it is already open or a self-test has failed. */
+    /** Opens the gateway and the KMS listener, unless they are already open or a self-test has failed. */
     synchronized void openGateway() throws NodeStartException {
         if (gateway == null && !closed && keys.isActiveKeyKnown() && crypto.serveApplications(true)) {
             try {
                 gateway = GatewayServer.start(
                         gatewaySettings, service, new KnownGateways(admin::lastKnown, System::nanoTime));
-            } catch (GatewayStartException e) {
+                kms = kmsEndpoint.open(applications, service, admin.time()).orElse(null);
+            } catch (GatewayStartException | IOException e) {
+                closeGateway();
                 throw new NodeStartException(String.valueOf(e.getMessage()), e);
             }
         }
     }
 
-    /** Closes the gateway, so that applications fail over. Waits up to five seconds for requests in progress. */
+    /** Closes the gateway and the KMS listener, so that applications fail over. Both wait for requests in progress. */
     synchronized void closeGateway() {
         GatewayServer open = gateway;
+        KmsListener listener = kms;
         gateway = null;
+        kms = null;
+        if (listener != null) {
+            CloseStack.close(listener);
+        }
         if (open != null) {
             open.close();
             crypto.serveApplications(false);

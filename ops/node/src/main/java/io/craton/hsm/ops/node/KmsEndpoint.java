@@ -1,0 +1,56 @@
+package io.craton.hsm.ops.node;
+
+import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.time.ClusterTime;
+import io.craton.hsm.core.tls.RenewableTls;
+import io.craton.hsm.ops.applications.ApplicationService;
+import io.craton.hsm.ops.config.NodeConfiguration;
+import io.craton.hsm.ops.kms.KmsAccess;
+import io.craton.hsm.ops.kms.KmsListener;
+import io.craton.hsm.ops.kms.KmsNode;
+import io.craton.hsm.ops.kms.protocols.Protocols;
+import io.craton.hsm.ops.program.ProgramVersion;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** Wires this node's KMS listener, which is open exactly while the gateway is. */
+final class KmsEndpoint {
+    private final NodeConfiguration configuration;
+    private final NodeFoundation foundation;
+    private final KmsNode node;
+
+    /** @param isReady whether load balancers should send requests to this node */
+    KmsEndpoint(NodeConfiguration configuration, NodeFoundation foundation, BooleanSupplier isReady) {
+        this.configuration = configuration;
+        this.foundation = foundation;
+        this.node = new KmsNode(
+                configuration.cluster().name(), configuration.node().name(), ProgramVersion.number(), isReady);
+    }
+
+    /**
+     * Starts the listener, if one is configured. The gateway must be open, because it adds the enrolled certificates to
+     * the TLS settings that both share.
+     */
+    Optional<KmsListener> open(ApplicationService applications, HsmService audited, ClusterTime time)
+            throws IOException {
+        if (configuration.kms().isEmpty()) {
+            return Optional.empty();
+        }
+        NodeConfiguration.Kms address = configuration.kms().get();
+        RenewableTls tls = foundation.certificates().gateway().orElseThrow();
+        KmsAccess access = new KmsAccess(
+                applications.authenticator(
+                        foundation.clusterKey(),
+                        tls.trustManager(),
+                        foundation.audit().operators()),
+                audited,
+                time);
+        return Optional.of(KmsListener.start(
+                AdminEndpoint.listenOn(address.host(), address.port(), tls),
+                node,
+                access,
+                Protocols.all(access, node),
+                audited.requestMemory()));
+    }
+}
