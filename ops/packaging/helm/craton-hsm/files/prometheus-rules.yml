@@ -186,6 +186,14 @@ groups:
           summary: "A certificate or revocation list expires soon: {{ $labels.subject }}"
           description: "Renew it, for example with 'craton-hsm certificate renew --all'."
           runbook: docs/operate/alerts/certificate-expiring.md
+      - alert: CratonApiTokenExpiring
+        expr: craton:alert_start_timestamp_seconds:min{id="api-token-expiring"}
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "An API token expires soon or has expired: {{ $labels.subject }}"
+          description: "Run 'craton-admin application api-token create', and give the application the new token."
+          runbook: docs/operate/alerts/api-token-expiring.md
       - alert: CratonKeyScheduleOverdue
         expr: craton:alert_start_timestamp_seconds:min{id="key-schedule-overdue"}
         for: 5m

@@ -1,6 +1,7 @@
 package io.craton.hsm.auth.application;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -17,16 +18,26 @@ public final class AdmissionControl {
      */
     public static final Duration VALIDITY = Duration.ofSeconds(8);
 
+    /**
+     * A request to the KMS listener sees every change that was acknowledged this long before it arrived. An election
+     * can take longer, and then delays requests.
+     */
+    public static final Duration REQUEST_VALIDITY = Duration.ofSeconds(1);
+
     private static final long VALIDITY_NANOS = VALIDITY.toNanos();
+    private static final long REQUEST_VALIDITY_NANOS = REQUEST_VALIDITY.toNanos();
+
+    /** The list is confirmed this often within its validity. The rest is for elections and overloaded machines. */
+    private static final int CONFIRMATIONS = 4;
 
     /** How long a request waits for a confirmation. It is then repeated, here or on another node. */
     private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** The same for HTTP clients, many of which do not repeat a request. */
-    private static final long REQUEST_WAIT_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long REQUEST_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** How long the list is kept confirmed after a request to the KMS listener. */
-    private static final long IN_USE_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long IN_USE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** The open gateway. */
     public interface Gateway {
@@ -36,7 +47,7 @@ public final class AdmissionControl {
         void enforce(AllowList list);
     }
 
-    private final BooleanSupplier needsNoConfirmation;
+    private final BooleanSupplier isCutOff;
     private final Runnable connected;
     private final Consumer<String> refused;
     private volatile AllowList list;
@@ -47,21 +58,23 @@ public final class AdmissionControl {
     /**
      * Starts with an unconfirmed list.
      *
-     * @param needsNoConfirmation whether the node may serve from a list of any age; must not block
-     * @param connected called for each new connection; must not block
+     * @param isCutOff whether the node has lost the majority, and with it all private and secret keys. The gateway then
+     *     serves from a list of any age, and the KMS listener does not wait for a newer one; must not block
+     * @param connected called when a client may need a confirmation; must not block
      * @param refused called with the name of an application when one of its former credentials is refused
      */
-    public AdmissionControl(
-            AllowList list, BooleanSupplier needsNoConfirmation, Runnable connected, Consumer<String> refused) {
+    public AdmissionControl(AllowList list, BooleanSupplier isCutOff, Runnable connected, Consumer<String> refused) {
         this.list = list;
-        this.needsNoConfirmation = needsNoConfirmation;
+        this.isCutOff = isCutOff;
         this.connected = connected;
         this.refused = refused;
     }
 
-    /** Always uses this list, for a gateway without a cluster. */
+    /** Always uses this list, for a listener without a cluster. */
     public static AdmissionControl fixed(AllowList list) {
-        return new AdmissionControl(list, () -> true, () -> {}, _ -> {});
+        AdmissionControl admission = new AdmissionControl(list, () -> false, () -> {}, _ -> {});
+        admission.confirm(System.nanoTime() + Long.MAX_VALUE / 2);
+        return admission;
     }
 
     /** Puts a list into effect. When this returns, no process that it refuses gets another reply. */
@@ -79,10 +92,15 @@ public final class AdmissionControl {
         notifyAll();
     }
 
-    /** Whether any client is connected or has recently sent a request, so that the list must be kept confirmed. */
-    public boolean isInUse() {
+    /** How often the list must be confirmed. Empty if no client is connected or has recently sent a request. */
+    public Optional<Duration> confirmationInterval() {
+        if (System.nanoTime() - requestedNanos < IN_USE_NANOS) {
+            return Optional.of(REQUEST_VALIDITY.dividedBy(CONFIRMATIONS));
+        }
         Gateway open = gateway;
-        return (open != null && open.hasConnections()) || System.nanoTime() - requestedNanos < IN_USE_NANOS;
+        return open != null && open.hasConnections()
+                ? Optional.of(VALIDITY.dividedBy(CONFIRMATIONS))
+                : Optional.empty();
     }
 
     public AllowList list() {
@@ -91,33 +109,43 @@ public final class AdmissionControl {
 
     /** Whether the list may be used. Waits briefly if it is too old. */
     public boolean awaitUsable() {
-        return isUsable() || awaitConfirmation(WAIT_NANOS);
+        return isUsable() || await(this::isUsable, WAIT_NANOS);
     }
 
-    /** As {@link #awaitUsable}, for a client that has no connection to the gateway. Keeps the list {@link #isInUse}. */
+    /**
+     * Whether the list may be used for a request to the KMS listener. The age of the list counts up to the arrival of the
+     * request, so that a slow confirmation only delays it.
+     */
     boolean awaitUsableForRequest() {
         long now = System.nanoTime();
         if (now - requestedNanos >= WAIT_NANOS) {
             requestedNanos = now;
             connected.run();
         }
-        return isUsable() || awaitConfirmation(REQUEST_WAIT_NANOS);
+        if (!isConfirmedFor(now)) {
+            var _ = await(() -> isConfirmedFor(now) || isCutOff.getAsBoolean(), REQUEST_WAIT_NANOS);
+        }
+        return isConfirmedFor(now);
+    }
+
+    private boolean isConfirmedFor(long arrivalNanos) {
+        return arrivalNanos - confirmedNanos < REQUEST_VALIDITY_NANOS;
     }
 
     private boolean isUsable() {
-        return System.nanoTime() - confirmedNanos < VALIDITY_NANOS || needsNoConfirmation.getAsBoolean();
+        return System.nanoTime() - confirmedNanos < VALIDITY_NANOS || isCutOff.getAsBoolean();
     }
 
-    private synchronized boolean awaitConfirmation(long waitNanos) {
+    private synchronized boolean await(BooleanSupplier condition, long waitNanos) {
         long deadline = System.nanoTime() + waitNanos;
         try {
-            while (!isUsable() && deadline - System.nanoTime() > 0) {
+            while (!condition.getAsBoolean() && deadline - System.nanoTime() > 0) {
                 TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return isUsable();
+        return condition.getAsBoolean();
     }
 
     public void refused(String application) {

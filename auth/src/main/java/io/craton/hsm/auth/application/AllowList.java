@@ -1,5 +1,6 @@
 package io.craton.hsm.auth.application;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.JwtIssuer;
 import io.craton.hsm.core.application.RegisteredApplication;
@@ -49,6 +50,8 @@ public final class AllowList {
     /** The common names that the wildcard does not admit: those of applications and of their subjects. */
     private final Set<String> names = new HashSet<>();
 
+    private final Map<String, RegisteredApplication> byName = new HashMap<>();
+
     private final BearerCredentials bearers;
 
     /** A list without JWT issuers. */
@@ -61,6 +64,7 @@ public final class AllowList {
         List<Entry> all = new ArrayList<>();
         for (RegisteredApplication application : applications) {
             names.add(application.name());
+            byName.put(application.name(), application);
             application.credentials().forEach(it -> all.add(new Entry(it, application, false)));
             application.blocked().forEach(it -> all.add(new Entry(it, application, true)));
         }
@@ -78,6 +82,14 @@ public final class AllowList {
 
     BearerCredentials bearers() {
         return bearers;
+    }
+
+    /** What the sign-in token of an admitted certificate is bound to, like {@link BearerCredentials.Held#binding}. */
+    Octets binding(Peer.Named peer) {
+        RegisteredApplication application = Optional.ofNullable(byName.get(peer.name()))
+                .or(() -> wildcard(new Credential.AnyCertificate()))
+                .orElseThrow();
+        return BearerCredentials.digest(peer.generation() + "\n" + peer.name() + "\n" + application.unblockings());
     }
 
     private static boolean isTriedFirst(Entry entry) {

@@ -1,6 +1,7 @@
 package io.craton.hsm.auth.application;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.JwtIssuer;
@@ -18,7 +19,7 @@ final class BearerCredentials {
     /**
      * A credential and its application.
      *
-     * @param binding a digest that changes with the credential, its issuer, and the generation of its application
+     * @param binding a digest that is never valid again once the credential, its issuer or its application is gone
      */
     record Held(Credential credential, RegisteredApplication application, Octets binding) {}
 
@@ -31,18 +32,15 @@ final class BearerCredentials {
 
     BearerCredentials(List<RegisteredApplication> applications, List<JwtIssuer> issuers) {
         this.issuers = issuers;
-        Map<String, Octets> definitions = new HashMap<>();
-        issuers.forEach(issuer -> definitions.put(issuer.name(), digest(issuer.toString())));
+        Map<String, Long> generations = new HashMap<>();
+        issuers.forEach(issuer -> generations.put(issuer.name(), issuer.generation()));
         for (RegisteredApplication application : applications) {
             for (Credential credential : application.revoked() ? application.blocked() : application.credentials()) {
                 if (credential instanceof Credential.ApiToken token) {
                     apiTokens.put(token.id(), hold(token, application, token.digest()));
-                } else if (credential instanceof Credential.Jwt jwt && definitions.containsKey(jwt.issuer())) {
-                    jwts.computeIfAbsent(jwt.issuer(), _ -> new ArrayList<>())
-                            .add(hold(
-                                    jwt,
-                                    application,
-                                    definitions.get(jwt.issuer()).toHex()));
+                } else if (credential instanceof Credential.Jwt jwt && generations.containsKey(jwt.issuer())) {
+                    String basis = generations.get(jwt.issuer()) + "\n" + application.unblockings();
+                    jwts.computeIfAbsent(jwt.issuer(), _ -> new ArrayList<>()).add(hold(jwt, application, basis));
                 }
             }
         }
@@ -59,7 +57,7 @@ final class BearerCredentials {
         return held;
     }
 
-    private static Octets digest(String text) {
+    static Octets digest(String text) {
         return Octets.wrap(Sha256.newDigest().digest(text.getBytes(StandardCharsets.UTF_8)));
     }
 
@@ -92,7 +90,7 @@ final class BearerCredentials {
                 .distinct()
                 .toList();
         if (names.isEmpty()) {
-            throw new InvalidProof("no application matches the JWT of " + jwt.subject());
+            throw new InvalidProof("no application matches the JWT of " + Printable.shortened(jwt.subject()));
         }
         if (names.size() > 1) {
             throw new InvalidProof("the JWT matches several applications: " + String.join(", ", names));

@@ -2,7 +2,6 @@ package io.craton.hsm.auth.application;
 
 import io.craton.hsm.auth.application.BearerCredentials.Held;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.fault.ProblemKind;
@@ -140,7 +139,7 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
         }
         Proven now = ofCertificate(content.chain(), address);
         if (!now.signIn().binding().equals(content.binding())) {
-            throw new InvalidProof("the certificate of the sign-in token now belongs to another application");
+            throw new InvalidProof("the certificate of the sign-in token was removed from its application");
         }
         return new Proven(
                 new Authenticated(now.application().peer(), now.application().policy(), content.expires()), content);
@@ -166,17 +165,14 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
         if (identity instanceof ClientIdentity.Remote) {
             chains.check(chain, now);
         }
-        return switch (list().admit(identity)) {
+        AllowList list = list();
+        return switch (list.admit(identity)) {
             case AllowList.Rejection rejection -> throw new InvalidProof(rejection);
             case Admission admitted ->
                 new Proven(
                         new Authenticated(
                                 (Peer.Named) admitted.peer(), admitted.policy().within(admitted.issued()), expires),
-                        new SignInTokens.Content(
-                                expires,
-                                Octets.wrap(Sha256.newDigest()
-                                        .digest(admitted.peer().identity())),
-                                chain));
+                        new SignInTokens.Content(expires, list.binding((Peer.Named) admitted.peer()), chain));
         };
     }
 

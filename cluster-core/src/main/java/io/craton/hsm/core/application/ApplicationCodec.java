@@ -15,8 +15,8 @@ import java.util.List;
 
 /**
  * The persisted form of the {@link ApplicationRegistry} and its events, as {@link SmallRecord}s. Lists start with a
- * two-byte count. Credentials and grants are stored as their text, which the digest and the expiry of an API token follow. Equal values encode to equal bytes. Invalid input
- * throws {@link CorruptRecordException}. Stateless.
+ * two-byte count. Credentials and grants are stored as their text; an API token also has its digest and expiry. Equal
+ * values encode to equal bytes. Invalid input throws {@link CorruptRecordException}. Stateless.
  */
 public final class ApplicationCodec {
     private static final int VERSION = 1;
@@ -40,9 +40,7 @@ public final class ApplicationCodec {
             out.writeLong(registry.revision());
             writeList(out, registry.applications(), ApplicationCodec::write);
             out.writeUTF(registry.fileDigest().toHex());
-            if (!registry.issuers().isEmpty()) {
-                writeList(out, registry.issuers(), ApplicationCodec::write);
-            }
+            writeList(out, registry.issuers(), ApplicationCodec::write);
         });
     }
 
@@ -53,7 +51,7 @@ public final class ApplicationCodec {
                         in.readLong(),
                         readList(in, ApplicationCodec::application),
                         Octets.ofHex(in.readUTF()),
-                        in.available() == 0 ? List.of() : readList(in, ApplicationCodec::issuer)));
+                        readList(in, ApplicationCodec::issuer)));
     }
 
     public static byte[] encodeEvent(ApplicationEvent event) {
@@ -108,6 +106,7 @@ public final class ApplicationCodec {
         out.writeBoolean(application.revoked());
         out.writeUTF(application.changed().name());
         out.writeLong(application.changed().atMillis());
+        out.writeInt(application.unblockings());
     }
 
     private static RegisteredApplication application(DataInputStream in) throws IOException {
@@ -121,7 +120,8 @@ public final class ApplicationCodec {
                         readList(in, from -> Grant.parse(from.readUTF())), new Rates(in.readInt(), in.readInt())),
                 new ResourceLimits(in.readInt(), in.readInt(), in.readInt()),
                 in.readBoolean(),
-                new Author(in.readUTF(), in.readLong()));
+                new Author(in.readUTF(), in.readLong()),
+                in.readInt());
     }
 
     private static void write(DataOutputStream out, Credential credential) throws IOException {
@@ -143,10 +143,12 @@ public final class ApplicationCodec {
         for (String field : List.of(it.name(), it.issuer(), it.audience(), it.jwksUrl(), it.jwks(), it.authorities())) {
             out.writeUTF(field);
         }
+        out.writeLong(it.generation());
     }
 
     private static JwtIssuer issuer(DataInputStream in) throws IOException {
-        return new JwtIssuer(in.readUTF(), in.readUTF(), in.readUTF(), in.readUTF(), in.readUTF(), in.readUTF());
+        return new JwtIssuer(
+                in.readUTF(), in.readUTF(), in.readUTF(), in.readUTF(), in.readUTF(), in.readUTF(), in.readLong());
     }
 
     private static <T> void writeList(DataOutputStream out, List<T> list, ElementWriter<T> writer) throws IOException {

@@ -207,7 +207,12 @@ public final class ApplicationMachine {
     }
 
     private Decision setIssuer(JwtIssuer issuer) {
-        List<JwtIssuer> issuers = Stream.concat(issuersExcept(issuer.name()).stream(), Stream.of(issuer))
+        if (registry.issuers().stream().anyMatch(it -> it.equals(issuer.withGeneration(it.generation())))) {
+            return new Decision.Accepted(List.of());
+        }
+        List<JwtIssuer> issuers = Stream.concat(
+                        issuersExcept(issuer.name()).stream(),
+                        Stream.of(issuer.withGeneration(registry.revision() + 1)))
                 .sorted(Comparator.comparing(JwtIssuer::name))
                 .toList();
         return issuers.size() > JwtIssuer.MAX_ISSUERS

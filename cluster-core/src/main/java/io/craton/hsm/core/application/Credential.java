@@ -1,5 +1,6 @@
 package io.craton.hsm.core.application;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,9 @@ public sealed interface Credential {
 
         /** For each application: the token in use, and its successor. */
         public static final int MAX_VALID = 2;
+
+        /** How long before the expiry operators are told to create a successor. */
+        public static final Duration WARNING = Duration.ofDays(14);
 
         public ApiToken {
             if (!id.matches("[0-9a-f]{" + ID_CHARS + "}")) {
@@ -96,7 +100,7 @@ public sealed interface Credential {
             throw new IllegalArgumentException(
                     "a credential has at most " + MAX_CHARS + " characters and no control characters");
         }
-        if (text.substring(text.indexOf(':') + 1).isBlank() || text.endsWith(":*")) {
+        if (text.substring(text.indexOf(':') + 1).isBlank() || (text.endsWith(":*") && !(credential instanceof Jwt))) {
             throw new IllegalArgumentException(
                     "a credential needs a name; for a wildcard, use any-certificate or any-local-user");
         }

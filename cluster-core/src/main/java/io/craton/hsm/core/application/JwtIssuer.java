@@ -10,8 +10,11 @@ import java.util.stream.Stream;
  * @param audience a value that the claim {@code aud} must have
  * @param jwks its public keys (RFC 7517), if nodes shall not fetch them
  * @param authorities the CAs of its HTTPS server in PEM, instead of those of the Java platform
+ * @param generation the revision that stored this definition. Sign-in tokens are bound to it, so that they do not return
+ *     with an earlier definition
  */
-public record JwtIssuer(String name, String issuer, String audience, String jwksUrl, String jwks, String authorities) {
+public record JwtIssuer(
+        String name, String issuer, String audience, String jwksUrl, String jwks, String authorities, long generation) {
     /** Every JWT is compared with all of them. */
     public static final int MAX_ISSUERS = 64;
 
@@ -35,6 +38,15 @@ public record JwtIssuer(String name, String issuer, String audience, String jwks
         if (!jwks.isEmpty() && !(jwksUrl.isEmpty() && authorities.isEmpty())) {
             throw new IllegalArgumentException("an issuer with given keys has no JWKS URL and no CAs");
         }
+    }
+
+    /** A definition that is not stored yet. */
+    public JwtIssuer(String name, String issuer, String audience, String jwksUrl, String jwks, String authorities) {
+        this(name, issuer, audience, jwksUrl, jwks, authorities, 0);
+    }
+
+    JwtIssuer withGeneration(long revision) {
+        return new JwtIssuer(name, issuer, audience, jwksUrl, jwks, authorities, revision);
     }
 
     /** For example {@code keys from https://example.com/jwks}. */

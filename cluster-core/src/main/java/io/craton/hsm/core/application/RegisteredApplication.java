@@ -10,6 +10,8 @@ import java.util.List;
  *     they do not pass to a later application of the same name
  * @param credentials empty if the application is revoked
  * @param blocked former credentials. Their holders are refused, so that they do not fall back to a wildcard
+ * @param unblockings how often credentials were unblocked. Sign-in tokens are bound to it, so that they do not return
+ *     with a credential that is added again
  */
 public record RegisteredApplication(
         String name,
@@ -20,7 +22,8 @@ public record RegisteredApplication(
         AccessPolicy policy,
         ResourceLimits limits,
         boolean revoked,
-        Author changed) {
+        Author changed,
+        int unblockings) {
     /** The generation of entries from the configuration file. Their processes keep their sessions at the import. */
     public static final long IMPORTED = 0;
 
@@ -39,6 +42,20 @@ public record RegisteredApplication(
         }
     }
 
+    /** An application that has never unblocked a credential. */
+    public RegisteredApplication(
+            String name,
+            long generation,
+            String description,
+            List<Credential> credentials,
+            List<Credential> blocked,
+            AccessPolicy policy,
+            ResourceLimits limits,
+            boolean revoked,
+            Author changed) {
+        this(name, generation, description, credentials, blocked, policy, limits, revoked, changed, 0);
+    }
+
     public boolean isImported() {
         return generation == IMPORTED;
     }
@@ -51,18 +68,26 @@ public record RegisteredApplication(
                 .toList();
     }
 
+    /** Whether it has API tokens, and even the last of them has expired or expires soon. */
+    public boolean needsNewApiToken(long nowMillis) {
+        List<Credential.ApiToken> tokens = apiTokens();
+        return !tokens.isEmpty()
+                && tokens.stream().allMatch(it -> it.isExpired(nowMillis + Credential.ApiToken.WARNING.toMillis()));
+    }
+
     /** Whether it admits callers that no other application names. */
     public boolean isWildcard() {
         return credentials.stream().anyMatch(Credential::isWildcard);
     }
 
     RegisteredApplication withCredentials(List<Credential> admitted, List<Credential> refused) {
+        int count = refused.containsAll(blocked) ? unblockings : unblockings + 1;
         return new RegisteredApplication(
-                name, generation, description, admitted, refused, policy, limits, revoked, changed);
+                name, generation, description, admitted, refused, policy, limits, revoked, changed, count);
     }
 
     RegisteredApplication withSettings(String text, AccessPolicy access, ResourceLimits resources, Author author) {
         return new RegisteredApplication(
-                name, generation, text, credentials, blocked, access, resources, revoked, author);
+                name, generation, text, credentials, blocked, access, resources, revoked, author, unblockings);
     }
 }

@@ -89,11 +89,67 @@ class ApplicationMachineTest {
         accept(create("web", "cn:web", "user:www"));
         accept(new Change("web", Settings.of(List.of(), credentials("user:www"))));
         assertThat(web().blocked()).isEqualTo(credentials("user:www"));
-        assertRefused(new Change("web", Settings.of(List.of(), credentials("cn:web"))), Reason.INVALID);
         assertRefused(new Change("web", Settings.of(List.of(), credentials("cn:other"))), Reason.NOT_FOUND);
 
         accept(create("mail", "user:www"));
         assertThat(web().blocked()).isEmpty();
+    }
+
+    private static Change addApiToken(int id, long millisLeft) {
+        Credential token =
+                new Credential.ApiToken("%016x".formatted(id), "ab".repeat(32), ANNE.atMillis() + millisLeft);
+        return new Change("web", Settings.of(List.of(token), List.of()));
+    }
+
+    private static ApplicationCommand setIssuer(String name, String audience) {
+        return new ApplicationCommand.SetIssuer(new JwtIssuer(name, "https://ci.example", audience, "", "", ""));
+    }
+
+    @Test
+    void anApplicationHasAtMostTwoValidApiTokens() {
+        accept(create("web"));
+        accept(addApiToken(1, 0));
+        accept(addApiToken(2, 1));
+        accept(addApiToken(3, 1));
+        assertRefused(addApiToken(4, 1), Reason.CONFLICT);
+
+        accept(new Change("web", Settings.of(List.of(), credentials("token:0000000000000002"))));
+        accept(addApiToken(4, 1));
+
+        assertThat(web().apiTokens())
+                .extracting(Credential.ApiToken::id)
+                .containsExactly("0000000000000003", "0000000000000004");
+        assertThat(web().blocked()).isEmpty();
+    }
+
+    @Test
+    void anApiTokenCannotBeAddedByItsId() {
+        assertRefused(create("web", "token:0000000000000001"), Reason.INVALID);
+    }
+
+    @Test
+    void aJwtCredentialNeedsAnIssuerAndAClaimThatSelectsSomething() {
+        assertRefused(create("web", "jwt:ci,sub=web"), Reason.NOT_FOUND);
+        accept(setIssuer("ci", "craton"));
+        accept(create("web", "jwt:ci,sub=web,ref=main"));
+        assertRefused(create("mail", "jwt:ci,ref=main,sub=web"), Reason.CONFLICT);
+
+        for (String wide : List.of("", ",aud=craton", ",sub=*", ",sub=", ",sub=a*b", ",sub=a,sub=b")) {
+            assertThatThrownBy(() -> Credential.parse("jwt:ci" + wide)).isInstanceOf(IllegalArgumentException.class);
+        }
+    }
+
+    @Test
+    void theNumberOfIssuersIsLimitedAndSettingOneAgainChangesNothing() {
+        IntStream.range(0, JwtIssuer.MAX_ISSUERS).forEach(i -> accept(setIssuer("ci" + i, "craton")));
+        assertRefused(setIssuer("more", "craton"), Reason.FULL);
+        ApplicationRegistry before = registry;
+
+        accept(setIssuer("ci0", "craton"));
+        assertThat(registry).isEqualTo(before);
+
+        accept(setIssuer("ci0", "other"));
+        assertThat(registry.issuer("ci0").orElseThrow().audience()).isEqualTo("other");
     }
 
     @Test
@@ -244,10 +300,15 @@ class ApplicationMachineTest {
         accept(grant("web", "slot=0,2 label=tls-* allow=use,create"));
         accept(create("anyone", "any-local-user"));
         accept(create("old", "any-certificate"));
+        accept(setIssuer("ci", "craton"));
+        ApplicationEvent issuers = history.getLast();
+        accept(create("job", "jwt:ci,sub=repo:shop:*"));
+        accept(addApiToken(1, 1));
         accept(new Revoke("old"));
         List<ApplicationEvent> events = List.of(
                 new ApplicationEvent.Imported(List.of(web()), Octets.ofHex("ff")),
                 history.getLast(),
+                issuers,
                 new ApplicationEvent.Deleted("old"),
                 new ApplicationEvent.Renewed());
 

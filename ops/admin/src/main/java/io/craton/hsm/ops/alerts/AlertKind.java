@@ -155,6 +155,13 @@ public enum AlertKind {
             NONE,
             "A certificate or revocation list expires soon",
             "Renew it, for example with 'craton-hsm certificate renew --all'."),
+    API_TOKEN_EXPIRING(
+            "api-token-expiring",
+            WARNING,
+            APPLICATION,
+            NONE,
+            "An API token expires soon or has expired",
+            "Run 'craton-admin application api-token create', and give the application the new token."),
     KEY_SCHEDULE_OVERDUE(
             "key-schedule-overdue",
             WARNING,

@@ -190,6 +190,8 @@ public final class AlertMonitor implements AutoCloseable {
         found.addAll(storage.ofFiles(now));
         found.addAll(expiry.check(now));
         node.clientCertificates().ifPresent(clients -> found.addAll(expiry.check(clients, now)));
+        node.applications()
+                .ifPresent(it -> found.addAll(ApiTokenCheck.of(it.current().applications(), now)));
         if (settings.plainKeyFile()
                 && node.keyProtection()
                         .filter(KeyProtectionService::hasPlainFile)

@@ -7,6 +7,10 @@ import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.admin.NodeDescription.Role;
 import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.actors.view.TokenDetails;
+import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.core.application.RegisteredApplication;
+import io.craton.hsm.core.application.ResourceLimits;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.hsm.TokenView.PinStanding;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -81,6 +85,44 @@ class ChecksTest {
         return ClusterChecks.of(ClusterView.of("prod", "n1", List.of(nodes), List.of()), 100).stream()
                 .map(it -> it.kind().id() + " " + it.subject())
                 .toList();
+    }
+
+    private static RegisteredApplication withApiTokens(String name, int... daysLeft) {
+        List<Credential> tokens = IntStream.of(daysLeft)
+                .<Credential>mapToObj(days -> new Credential.ApiToken(
+                        "%016d".formatted(days), "digest", Duration.ofDays(days).toMillis()))
+                .toList();
+        return new RegisteredApplication(
+                name,
+                1,
+                "",
+                tokens,
+                List.of(),
+                AccessPolicy.NONE,
+                ResourceLimits.DEFAULT,
+                false,
+                new RegisteredApplication.Author("anne", 0));
+    }
+
+    @Test
+    void reportsTheApplicationsWhoseLastApiTokenExpiresWithinTwoWeeks() {
+        List<RegisteredApplication> applications = List.of(
+                withApiTokens("none"),
+                withApiTokens("expired", 0),
+                withApiTokens("rotated", 1, 15),
+                withApiTokens("due", 14, 1));
+
+        assertThat(ApiTokenCheck.of(applications, Instant.EPOCH))
+                .map(it -> it.subject() + ": " + it.detail())
+                .containsExactly(
+                        "due: Its last API token, 0000000000000014, expires at 1970-01-15T00:00:00Z.",
+                        "expired: Its last API token, 0000000000000000, expired at 1970-01-01T00:00:00Z.");
+        assertThat(ApiTokenCheck.of(
+                        IntStream.rangeClosed(0, ApiTokenCheck.MAX_APPLICATIONS)
+                                .mapToObj(i -> withApiTokens("web" + i, 1))
+                                .toList(),
+                        Instant.EPOCH))
+                .hasSize(ApiTokenCheck.MAX_APPLICATIONS);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.craton.hsm.auth.application.AllowList;
 import io.craton.hsm.core.application.ApplicationRegistry;
 import java.time.Duration;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -20,9 +21,6 @@ import org.slf4j.LoggerFactory;
  * are connected. A node without clients reads nothing until one connects. Thread-safe.
  */
 final class RegistryFollower implements AutoCloseable {
-    /** A quarter of {@link AdmissionControl#VALIDITY}. The rest is for elections and overloaded machines. */
-    static final Duration CONFIRM_EVERY = Duration.ofSeconds(2);
-
     private static final Duration RETRY_DELAY = Duration.ofMillis(200);
     private static final Logger LOG = LoggerFactory.getLogger(RegistryFollower.class);
 
@@ -87,18 +85,20 @@ final class RegistryFollower implements AutoCloseable {
     }
 
     private void run() {
-        long dueNanos = System.nanoTime();
+        long readNanos = System.nanoTime();
         while (!closed) {
             long now = System.nanoTime();
-            if (mayHaveChanged || (admission.isInUse() && now - dueNanos >= 0)) {
+            long sinceNanos = now - readNanos;
+            Optional<Long> leftNanos = admission.confirmationInterval().map(it -> it.toNanos() - sinceNanos);
+            if (mayHaveChanged || leftNanos.filter(left -> left <= 0).isPresent()) {
                 mayHaveChanged = false;
-                dueNanos = now + CONFIRM_EVERY.toNanos();
+                readNanos = now;
                 if (!follow(now)) {
                     mayHaveChanged = true;
                     LockSupport.parkNanos(RETRY_DELAY.toNanos());
                 }
-            } else if (admission.isInUse()) {
-                LockSupport.parkNanos(dueNanos - now);
+            } else if (leftNanos.isPresent()) {
+                LockSupport.parkNanos(leftNanos.get());
             } else {
                 LockSupport.park();
             }

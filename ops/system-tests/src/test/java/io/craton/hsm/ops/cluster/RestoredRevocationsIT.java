@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,16 @@ class RestoredRevocationsIT {
             admin.done("key generate --type aes --label destroyed" + token);
             admin.done("application create stolen");
             admin.done("application create renewed");
+            admin.done("application create rotated --credential none");
+            String leaked = admin.json("application api-token create rotated")
+                    .path("id")
+                    .asText();
+            String kept = admin.json("application api-token create rotated")
+                    .path("id")
+                    .asText();
+            for (String issuer : List.of("unchanged", "replaced", "removed")) {
+                admin.done("application jwt-issuer set " + issuer + " --issuer https://ci.example --audience craton");
+            }
             admin.done("operator grant auditor --provider certificate --name eve");
             admin.done("backup schedule --keep-count 7");
             Path backup = Path.of(admin.json("backup create").path("file").asText());
@@ -32,6 +43,9 @@ class RestoredRevocationsIT {
             admin.done("key destroy destroyed --yes" + token);
             admin.done("application revoke stolen --yes");
             admin.done("application set renewed --add-credential cn:next --remove-credential cn:renewed");
+            admin.done("application api-token revoke rotated " + leaked);
+            admin.done("application jwt-issuer set replaced --issuer https://other.example --audience craton");
+            admin.done("application jwt-issuer remove removed --yes");
             admin.done("operator break-glass disable --yes");
             admin.done("operator revoke auditor --provider certificate --name eve");
             admin.done("operator certificate revoke mallory --yes");
@@ -47,11 +61,11 @@ class RestoredRevocationsIT {
             assertThat(admin.done("key show leaked" + token)).containsIgnoringCase("compromised");
             assertThat(admin.done("key show destroyed" + token)).containsIgnoringCase("suspended");
             assertThat(admin.done("application show stolen")).containsIgnoringCase("revoked");
-            assertThat(admin.json("application show renewed")
-                            .path("credentials")
-                            .toString())
-                    .contains("certificate:")
-                    .doesNotContain("cn:");
+            assertThat(admin.json("application show renewed").path("credentials"))
+                    .isEmpty();
+            assertThat(admin.done("application api-token list")).contains(kept).doesNotContain(leaked);
+            assertThat(admin.json("application jwt-issuer list").findValuesAsText("name"))
+                    .containsExactly("unchanged");
             assertThat(admin.run("operator test local").toString()).contains("disabled");
             assertThat(admin.done("operator roles")).doesNotContain(" eve");
             assertThat(admin.done("operator certificate list")).contains("mallory");

@@ -7,7 +7,6 @@ import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.ResourceLimits;
 import io.craton.hsm.ops.route.NodeAccess;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -82,9 +81,7 @@ public record ApplicationEntry(
     }
 
     private static List<ApiTokenEntry> apiTokens(RegisteredApplication application, long nowMillis) {
-        long soonMillis = nowMillis + Duration.ofDays(14).toMillis();
-        String ifValid =
-                application.apiTokens().stream().allMatch(it -> it.isExpired(soonMillis)) ? "expiring" : "valid";
+        String ifValid = application.needsNewApiToken(nowMillis) ? "expiring" : "valid";
         return application.apiTokens().stream()
                 .map(it -> new ApiTokenEntry(
                         it.id(),

@@ -49,15 +49,18 @@ final class GrantHint {
         }
     }
 
-    /** A warning if the application has no credential for PKCS#11, and the grant names a token that needs a PIN. */
+    /** A warning if the application has an API token, a JWT credential or none at all, and the grant names a token that needs a PIN. */
     static Optional<String> ofAttendedToken(NodeAccess node, RegisteredApplication application, Grant grant) {
-        if (!application.credentials().stream().allMatch(Credential::isBearer)) {
+        List<Credential> credentials = application.credentials();
+        if (!credentials.isEmpty() && credentials.stream().noneMatch(Credential::isBearer)) {
             return Optional.empty();
         }
         long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
         return node.admin().stream()
-                .flatMap(admin -> GrantedTokens.listedSlots(grant).stream()
-                        .map(slot -> admin.tokenManager().inspect(new SlotId(slot), deadlineNanos)))
+                .flatMap(admin -> admin.tokenSlots(deadlineNanos).all().stream()
+                        .filter(grant::covers)
+                        .takeWhile(_ -> deadlineNanos - System.nanoTime() > 0)
+                        .map(slot -> admin.tokenManager().inspect(slot, deadlineNanos)))
                 .flatMap(outcome ->
                         outcome instanceof Outcome.Done<TokenDetails>(TokenDetails token) && !token.isUnattended()
                                 ? Stream.of(token.description().view())

@@ -3,8 +3,12 @@ package io.craton.hsm.ops.route.application;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.core.application.RegisteredApplication;
+import io.craton.hsm.core.application.ResourceLimits;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.KeyFixture;
 import java.time.Duration;
@@ -36,6 +40,34 @@ class GrantHintTest {
         assertThat(awaitedHint("slot=0 label=date")).startsWith("No key matches this grant");
         assertThat(hint("slot=0 label=data")).isEmpty();
         assertThat(hint("slot=all key-type=aes")).isEmpty();
+    }
+
+    @Test
+    void warnsAnApplicationWithoutAPinOfAnAttendedToken() {
+        for (String grant : List.of("slot=0 keys=all", "slot=all keys=all")) {
+            assertThat(await().atMost(PATIENCE).until(() -> warning("jwt:ci,sub=web", grant), Optional::isPresent))
+                    .hasValueSatisfying(it -> assertThat(it).contains("token unattended on --slot 0"));
+        }
+        assertThat(warning("cn:web", "slot=all keys=all")).isEmpty();
+
+        KeyFixture.done(keys.asSecurityOfficer(
+                AdminOperation.TOKEN_SET_UNATTENDED, Map.of("unattended", true, "userPin", "1234")));
+
+        assertThat(warning("jwt:ci,sub=web", "slot=0 keys=all")).isEmpty();
+    }
+
+    private Optional<String> warning(String credential, String grant) {
+        RegisteredApplication web = new RegisteredApplication(
+                "web",
+                1,
+                "",
+                List.of(Credential.parse(credential)),
+                List.of(),
+                AccessPolicy.NONE,
+                ResourceLimits.DEFAULT,
+                false,
+                new RegisteredApplication.Author("anne", 0));
+        return GrantHint.ofAttendedToken(keys.node(), web, Grant.parse(grant));
     }
 
     /** A busy machine may miss the time for a hint. */

@@ -26,6 +26,7 @@ sealed interface Revocation {
 
     record OfCredential(String application, Credential credential) implements Revocation {}
 
+    /** The definition that the backup has was removed or replaced. The log has only a digest of the new keys. */
     record OfJwtIssuer(String name) implements Revocation {}
 
     /** The PIN that the backup has for an application was revoked, removed or replaced. */
@@ -77,7 +78,7 @@ sealed interface Revocation {
                         name,
                         CertificateRevocation.serialOf(details.path("serial").asText())));
             case APPLICATION_SET -> credentials(details, "removeCredentials");
-            case JWT_ISSUER_REMOVE -> List.of(new OfJwtIssuer(name));
+            case JWT_ISSUER_SET, JWT_ISSUER_REMOVE -> List.of(new OfJwtIssuer(name));
             case PIN_SET, PIN_REVOKE, PIN_REMOVE -> pin(record);
             case TOKEN_SET_UNATTENDED ->
                 details.path("unattended").asBoolean() ? List.of() : List.of(new OfUnattended(record.slot()));
