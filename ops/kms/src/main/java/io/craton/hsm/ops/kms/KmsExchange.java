@@ -19,6 +19,7 @@ import java.util.concurrent.TimeoutException;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -91,7 +92,6 @@ final class KmsExchange implements AutoCloseable {
      */
     byte[] body() throws IOException {
         requireAtMostLimit(request.getLength());
-        reserve(0);
         for (byte[] part = next(); part != null; part = next()) {
             int before = receivedBytes - part.length;
             if (before == 0) {
@@ -125,19 +125,9 @@ final class KmsExchange implements AutoCloseable {
         if (isComplete) {
             return null;
         }
-        Content.Chunk chunk = request.read();
-        while (chunk == null) {
-            reserve(receivedBytes);
-            CompletableFuture<Boolean> available = new CompletableFuture<>();
-            request.demand(() -> available.complete(true));
-            await(available, startNanos + TRANSFER.toNanos());
-            chunk = request.read();
-        }
-        if (Content.Chunk.isFailure(chunk)) {
-            throw new IOException("the request was cut off", chunk.getFailure());
-        }
+        reserve(receivedBytes);
+        Content.Chunk chunk = read();
         try {
-            isComplete = chunk.isLast();
             receivedBytes += chunk.remaining();
             requireAtMostLimit(receivedBytes);
             reserve(receivedBytes);
@@ -146,6 +136,32 @@ final class KmsExchange implements AutoCloseable {
             return part;
         } finally {
             chunk.release();
+        }
+    }
+
+    private Content.Chunk read() throws IOException {
+        Content.Chunk chunk = request.read();
+        while (chunk == null) {
+            CompletableFuture<Boolean> available = new CompletableFuture<>();
+            request.demand(() -> available.complete(true));
+            await(available, startNanos + TRANSFER.toNanos());
+            chunk = request.read();
+        }
+        if (Content.Chunk.isFailure(chunk)) {
+            throw new IOException("the request was cut off", chunk.getFailure());
+        }
+        isComplete = chunk.isLast();
+        return chunk;
+    }
+
+    /** Closing an HTTP/1 connection with unread bytes resets it, and the client would not see the response. */
+    private void discardRest() throws IOException {
+        if (request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2
+                || request.getHeaders().contains(HttpHeader.EXPECT)) {
+            return;
+        }
+        while (!isComplete && System.nanoTime() - startNanos < TRANSFER.toNanos()) {
+            read().release();
         }
     }
 
@@ -190,6 +206,7 @@ final class KmsExchange implements AutoCloseable {
     void end(KmsResponse answer) throws IOException {
         answer.trailers().forEach(trailers::put);
         write(true, answer.body());
+        discardRest();
     }
 
     private void write(boolean isLast, byte[] bytes) throws IOException {

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.http.UriCompliance.Violation;
 import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.slf4j.Logger;
@@ -59,6 +60,8 @@ public final class KmsListener implements AutoCloseable {
                 Thread.ofVirtual().name("kms-request").factory()));
         HttpConfiguration http = new HttpConfiguration();
         http.setUriCompliance(RAW_PATHS);
+        // Any host name is accepted: a load balancer passes its own on.
+        http.addCustomizer(new SecureRequestCustomizer(false));
         // All clients can come from one address, that of a load balancer.
         OpenConnections open =
                 new OpenConnections(OpenConnections.MAX, OpenConnections.MAX, MAX_IDENTIFIED_CONNECTIONS);
