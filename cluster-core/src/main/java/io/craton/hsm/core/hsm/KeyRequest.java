@@ -1,5 +1,6 @@
 package io.craton.hsm.core.hsm;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -8,12 +9,16 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyPage;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.key.VersionTerms;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.limit.LimitStatus;
+import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import java.util.List;
 import java.util.Optional;
@@ -90,6 +95,34 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
             templates.forEach(Template::close);
         }
     }
+
+    /**
+     * Unwraps a private or secret key, and stores it together with its public key. It needs the same rights as {@link
+     * HsmRequest.UnwrapKey}. The result lists the new objects, the main part first. It is empty if the predecessor has
+     * the same public key.
+     *
+     * @param publicKey the attributes of the public key besides its value
+     * @param kind the type and size that the key must have, as {@link KeySpec#describe} has them; refused with
+     *     KEY_SIZE_RANGE otherwise. Empty for any size.
+     * @param predecessor present to store the key like {@link AddVersion}
+     */
+    record Unwrap(
+            SessionHandle session,
+            OperationSpec use,
+            Octets wrapped,
+            Attributes key,
+            Attributes publicKey,
+            String kind,
+            Optional<Predecessor> predecessor)
+            implements KeyRequest<List<ObjectHandle>>, HsmRequest.WithKey {
+        @Override
+        public KeyScope scope() {
+            return KeyScope.of(session);
+        }
+    }
+
+    /** The current version of the key that gets a new one. */
+    record Predecessor(ObjectHandle key, VersionTerms terms) {}
 
     /**
      * Replaces the certificates of the named version in one change.

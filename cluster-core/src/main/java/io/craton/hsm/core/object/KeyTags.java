@@ -81,7 +81,12 @@ public final class KeyTags {
         }
     }
 
-    private static Map<String, String> parse(String text) {
+    /**
+     * The values by name.
+     *
+     * @throws Refusal if the text is malformed
+     */
+    public static Map<String, String> parse(String text) {
         Map<String, String> tags = new TreeMap<>();
         for (String entry : entries(text)) {
             Map.Entry<String, String> tag = tag(entry);

@@ -6,7 +6,10 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.EncapsulatedKey;
 import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
@@ -38,12 +41,28 @@ public final class KeyEstablishment {
     public static final int MAX_SECRET_BYTES = 512;
 
     /** More than any wrapped key, ciphertext, public key, salt or context needs. */
-    private static final int MAX_INPUT_BYTES = 64 * 1024;
+    static final int MAX_INPUT_BYTES = 64 * 1024;
 
     private static final int TEMPORARY_AES_BITS = 256;
 
     /** A key to be created. The size of an unwrapped key follows from its value, whatever the size of {@code spec}. */
-    public record NewKey(String name, KeySpec spec, KeyProperties properties) {}
+    public record NewKey(String name, KeySpec spec, KeyProperties properties) {
+        KeyRequest.Unwrap unwrapped(SessionHandle session, OperationSpec use, Octets wrapped, String kind) {
+            KeyType type = spec.type();
+            ObjectClass main = type.isSecret() ? ObjectClass.SECRET_KEY : ObjectClass.PRIVATE_KEY;
+            return new KeyRequest.Unwrap(
+                    session,
+                    use,
+                    wrapped,
+                    properties.attributes(name, main, type).toBuilder()
+                            .put(main)
+                            .put(type)
+                            .build(),
+                    type.isSecret() ? Attributes.NONE : properties.attributes(name, ObjectClass.PUBLIC_KEY, type),
+                    kind,
+                    Optional.empty());
+        }
+    }
 
     /**
      * The input of ECDH or HKDF. ECDH gives the shared secret itself, unless there is {@code info} or a chosen hash for
@@ -86,39 +105,19 @@ public final class KeyEstablishment {
     }
 
     /**
-     * Stores a wrapped key. A private key gets its public key in a second change.
+     * Stores a wrapped key. A private key gets its public key in the same change.
      *
      * @throws Refusal NAME_TAKEN if another key has the name or the ID
      */
     public Key unwrap(String name, int version, byte[] wrapped, NewKey target) {
         KeyOperations.checkLength("wrapped key", wrapped, MAX_INPUT_BYTES);
-        KeyType type = target.spec().type();
-        ObjectClass kind = type.isSecret() ? ObjectClass.SECRET_KEY : ObjectClass.PRIVATE_KEY;
-        Attributes wanted = target.properties().attributes(target.name(), kind, type).toBuilder()
-                .put(kind)
-                .put(type)
-                .build();
         VersionInUse key =
                 operations.inUse(name, operations.version(name, version), Operation.UNWRAP, Purpose.WRAPPING);
-        ObjectHandle created = key.create(
+        List<ObjectHandle> created = key.create(
                 target.name(),
                 wrapping(key),
-                (session, use) -> new HsmRequest.UnwrapKey(session, use, wrapped, Template.of(wanted)));
-        if (!type.isSecret()) {
-            addPublicKey(token.object(created), target);
-        }
-        return keys.find(new KeySelector.WithHandle(created));
-    }
-
-    private void addPublicKey(TokenObject privateKey, NewKey target) {
-        Attributes publicKey = target
-                .properties()
-                .withId(privateKey.bytes(AttributeType.ID))
-                .attributes(target.name(), ObjectClass.PUBLIC_KEY, target.spec().type())
-                .toBuilder()
-                .putAll(NewObjects.publicKey(privateKey.publicKey()))
-                .build();
-        new NewObjects(token).create(List.of(Template.of(publicKey)));
+                (session, use) -> target.unwrapped(session, use, Octets.copyOf(wrapped), ""));
+        return keys.find(new KeySelector.WithHandle(created.getFirst()));
     }
 
     private static MechanismParameters wrapping(VersionInUse key) {

@@ -276,6 +276,7 @@ public final class KeyOperations {
     /** A rotation without an overlap can deactivate the version after the lookup. Its successor then does the work. */
     <T> T withChosen(String name, Function<Key.Version, T> work) {
         if (chosenVersion != CURRENT) {
+            KeySettings.of(key(name)).checkProtects(chosenVersion);
             return work.apply(version(name, chosenVersion));
         }
         Key.Version seen = current(name);
@@ -300,7 +301,12 @@ public final class KeyOperations {
     }
 
     Key.Version version(String name, int number) {
-        return number == CURRENT ? current(name) : keys.version(key(name), number);
+        if (number == CURRENT) {
+            return current(name);
+        }
+        Key key = key(name);
+        KeySettings.of(key).checkReads(number);
+        return keys.version(key, number);
     }
 
     VersionInUse inUse(String name, Key.Version version, Operation operation, Purpose purpose) {

@@ -227,8 +227,16 @@ public final class KeyService {
      * @throws Refusal NAME_TAKEN if another key has the name or the ID
      */
     public Key importKey(String name, SuppliedKey material, KeyProperties properties) {
+        return importKey(name, material, properties, 1);
+    }
+
+    Key importKey(String name, SuppliedKey material, KeyProperties properties, int version) {
         List<Template> parts = material.parts(token, it -> properties.attributes(name, it, material.type()));
-        List<ObjectHandle> created = new NewObjects(token).createKey(name, parts);
+        List<ObjectHandle> created = token.create(
+                name,
+                version,
+                session -> new HsmRequest.CreateObjects(session, new NewObjects(token).copies(parts)),
+                token::explained);
         return find(new KeySelector.WithHandle(created.getFirst()));
     }
 
@@ -248,13 +256,7 @@ public final class KeyService {
         if (!seen.main().attributes().keyType().equals(Optional.of(material.type()))) {
             throw TokenAccess.refusal(KeyRefusal.OTHER_KIND);
         }
-        Successor like = Successor.of(
-                        object(seen.handle()).attributes(),
-                        seen.first(ObjectClass.PUBLIC_KEY)
-                                .map(it -> object(it.handle()).attributes()),
-                        NewObjects.randomId())
-                .orElseThrow(() -> TokenAccess.refusal(KeyRefusal.NOT_ROTATABLE))
-                .validFrom(time.today(), seen.totals().created().map(it -> LocalDate.ofEpochDay(it.day())));
+        Successor like = successor(seen);
         List<Template> parts =
                 material.parts(token, it -> it == ObjectClass.PUBLIC_KEY ? like.publicKey() : like.key());
         return after(token.inSession(session -> new KeyRequest.AddVersion(
@@ -264,6 +266,16 @@ public final class KeyService {
                 overlap.toMillis(),
                 staging,
                 new NewObjects(token).copies(parts))));
+    }
+
+    Successor successor(Key.Version seen) {
+        return Successor.of(
+                        object(seen.handle()).attributes(),
+                        seen.first(ObjectClass.PUBLIC_KEY)
+                                .map(it -> object(it.handle()).attributes()),
+                        NewObjects.randomId())
+                .orElseThrow(() -> TokenAccess.refusal(KeyRefusal.NOT_ROTATABLE))
+                .validFrom(time.today(), seen.totals().created().map(it -> LocalDate.ofEpochDay(it.day())));
     }
 
     /**
@@ -350,6 +362,10 @@ public final class KeyService {
         return (number == KeyOperations.CURRENT ? Optional.of(key.current()) : key.version(number))
                 .orElseThrow(() -> new Refusal(
                         ProblemKind.NOT_FOUND, KeyWords.capitalized(inWords(key)) + " has no version " + number + "."));
+    }
+
+    public KeyConfiguration configuration() {
+        return new KeyConfiguration(this);
     }
 
     public KeyStateChanges states() {

@@ -2,6 +2,7 @@ package io.craton.hsm.keys;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -11,6 +12,9 @@ import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.crypto.encoding.KeyTemplates;
+import io.craton.hsm.crypto.encoding.RsaEncoding;
+import java.math.BigInteger;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +62,47 @@ public final class SuppliedKey implements AutoCloseable {
     }
 
     /**
+     * Takes a secret key, the scalar of an EC key or the seed of an EdDSA key, and wipes the array.
+     *
+     * @throws Refusal if the value is far too long
+     */
+    public static SuppliedKey ofValue(KeySpec spec, byte[] value, SecretStore secrets) {
+        Attributes kind = spec.type().isSecret()
+                ? Attributes.builder().put(ObjectClass.SECRET_KEY).build()
+                : spec.parameters().toBuilder().put(ObjectClass.PRIVATE_KEY).build();
+        try {
+            return new SuppliedKey(
+                    KeyTemplates.withMaterial(
+                            kind.toBuilder().put(spec.type()).build(), Map.of(AttributeType.VALUE, value), secrets),
+                    List.of());
+        } catch (Der.MalformedException e) {
+            throw Refusal.malformed("The key cannot be imported: " + e.getMessage() + ".");
+        }
+    }
+
+    /** @throws Refusal if the numbers are no RSA key */
+    public static SuppliedKey ofRsa(BigInteger e, BigInteger d, BigInteger p, BigInteger q, SecretStore secrets) {
+        if (Stream.of(e, d, p, q).anyMatch(it -> it.compareTo(BigInteger.TWO) < 0)
+                || !p.gcd(q).equals(BigInteger.ONE)) {
+            throw Refusal.malformed("The key cannot be imported: its numbers are not those of an RSA key.");
+        }
+        byte[] encoded = RsaEncoding.pkcs8(
+                p.multiply(q),
+                e,
+                d,
+                p,
+                q,
+                d.mod(p.subtract(BigInteger.ONE)),
+                d.mod(q.subtract(BigInteger.ONE)),
+                q.modInverse(p));
+        try {
+            return ofPkcs8(encoded, secrets);
+        } finally {
+            Arrays.fill(encoded, (byte) 0);
+        }
+    }
+
+    /**
      * The same key with the key of 32 bytes for its HMACs, which otherwise follows from its value. The result takes
      * ownership of that, and replaces this object.
      */
@@ -71,24 +116,32 @@ public final class SuppliedKey implements AutoCloseable {
         return key.attributes().keyType().orElseThrow();
     }
 
+    /** The attributes that the private or secret key would have in the token. */
+    Attributes check(TokenAccess token, Function<ObjectClass, Attributes> chosen) {
+        return new NewObjects(token).check(Template.of(with(key.attributes(), chosen), key.keyMaterial()));
+    }
+
     /** The templates of the key, its public key and its certificates. They share the value with this object. */
     List<Template> parts(TokenAccess token, Function<ObjectClass, Attributes> chosen) {
         Template main = Template.of(with(key.attributes(), chosen), key.keyMaterial());
         if (type().isSecret()) {
             return List.of(main);
         }
-        Octets info = new NewObjects(token)
-                .check(main)
-                .bytes(AttributeType.PUBLIC_KEY_INFO)
-                .orElseThrow();
+        Octets info = check(token, chosen).bytes(AttributeType.PUBLIC_KEY_INFO).orElseThrow();
         Template publicKey = Template.of(with(NewObjects.publicKey(info), chosen));
         return Stream.concat(Stream.of(main, publicKey), certificates.stream()).toList();
     }
 
     private static Attributes with(Attributes value, Function<ObjectClass, Attributes> chosen) {
-        Attributes.Builder all = chosen.apply(value.objectClass().orElseThrow()).toBuilder();
-        OF_GENERATION.forEach(all::remove);
-        return all.putAll(value).build();
+        return withoutSize(chosen.apply(value.objectClass().orElseThrow())).toBuilder()
+                .putAll(value)
+                .build();
+    }
+
+    static Attributes withoutSize(Attributes template) {
+        Attributes.Builder rest = template.toBuilder();
+        OF_GENERATION.forEach(rest::remove);
+        return rest.build();
     }
 
     @Override

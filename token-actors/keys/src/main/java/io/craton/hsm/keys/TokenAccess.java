@@ -1,6 +1,8 @@
 package io.craton.hsm.keys;
 
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
@@ -71,6 +73,15 @@ public final class TokenAccess {
                         .orElseGet(() -> explained(fault, call))));
     }
 
+    /** Whether the caller's grants have the right. The token checks every request itself. */
+    public boolean permits(Right right, Attributes object) {
+        return policy().permits(right, scope().slot(), object);
+    }
+
+    AccessPolicy policy() {
+        return caller.call(call -> call.principal().policy());
+    }
+
     /** A key by its name, from the caller's cache if it has one. */
     Key key(String name, Supplier<Key> lookUp) {
         return caller.key(name, lookUp);
@@ -89,15 +100,20 @@ public final class TokenAccess {
 
     /** Sends a request that creates a key. The token refuses it if another key has the name or the ID. */
     public <R> R create(String name, Function<SessionHandle, HsmRequest<R>> request) {
-        return create(name, request, this::explained);
+        return create(name, 1, request, this::explained);
     }
 
+    /** @param version the number of the key's first version */
     <R> R create(
-            String name, Function<SessionHandle, HsmRequest<R>> request, BiFunction<Fault, Call, Refusal> explanation) {
+            String name,
+            int version,
+            Function<SessionHandle, HsmRequest<R>> request,
+            BiFunction<Fault, Call, Refusal> explanation) {
         SessionHandle session = session();
         try {
             return caller.call(call -> {
                 call.rules().requireFreeName();
+                call.rules().beginWithVersion(version);
                 return valueOf(hsm.ask(call, request.apply(session)), call, explanation);
             });
         } catch (Refusal refusal) {

@@ -85,7 +85,7 @@ final class VersionInUse {
             MechanismParameters parameters,
             BiFunction<SessionHandle, OperationSpec, HsmRequest<R>> request) {
         OperationSpec use = new OperationSpec(scheme.mechanism(), parameters, part());
-        return token.create(newName, session -> request.apply(session, use), this::explained);
+        return token.create(newName, 1, session -> request.apply(session, use), this::explained);
     }
 
     private ObjectHandle part() {

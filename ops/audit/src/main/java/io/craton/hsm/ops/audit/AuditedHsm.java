@@ -92,6 +92,7 @@ public final class AuditedHsm extends ForwardingHsm {
                 query(call, r, () -> inSession("GetAttributeValue", r.session(), object(r.object())));
 
             case KeyRequest.Changing r -> change(call, r, KeyActs.of(r), done -> KeyActs.result(r, done), _ -> false);
+            case KeyRequest.Unwrap r -> unwrap(call, r);
             case KeyRequest.StatefulSigning r
             when r.change().isPresent() ->
                 change(
@@ -233,6 +234,19 @@ public final class AuditedHsm extends ForwardingHsm {
         return change(call, request, act, created -> List.of(object(created)), _ -> false);
     }
 
+    private Outcome<List<ObjectHandle>> unwrap(Call call, KeyRequest.Unwrap request) {
+        Act act = keyUse(
+                        "UnwrapKey",
+                        Operation.UNWRAP,
+                        request.session(),
+                        request.use(),
+                        set(Template.of(request.key())))
+                .with(request.predecessor().stream()
+                        .map(it -> detail("predecessor", it.key()))
+                        .toList());
+        return change(call, request, act, created -> List.of(handles("objects", created)), _ -> false);
+    }
+
     private Outcome<ObjectHandle> derive(Call call, HsmRequest.DeriveKey request) {
         OperationSpec use = request.use();
         Act act = keyUse("DeriveKey", Operation.DERIVE, request.session(), use, set(request.template()))
@@ -265,6 +279,7 @@ public final class AuditedHsm extends ForwardingHsm {
             case HsmRequest.GenerateKey r -> r.template().attributes();
             case HsmRequest.GenerateKeyPair r -> r.privateTemplate().attributes();
             case HsmRequest.UnwrapKey r -> r.template().attributes();
+            case KeyRequest.Unwrap r -> r.key();
             case HsmRequest.DeriveKey r -> r.template().attributes();
             case HsmRequest<?> _ -> Attributes.NONE;
         };

@@ -69,6 +69,7 @@ record Requirement(Kind kind, @Nullable SlotId slot, Fault missing) {
             // Refusing to destroy a session object would only make the application leak it.
             case HsmRequest.DestroyObject r ->
                 in(r.session(), r.object().isSessionObject() ? Kind.UNLIMITED : Kind.OPERATION);
+            case KeyRequest.Unwrap r -> in(r.session(), Kind.OPERATION);
             case KeyRequest<?> r -> {
                 Kind kind = r instanceof KeyRequest.Changing ? Kind.OPERATION : Kind.UNLIMITED;
                 yield r.scope()

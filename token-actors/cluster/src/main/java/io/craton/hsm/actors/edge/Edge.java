@@ -210,7 +210,8 @@ public final class Edge implements AutoCloseable {
                         sessions,
                         factory,
                         placement,
-                        new SuccessorFactory(factory, placement, custodian, dispatcher, transit)),
+                        new SuccessorFactory(factory, placement, custodian, dispatcher, transit),
+                        transport),
                 memory.requests(),
                 slots,
                 isOperational);

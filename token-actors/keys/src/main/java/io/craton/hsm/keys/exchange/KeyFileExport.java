@@ -4,16 +4,11 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.core.hsm.AttributeAnswer;
-import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.AttributeType;
-import io.craton.hsm.core.object.AttributeValue;
-import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
-import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.certificate.KeyCertificates;
@@ -21,10 +16,7 @@ import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.file.KeyFileException;
 import io.craton.hsm.keys.file.KeyFileFormat;
 import io.craton.hsm.keys.file.KeyFileWriter;
-import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -34,10 +26,6 @@ import java.util.Optional;
 public final class KeyFileExport {
     /** The password of a stolen file can be guessed without a limit. */
     public static final int MIN_PASSWORD_CHARS = 12;
-
-    private static final List<AttributeType> MATERIAL = Arrays.stream(AttributeType.values())
-            .filter(type -> type.isKeyMaterial() && type != AttributeType.VENDOR_HMAC_KEY)
-            .toList();
 
     private final KeyService keys;
     private final TokenObject main;
@@ -62,7 +50,7 @@ public final class KeyFileExport {
         Optional<String> mismatch = KeyFileWriter.mismatch(
                 format, main.attributes().objectClass().filter(_ -> hasKey), certificates.size());
         if (mismatch.isPresent()) {
-            throw refused(mismatch.get());
+            throw ReadableKey.refused(mismatch.get());
         }
         this.chain = format == KeyFileFormat.PKCS8 ? List.of() : certificates;
     }
@@ -116,7 +104,7 @@ public final class KeyFileExport {
             return write(Optional.empty(), password);
         }
         byte[] file;
-        try (Template key = readKey()) {
+        try (Template key = ReadableKey.template(keys, main, ReadableKey.VALUE)) {
             file = write(Optional.of(key), password);
         }
         // The key may have been suspended or limited while it was read and encrypted.
@@ -124,70 +112,15 @@ public final class KeyFileExport {
         return file;
     }
 
-    private Template readKey() {
-        List<AttributeAnswer> answers =
-                keys.token().inSession(session -> new HsmRequest.GetAttributes(session, main.handle(), MATERIAL));
-        Map<AttributeType, Secret> material = new EnumMap<>(AttributeType.class);
-        for (int i = 0; i < answers.size(); i++) {
-            if (answers.get(i) instanceof AttributeAnswer.Material(Secret value)) {
-                material.put(MATERIAL.get(i), value);
-            }
-        }
-        if (material.isEmpty()) {
-            throw refused("the token does not reveal its value. In approved mode, this applies to keys that were"
-                    + " created in standard mode");
-        }
-        return Template.of(main.attributes(), material);
-    }
-
     private byte[] write(Optional<Template> key, char[] password) {
         try {
             return new KeyFileWriter(main.label().isEmpty() ? "key" : main.label(), key, chain).write(format, password);
         } catch (KeyFileException e) {
-            throw refused(String.valueOf(e.getMessage()));
+            throw ReadableKey.refused(String.valueOf(e.getMessage()));
         }
     }
 
-    /** A copy in a file has no state, so only an active key may leave. */
     private void checkKey(TokenObject key) {
-        Optional<String> obstacle = obstacle(key.attributes());
-        if (obstacle.isPresent()) {
-            throw refused(obstacle.get());
-        }
-        AttributeAnswer answer = keys.token()
-                .inSession(session ->
-                        new HsmRequest.GetAttributes(session, key.handle(), List.of(AttributeType.VENDOR_KEY_STATE)))
-                .getFirst();
-        Optional<KeyState> state = answer instanceof AttributeAnswer.Value(AttributeValue.Number(long id))
-                ? KeyState.withId(id)
-                : Optional.empty();
-        if (!state.equals(Optional.of(KeyState.ACTIVE))) {
-            throw refused(
-                    "its state is " + state.map(KeyState::word).orElse("unknown") + ", which a copy would not enforce");
-        }
-    }
-
-    /** The reason in the attributes of the key, as a clause. */
-    private static Optional<String> obstacle(Attributes key) {
-        if (!key.flag(AttributeType.EXTRACTABLE)) {
-            return Optional.of("it is not extractable (CKA_EXTRACTABLE), so it never leaves the token");
-        }
-        if (key.flag(AttributeType.SENSITIVE)) {
-            return Optional.of("it is sensitive (CKA_SENSITIVE), so it leaves the token only wrapped by another key");
-        }
-        if (key.has(AttributeType.VENDOR_USAGE_LIMITS)) {
-            return Optional.of("it has usage limits, which a copy would not enforce");
-        }
-        if (key.flag(AttributeType.ALWAYS_AUTHENTICATE)) {
-            return Optional.of("it needs the PIN for each use, and a copy would not");
-        }
-        if (key.flag(AttributeType.WRAP_WITH_TRUSTED)) {
-            return Optional.of("it may leave the token only wrapped by a trusted key (CKA_WRAP_WITH_TRUSTED)");
-        }
-        return Optional.empty();
-    }
-
-    private static Refusal refused(String reason) {
-        return Refusal.conflict("The key cannot be exported: " + reason + ".");
+        ReadableKey.check(keys, key, KeyState.ACTIVE);
     }
 }

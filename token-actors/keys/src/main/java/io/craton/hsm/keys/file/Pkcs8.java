@@ -1,5 +1,6 @@
 package io.craton.hsm.keys.file;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.ParameterSet;
 import io.craton.hsm.core.object.AttributeType;
@@ -16,11 +17,11 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Encodes the attributes of a key as a PrivateKeyInfo (RFC 5958). Secret keys are encoded as Java does. */
-final class Pkcs8 {
+public final class Pkcs8 {
     private Pkcs8() {}
 
     /** The caller wipes the result. */
-    static byte[] encode(Template key) {
+    public static byte[] encode(Template key) {
         Attributes attributes = key.attributes();
         KeyType type = attributes.keyType().orElseThrow();
         if (type.isSecret()) {
@@ -40,6 +41,34 @@ final class Pkcs8 {
         AttributeType source =
                 key.keyMaterial().containsKey(AttributeType.SEED) ? AttributeType.SEED : AttributeType.VALUE;
         return material(key, source).withBytes(value -> OctetKeyEncoding.pkcs8(set, value));
+    }
+
+    /**
+     * The RSAPrivateKey (RFC 8017) or ECPrivateKey (RFC 5915) in the result of {@link #encode}. The caller wipes both.
+     */
+    public static byte[] traditional(Template key, byte[] info) {
+        try {
+            Der.Reader fields = new Der.Reader(info).enter(Der.SEQUENCE);
+            fields.unsigned();
+            fields.enter(Der.SEQUENCE);
+            Der.Reader content = fields.enter(Der.OCTET_STRING);
+            Octets curve = key.attributes().bytes(AttributeType.EC_PARAMS).orElse(null);
+            if (curve == null) {
+                return content.rest();
+            }
+            // Outside PKCS#8, the key must name its curve itself.
+            Der.Reader ec = content.enter(Der.SEQUENCE);
+            byte[] version = Der.unsigned(ec.unsigned());
+            byte[] scalar = Der.secretElement(
+                    Der.OCTET_STRING, ec.enter(Der.OCTET_STRING).rest());
+            if (ec.nextIs(Der.CONTEXT_0)) {
+                ec.enter(Der.CONTEXT_0);
+            }
+            return Der.secretElement(
+                    Der.SEQUENCE, version, scalar, Der.element(Der.CONTEXT_0, curve.toByteArray()), ec.rest());
+        } catch (Der.MalformedException e) {
+            throw new IllegalArgumentException("not the encoding of an RSA or EC key", e);
+        }
     }
 
     private static byte[] rsa(Template key) {

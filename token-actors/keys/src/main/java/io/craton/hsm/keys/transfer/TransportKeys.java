@@ -97,14 +97,18 @@ public record TransportKeys(KeyService keys) {
 
     /** Generates a transport key unless the token has one with this label, so that a request can be repeated. */
     public TokenObject prepare(String label) {
-        return own().stream().filter(it -> it.label().equals(label)).findFirst().orElseGet(() -> generate(label));
+        return prepare(label, BITS);
     }
 
-    private TokenObject generate(String label) {
+    public TokenObject prepare(String label, int bits) {
+        return own().stream().filter(it -> it.label().equals(label)).findFirst().orElseGet(() -> generate(label, bits));
+    }
+
+    private TokenObject generate(String label, int bits) {
         Attributes identity = NewObjects.identity(label, NewObjects.randomId());
         Attributes publicKey = identity.toBuilder()
                 .putAll(PUBLIC_KEY)
-                .put(AttributeType.MODULUS_BITS, BITS)
+                .put(AttributeType.MODULUS_BITS, bits)
                 .build();
         Attributes privateKey = identity.toBuilder().putAll(PRIVATE_KEY).build();
         return keys.object(keys.token()

@@ -1,10 +1,12 @@
 package io.craton.hsm.actors.edge.object;
 
+import io.craton.hsm.actors.edge.object.ObjectPlacement.Draft;
 import io.craton.hsm.actors.edge.session.SessionRegistry;
 import io.craton.hsm.actors.edge.session.SessionService;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.token.TokenClient;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.fault.Fault;
@@ -54,6 +56,7 @@ public final class KeyRequestHandler {
     private final ObjectFactory factory;
     private final ObjectPlacement placement;
     private final SuccessorFactory successors;
+    private final UnwrappedKeys unwrapped;
 
     public KeyRequestHandler(
             TokenClient tokens,
@@ -61,13 +64,15 @@ public final class KeyRequestHandler {
             SessionService sessions,
             ObjectFactory factory,
             ObjectPlacement placement,
-            SuccessorFactory successors) {
+            SuccessorFactory successors,
+            KeyTransport transport) {
         this.tokens = tokens;
         this.registry = registry;
         this.sessions = sessions;
         this.factory = factory;
         this.placement = placement;
         this.successors = successors;
+        this.unwrapped = new UnwrappedKeys(transport, factory);
     }
 
     /** The result has the type that the request names. */
@@ -133,6 +138,7 @@ public final class KeyRequestHandler {
                 rotate(call, it, Optional.of(new VersionTerms(it.ifVersion(), it.overlapMillis(), it.staging())));
             case KeyRequest.RotateIfDue it -> rotate(call, it, Optional.empty());
             case KeyRequest.AddVersion it -> addVersion(call, it);
+            case KeyRequest.Unwrap it -> unwrapped.withDrafts(call, it, drafts -> store(call, it, drafts));
             case KeyRequest.ReplaceCertificates it -> replaceCertificates(call, it);
         };
     }
@@ -236,18 +242,31 @@ public final class KeyRequestHandler {
                         call,
                         request.session(),
                         templates,
-                        drafts -> change(
-                                call,
-                                request,
-                                new KeyCommand.AddVersion(
-                                        requester(call, request.scope()),
-                                        request.key(),
-                                        Optional.of(terms),
-                                        Optional.empty(),
-                                        placement.sealed(
-                                                request.scope().slot(),
-                                                placement.ids().completed(drafts))),
-                                Denial.LIFECYCLE_NOT_GRANTED)));
+                        drafts -> addVersion(call, request, new KeyRequest.Predecessor(request.key(), terms), drafts)));
+    }
+
+    private Outcome<KeyChangeResult> addVersion(
+            Call call, KeyRequest<?> request, KeyRequest.Predecessor after, List<Draft> drafts) {
+        KeyCommand command = new KeyCommand.AddVersion(
+                requester(call, request.scope()),
+                after.key(),
+                Optional.of(after.terms()),
+                Optional.empty(),
+                placement.sealed(request.scope().slot(), placement.ids().completed(drafts)));
+        return change(call, request, command, Denial.LIFECYCLE_NOT_GRANTED);
+    }
+
+    /** Two versions with one public key would share their changes of state, so a repeated import adds none. */
+    private Outcome<List<ObjectHandle>> store(Call call, KeyRequest.Unwrap request, List<Draft> drafts) {
+        KeyRequest.Predecessor after = request.predecessor().orElse(null);
+        if (after == null) {
+            return placement.place(call, request.session(), drafts);
+        }
+        Optional<Octets> publicKey = drafts.getFirst().attributes().bytes(AttributeType.PUBLIC_KEY_INFO);
+        return find(call, request.scope(), new KeySelector.WithHandle(after.key()))
+                .flatMap(key -> publicKey.equals(Optional.of(key.main().bytes(AttributeType.PUBLIC_KEY_INFO)))
+                        ? Outcome.done(List.of())
+                        : addVersion(call, request, after, drafts).map(KeyChangeResult::objects));
     }
 
     private static Template labelled(Template template, Key.Version current) {
@@ -307,7 +326,7 @@ public final class KeyRequestHandler {
     }
 
     /** @param denial the reason to record if the grants do not allow it */
-    private Outcome<KeyChangeResult> change(Call call, KeyRequest.Changing request, KeyCommand command, Denial denial) {
+    private Outcome<KeyChangeResult> change(Call call, KeyRequest<?> request, KeyCommand command, Denial denial) {
         if (call.remainingNanos() == 0) {
             // The caller sees a failure, so it must not find the change later.
             return Outcome.refused(Fault.DEVICE_ERROR);

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -92,6 +93,23 @@ public final class KeyTransport {
 
     public Outcome<ObjectHandle> unwrap(
             Call call, SessionHandle session, OperationSpec use, byte[] wrapped, Template template) {
+        return unwrap(
+                call,
+                session,
+                use,
+                wrapped,
+                template,
+                (attributes, value) -> factory.receive(call, session, template, attributes, value));
+    }
+
+    /** @param store takes ownership of the value */
+    <T> Outcome<T> unwrap(
+            Call call,
+            SessionHandle session,
+            OperationSpec use,
+            byte[] wrapped,
+            Template template,
+            BiFunction<Attributes, KeyMaterial, Outcome<T>> store) {
         return renamed(access.open(call, session, use.key()), KeyTransport::ofUnwrappingKey)
                 .map(unwrappingKey -> unwrappingKey.object().attributes())
                 .flatMap(unwrappingKey -> ObjectRules.unwrapped(unwrappingKey, template)
@@ -112,7 +130,7 @@ public final class KeyTransport {
                                                         .flatMap(_ -> usable.unwrap(
                                                                 use.mechanism(), use.parameters(), wrapped))),
                                         KeyTransport::ofUnwrappingKey)
-                                .flatMap(value -> factory.receive(call, session, template, attributes, value))));
+                                .flatMap(value -> store.apply(attributes, value))));
     }
 
     /** Returns {@code received} if the grants allow the key of {@code use} to unwrap or decapsulate such a key. */

@@ -173,6 +173,17 @@ public final class ObjectFactory {
         }
     }
 
+    /** Validates an unwrapped key without storing it. Closes {@code value}. The caller closes the result. */
+    Outcome<Draft> accepted(Call call, SessionHandle session, Attributes attributes, KeyMaterial value) {
+        try (value) {
+            return checked(call, session, attributes)
+                    .flatMap(_ -> dispatcher.onCallerThread(
+                            call, paceOfImport(attributes), () -> custodian.accept(attributes, value)))
+                    .flatMap(key -> draft(attributes, key))
+                    .flatMap(this::withCheckValue);
+        }
+    }
+
     /** Stores several derived secret keys atomically. Closes {@code values}. */
     Outcome<List<ObjectHandle>> receive(
             Call call,

@@ -70,7 +70,7 @@ public final class ObjectPlacement {
 
     /** Seals and stores the drafts, which must all be token objects or all session objects. */
     Outcome<List<ObjectHandle>> place(Call call, SessionHandle session, List<Draft> given) {
-        List<Draft> drafts = call.rules().needsFreeName() ? ids.completed(given) : given;
+        List<Draft> drafts = numbered(call.rules().needsFreeName() ? ids.completed(given) : given, call);
         if (call.remainingNanos() == 0) {
             // The caller sees a failure, so it must not find the objects later.
             return Outcome.refused(Fault.DEVICE_ERROR);
@@ -87,6 +87,23 @@ public final class ObjectPlacement {
                 ? sessions.ask(call, session.slot(), creation(call, session, objects))
                 : registry.execute(call, session, new SessionCommand.CreateObjects(sessions.request(call), objects));
         return result.flatMap(made -> handles(made, drafts.size())).map(handles -> named(call, handles, drafts));
+    }
+
+    /** The results share their material with the given drafts. */
+    private static List<Draft> numbered(List<Draft> drafts, Call call) {
+        int number = call.rules().firstVersion();
+        if (number == 1) {
+            return drafts;
+        }
+        return drafts.stream()
+                .map(draft -> draft.attributes().keyType().isEmpty()
+                        ? draft
+                        : new Draft(
+                                draft.attributes().toBuilder()
+                                        .put(AttributeType.VENDOR_KEY_VERSION, number)
+                                        .build(),
+                                draft.material()))
+                .toList();
     }
 
     private static List<ObjectHandle> named(Call call, List<ObjectHandle> handles, List<Draft> drafts) {

@@ -17,6 +17,7 @@ import io.craton.hsm.ops.kms.vault.sys.MountTable;
 import io.craton.hsm.ops.kms.vault.sys.ServerStatus;
 import io.craton.hsm.ops.kms.vault.sys.SignIn;
 import io.craton.hsm.ops.kms.vault.transit.TransitCryptography;
+import io.craton.hsm.ops.kms.vault.transit.TransitKeys;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,6 +46,7 @@ public final class VaultAdapter implements KmsAdapter {
     private static Routes transit() {
         Routes routes = new Routes("transit");
         TransitCryptography.addTo(routes);
+        TransitKeys.addTo(routes);
         return routes;
     }
 

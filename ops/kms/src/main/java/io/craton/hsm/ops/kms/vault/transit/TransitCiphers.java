@@ -10,14 +10,15 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.KeyProperties;
-import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.keys.FaultText;
+import io.craton.hsm.keys.KeyConfiguration;
 import io.craton.hsm.keys.KeyOperations;
 import io.craton.hsm.ops.kms.vault.Parameters;
 import io.craton.hsm.ops.kms.vault.Reply;
 import io.craton.hsm.ops.kms.vault.VaultCall;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 
@@ -62,18 +63,20 @@ final class TransitCiphers {
     }
 
     private static void upsert(VaultCall call, Parameters item, Refusal missing) {
-        KeySpec spec = KeySpec.named(
-                switch (word(call.parameters(), "type", "aes256-gcm96")) {
-                    case "aes128-gcm96" -> "aes-128";
-                    case "aes256-gcm96" -> "aes-256";
-                    case "chacha20-poly1305" -> "chacha20";
-                    default ->
-                        throw Refusal.malformed(
-                                "The type of a new key must be aes128-gcm96, aes256-gcm96 or chacha20-poly1305.");
-                });
-        KeyProperties properties = KeyProperties.DEFAULT.withDerivation(derivation(call, item));
+        TransitKeyType type = TransitKeyType.named(call.parameters());
+        if (!type.isCipher()) {
+            throw Refusal.malformed("The type of a new key must be aes128-gcm96, aes256-gcm96 or chacha20-poly1305.");
+        }
+        KeyProperties properties = type.properties().withDerivation(derivation(call, item));
+        KeyConfiguration configuration = call.keys().configuration();
+        if (!configuration.allowsUpsert()) {
+            throw Refusal.of(
+                    Fault.OBJECT_HANDLE_INVALID,
+                    missing.getMessage()
+                            + " Check the name, or create the key with keys/NAME and the right \"create\".");
+        }
         try {
-            call.keys().generate(call.name(), spec, properties);
+            configuration.generate(TransitKeys.newName(call.name()), type.spec(), properties, Duration.ZERO);
         } catch (Refusal refusal) {
             if (refusal.kind() == ProblemKind.NOT_ALLOWED) {
                 throw Refusal.of(

@@ -1,0 +1,69 @@
+package io.craton.hsm.actors.edge.object;
+
+import io.craton.hsm.actors.edge.object.ObjectPlacement.Draft;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.x509.Der;
+import io.craton.hsm.crypto.encoding.KeyTemplates;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Makes the parts of a key from its wrapped private or secret key, so that they can be stored together. Thread-safe. */
+final class UnwrappedKeys {
+    private final KeyTransport transport;
+    private final ObjectFactory factory;
+
+    UnwrappedKeys(KeyTransport transport, ObjectFactory factory) {
+        this.transport = transport;
+        this.factory = factory;
+    }
+
+    /** Passes the parts to {@code store}, the main part first, and closes them afterwards. */
+    <T> Outcome<T> withDrafts(Call call, KeyRequest.Unwrap request, Function<List<Draft>, Outcome<T>> store) {
+        if (!request.key().flag(AttributeType.TOKEN)) {
+            return Outcome.refused(Fault.ARGUMENTS_BAD);
+        }
+        return transport
+                .unwrap(
+                        call,
+                        request.session(),
+                        request.use(),
+                        request.wrapped().toByteArray(),
+                        Template.of(request.key()),
+                        (attributes, value) -> factory.accepted(call, request.session(), attributes, value))
+                .flatMap(main -> {
+                    try (main) {
+                        return request.kind().isEmpty()
+                                        || KeySpec.describe(main.attributes()).equals(request.kind())
+                                ? withPublicKey(call, request, main, store)
+                                : Outcome.refused(Fault.KEY_SIZE_RANGE);
+                    }
+                });
+    }
+
+    private <T> Outcome<T> withPublicKey(
+            Call call, KeyRequest.Unwrap request, Draft main, Function<List<Draft>, Outcome<T>> store) {
+        Optional<Octets> info = main.attributes().bytes(AttributeType.PUBLIC_KEY_INFO);
+        if (info.isEmpty()) {
+            return store.apply(List.of(main));
+        }
+        Attributes value;
+        try {
+            value = KeyTemplates.publicKey(info.get().toByteArray());
+        } catch (Der.MalformedException e) {
+            throw new IllegalStateException("the module has computed a malformed public key", e);
+        }
+        Template publicKey =
+                Template.of(request.publicKey().toBuilder().putAll(value).build());
+        return factory.withDrafts(
+                call, request.session(), List.of(publicKey), half -> store.apply(List.of(main, half.getFirst())));
+    }
+}

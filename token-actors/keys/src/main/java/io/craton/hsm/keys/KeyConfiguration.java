@@ -1,0 +1,267 @@
+package io.craton.hsm.keys;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeyProperty;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.Rotation;
+import io.craton.hsm.core.key.RotationSchedule;
+import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.VersionLabels;
+import io.craton.hsm.core.usage.UserAndTime;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The life of a key that applications manage through its {@link KeySettings}: previous versions stay active until a
+ * minimum version passes them. The token then suspends them, which PKCS#11 applications obey too, and which can be undone.
+ *
+ * <p>A method can make several changes. If its outcome is unknown, calling it again completes them. Methods block, and
+ * throw a {@link Refusal}. Not thread-safe.
+ */
+public record KeyConfiguration(KeyService keys) {
+    /** The data object whose presence forbids {@linkplain #allowsUpsert upserts}. */
+    public static final String NO_UPSERT_NAME = "kms-disable-upsert";
+
+    private static final Attributes NO_UPSERT = Attributes.builder()
+            .put(ObjectClass.DATA)
+            .put(AttributeType.TOKEN, true)
+            .put(AttributeType.PRIVATE, true)
+            .put(AttributeType.LABEL, KeyWords.utf8(NO_UPSERT_NAME))
+            .build();
+
+    /** The shortest interval of a schedule, as for operators. */
+    private static final Duration MIN_PERIOD = Duration.ofHours(1);
+
+    private static final Duration MAX_PERIOD = Duration.ofMillis(RotationSchedule.MAX_MILLIS);
+
+    /** Tells these suspensions from those of operators, which a lower minimum must not end. */
+    private static final String BELOW_MINIMUM = "Below the minimum version of the key";
+
+    /** The interval of the key's schedule; zero if it has none. */
+    public static Duration periodOf(Key key) {
+        return Duration.ofMillis(
+                key.schedule().map(RotationSchedule::everyMillis).orElse(0L));
+    }
+
+    /** How long a replaced version stays active: as long as possible, unless an operator has scheduled less. */
+    static Duration overlapOf(Key key) {
+        return key.schedule().map(it -> Duration.ofMillis(it.overlapMillis())).orElse(MAX_PERIOD);
+    }
+
+    /** Whether the version is suspended because it is below a minimum version. */
+    public static boolean isRetired(Key.Version version) {
+        return version.state() == KeyState.SUSPENDED
+                && version.status()
+                        .record()
+                        .last()
+                        .filter(it -> it.reason().equals(BELOW_MINIMUM))
+                        .isPresent();
+    }
+
+    /** @throws Refusal unless a key with this name can be rotated, and is not taken for a version of another */
+    public static void checkName(String name) {
+        Octets label = KeyWords.utf8(name);
+        if (label.isEmpty()
+                || label.length() > Rotation.MAX_LABEL_BYTES
+                || !VersionLabels.stemOf(label).equals(label)) {
+            throw Refusal.malformed("The name must have 1 to " + Rotation.MAX_LABEL_BYTES
+                    + " bytes, and must not end like the label of a version (.v1). Choose another name.");
+        }
+    }
+
+    /** The whole key with this name. Secrets, certificates and the labels of single versions do not count. */
+    public Optional<Key> lookUp(String name) {
+        return keys.lookUp(KeySelector.name(name))
+                .filter(key -> key.main().isKey() && key.name().equals(name));
+    }
+
+    /**
+     * Generates a key unless the caller has one with this name, which is then returned whatever its type.
+     *
+     * @param period of its schedule; zero for none
+     */
+    public Key generate(String name, KeySpec spec, KeyProperties properties, Duration period) {
+        try {
+            return create(name, spec, KeySettings.DEFAULT, period, () -> keys.generate(name, spec, properties));
+        } catch (Refusal refusal) {
+            Key key = (refusal.kind() == ProblemKind.NAME_TAKEN ? lookUp(name) : Optional.<Key>empty())
+                    .orElseThrow(() -> refusal);
+            // An earlier attempt may have ended before it set the schedule.
+            return key.schedule().isEmpty()
+                            && key.current().number() == 1
+                            && KeySettings.of(key).isRotationAllowed()
+                    ? schedule(key, period)
+                    : key;
+        }
+    }
+
+    /** Creates a key with a schedule, or nothing if the caller may not schedule it. */
+    Key create(String name, KeySpec spec, KeySettings settings, Duration period, Supplier<Key> creation) {
+        checkName(name);
+        checkPeriod(period, settings);
+        if (!period.isZero()) {
+            requireLifecycle(name, spec, "rotate a key on a schedule");
+        }
+        return schedule(creation.get(), period);
+    }
+
+    /**
+     * Whether a protocol may create a key that an operation names by mistake or for the first time. It may not if the
+     * caller's grants hide the token's setting.
+     */
+    public boolean allowsUpsert() {
+        return keys.token().policy().selects(keys.slot(), NO_UPSERT)
+                && keys.lookUp(KeySelector.name(NO_UPSERT_NAME)).isEmpty();
+    }
+
+    /** Applies to all applications of the token, and needs the rights to create and destroy {@link #NO_UPSERT_NAME}. */
+    public void allowUpsert(boolean isAllowed) {
+        if (!keys.token().permits(Right.CREATE, NO_UPSERT) || !keys.token().permits(Right.DESTROY, NO_UPSERT)) {
+            throw TokenRefusals.notGranted(
+                    Fault.ACTION_PROHIBITED, "change the object " + NO_UPSERT_NAME, "create,destroy");
+        }
+        Optional<Key> marker = keys.lookUp(KeySelector.name(NO_UPSERT_NAME));
+        if (isAllowed) {
+            marker.ifPresent(it -> keys.destroy(it, true));
+        } else if (marker.isEmpty()) {
+            new NewObjects(keys.token()).createKey(NO_UPSERT_NAME, List.of(Template.of(NO_UPSERT)));
+        }
+    }
+
+    /** The token checks the right again. This check only keeps a key from being created in part. */
+    void requireLifecycle(String name, KeySpec spec, String purpose) {
+        ObjectClass main = spec.type().isSecret() ? ObjectClass.SECRET_KEY : ObjectClass.PRIVATE_KEY;
+        Attributes key = spec.template(name, KeyProperties.DEFAULT, main).toBuilder()
+                .put(main)
+                .put(spec.type())
+                .build();
+        if (!keys.token().permits(Right.LIFECYCLE, key)) {
+            throw TokenRefusals.notGranted(Fault.ACTION_PROHIBITED, purpose, Right.LIFECYCLE.text());
+        }
+    }
+
+    static void checkPeriod(Duration period, KeySettings settings) {
+        if (!period.isZero() && (period.compareTo(MIN_PERIOD) < 0 || period.compareTo(MAX_PERIOD) > 0)) {
+            throw Refusal.malformed("The rotation period must be between one hour and ten years, or 0 for none.");
+        }
+        if (!period.isZero()) {
+            requireRotation(settings);
+        }
+    }
+
+    private static void requireRotation(KeySettings settings) {
+        if (!settings.isRotationAllowed()) {
+            throw Refusal.conflict("This imported key does not allow generated versions. Import the next version.");
+        }
+    }
+
+    /**
+     * Changes the settings, which needs the rights to create and destroy the key. Minimum versions and the schedule need
+     * the right lifecycle.
+     *
+     * @param period zero for no schedule
+     */
+    public Key change(Key key, KeySettings settings, Duration period) {
+        settings.check(key.current().number());
+        checkPeriod(period.equals(periodOf(key)) ? Duration.ZERO : period, settings);
+        boolean differs = !settings.equals(KeySettings.of(key));
+        String tags = settings.addedTo(KeyProperty.TAGS.of(key));
+        // The step that the token will refuse comes first, so that the refusal is recorded and changes nothing.
+        boolean tagsFirst = !Stream.of(Right.CREATE, Right.DESTROY)
+                .allMatch(right -> keys.token().permits(right, key.main().attributes()));
+        if (differs && (tagsFirst || !key.main().attributes().flag(AttributeType.MODIFIABLE))) {
+            setTags(key, tags);
+        }
+        retire(schedule(key, period), settings);
+        if (differs) {
+            setTags(key, tags);
+        }
+        return keys.find(new KeySelector.WithHandle(key.current().handle()));
+    }
+
+    private void setTags(Key key, String tags) {
+        if (!key.main().attributes().flag(AttributeType.MODIFIABLE)) {
+            throw Refusal.conflict("The key is not modifiable (CKA_MODIFIABLE), so its settings cannot change.");
+        }
+        keys.properties().set(key, KeyProperty.TAGS, tags);
+    }
+
+    /** Suspends the versions below the minimum, and ends these suspensions of the others. */
+    void retire(Key key, KeySettings settings) {
+        for (Key.Version version : key.versions()) {
+            boolean isBelow = version.number() < settings.oldestActive();
+            if (isBelow && version.state() == KeyState.ACTIVE) {
+                keys.states().set(key.selecting(version), KeyState.SUSPENDED, BELOW_MINIMUM);
+            } else if (!isBelow && isRetired(version)) {
+                keys.states().set(key.selecting(version), KeyState.ACTIVE, "The minimum version was lowered");
+            }
+        }
+    }
+
+    /** The first rotation is due one period after the current version was created. */
+    Key schedule(Key key, Duration period) {
+        if (period.equals(periodOf(key))) {
+            return key;
+        }
+        if (period.isZero()) {
+            return keys.unscheduleRotation(key);
+        }
+        long now = keys.time().millis();
+        long age = now
+                - key.current().totals().created().map(UserAndTime::atMillis).orElse(now);
+        return keys.scheduleRotation(
+                key.selecting(key.current()),
+                period,
+                Duration.ofMillis(Math.clamp(period.toMillis() - age, 0, period.toMillis())),
+                overlapOf(key),
+                key.schedule().filter(RotationSchedule::isStaged).isPresent());
+    }
+
+    /** Generates the next version. It is only staged if it lacks the certificate or the trust of the current one. */
+    public Key rotate(Key key) {
+        requireRotation(KeySettings.of(key));
+        return keys.rotate(key.selecting(key.current()), overlapOf(key), Staging.IF_NEEDED);
+    }
+
+    /** Destroys the versions before {@code oldest}, which must all be below both minimum versions. */
+    public Key trim(Key key, int oldest) {
+        KeySettings settings = KeySettings.of(key);
+        if (settings.minEncryptionVersion() == 0 || oldest > settings.minDecryptionVersion()) {
+            throw Refusal.conflict("Set the minimum encryption and decryption versions to " + oldest
+                    + " or more before you destroy the older versions.");
+        }
+        if (oldest < key.versions().getFirst().number()
+                || oldest > key.current().number()) {
+            throw Refusal.malformed("The oldest version to keep must be between "
+                    + key.versions().getFirst().number() + " and "
+                    + key.current().number() + ".");
+        }
+        key.versions().stream()
+                .filter(version -> version.number() < oldest)
+                .forEach(version -> keys.destroy(key.selecting(version), false));
+        return keys.find(new KeySelector.WithHandle(key.current().handle()));
+    }
+
+    /** Destroys all versions, if the settings allow it. */
+    public void delete(Key key) {
+        if (!KeySettings.of(key).isDeletionAllowed()) {
+            throw Refusal.conflict("Deletion is not allowed for this key. Allow it in the key's configuration first.");
+        }
+        keys.destroy(key, true);
+    }
+}

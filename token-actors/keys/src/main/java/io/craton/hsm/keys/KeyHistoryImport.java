@@ -1,0 +1,113 @@
+package io.craton.hsm.keys;
+
+import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.key.VersionLedger;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The import of a key from another system with all its versions under their numbers, so that data which names a version
+ * stays readable. Each version is one change. If the token already has the first versions, the import adds the rest, so it
+ * can be repeated after a failure, and after the key was rotated at its source.
+ *
+ * @param properties without tags
+ * @param period of the rotation schedule; zero for none
+ */
+public record KeyHistoryImport(
+        String name, KeySpec spec, KeyProperties properties, KeySettings settings, Duration period) {
+    /** A version is the same if it has the same public key or check value, and is protected in the same way. */
+    private static final List<AttributeType> IDENTITY = List.of(
+            AttributeType.KEY_TYPE,
+            AttributeType.PUBLIC_KEY_INFO,
+            AttributeType.CHECK_VALUE,
+            AttributeType.VENDOR_DERIVATION,
+            AttributeType.SENSITIVE,
+            AttributeType.EXTRACTABLE);
+
+    /**
+     * Checks all versions before it changes anything. Blocks.
+     *
+     * @param first the number of the first version
+     * @param versions oldest first, without gaps; the caller closes them
+     * @throws Refusal NAME_TAKEN if the token has another key with the name
+     */
+    public Key run(KeyService keys, int first, List<SuppliedKey> versions) {
+        KeyConfiguration configuration = new KeyConfiguration(keys);
+        check(first, versions.size());
+        if (versions.size() > 1 || !period.isZero()) {
+            configuration.requireLifecycle(name, spec, "add versions or a schedule to a key");
+        }
+        KeyProperties all = settings.addedTo(properties);
+        List<Attributes> facts =
+                versions.stream().map(it -> checked(keys, it, all)).toList();
+        Key key = keys.lookUp(KeySelector.name(name))
+                .map(found -> resumed(keys, found, first, facts))
+                .orElseGet(() -> keys.importKey(name, versions.getFirst(), all, first));
+        for (SuppliedKey next : versions.subList(key.versions().size(), versions.size())) {
+            Key added = keys.addVersion(key, next, KeyConfiguration.overlapOf(key), Staging.NEVER);
+            key = added.selecting(added.version(key.current().number() + 1).orElseThrow());
+            if (key.selectedVersion().stage() != Key.Stage.CURRENT) {
+                throw Refusal.conflict("The key was rotated during the import. Delete it, and import it again.");
+            }
+        }
+        configuration.retire(period.isZero() ? key : configuration.schedule(key, period), settings);
+        return key;
+    }
+
+    private void check(int first, int count) {
+        if (count == 0 || count > VersionLedger.MAX_VERSIONS) {
+            throw Refusal.malformed("A key can have 1 to " + VersionLedger.MAX_VERSIONS
+                    + " versions. Destroy old versions at the source first.");
+        }
+        if (first < 1 || first > 999_000_000) {
+            throw Refusal.malformed("The version numbers of the key are out of range.");
+        }
+        KeyConfiguration.checkName(name);
+        settings.check(first + count - 1);
+        KeyConfiguration.checkPeriod(period, settings);
+    }
+
+    private Attributes checked(KeyService keys, SuppliedKey version, KeyProperties all) {
+        Attributes facts;
+        try {
+            facts = version.check(keys.token(), it -> all.attributes(name, it, version.type()));
+        } catch (Refusal refusal) {
+            throw NewObjects.reason(refusal)
+                    .map(reason -> Refusal.malformed("A version of the key cannot be imported: " + reason + "."))
+                    .orElse(refusal);
+        }
+        if (!KeySpec.describe(facts).equals(spec.toString())) {
+            throw Refusal.malformed("A version of the key is " + KeySpec.describe(facts) + ", not " + spec + ".");
+        }
+        return facts;
+    }
+
+    private Key resumed(KeyService keys, Key found, int first, List<Attributes> facts) {
+        List<Key.Version> present = found.versions();
+        boolean isSame = present.size() <= facts.size()
+                && present.getLast().stage() == Key.Stage.CURRENT
+                && KeySettings.of(found).equals(settings)
+                && IntStream.range(0, present.size())
+                        .allMatch(i -> present.get(i).number() == first + i
+                                && isSame(keys.object(present.get(i).handle()), facts.get(i)));
+        if (!isSame) {
+            throw keys.token().taken("named " + Wording.quote(name) + " with other versions or settings");
+        }
+        return found;
+    }
+
+    private static boolean isSame(TokenObject present, Attributes facts) {
+        return (facts.has(AttributeType.PUBLIC_KEY_INFO) || facts.has(AttributeType.CHECK_VALUE))
+                && IDENTITY.stream()
+                        .allMatch(type -> present.attributes().get(type).equals(facts.get(type)));
+    }
+}

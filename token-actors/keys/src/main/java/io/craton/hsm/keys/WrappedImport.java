@@ -1,0 +1,147 @@
+package io.craton.hsm.keys;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.OperationSpec;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.key.Successor;
+import io.craton.hsm.core.key.VersionTerms;
+import io.craton.hsm.core.mechanism.Hash;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.keys.transfer.TransportKeys;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * The import of keys that their owner has wrapped for this token with CKM_RSA_AES_KEY_WRAP ("bring your own key"). The
+ * token unwraps them, so they are never readable. Methods block, and throw a {@link Refusal}.
+ */
+public record WrappedImport(KeyService keys) {
+    /** The label of the token's wrapping key. Applications need the right to unwrap with it. */
+    public static final String WRAPPING_KEY = "kms-wrapping-key";
+
+    private static final int RSA_BITS = 4_096;
+    private static final int AES_BITS = 256;
+
+    /** They get one message, which says nothing about the content of a wrapped key. */
+    private static final Set<Fault> BAD_INPUT = Set.of(
+            Fault.WRAPPED_KEY_INVALID,
+            Fault.WRAPPED_KEY_LEN_RANGE,
+            Fault.KEY_SIZE_RANGE,
+            Fault.ATTRIBUTE_VALUE_INVALID,
+            Fault.TEMPLATE_INCONSISTENT);
+
+    /**
+     * @param hash of RSA-OAEP
+     * @param value an AES-256 key under RSA-OAEP, followed by the secret key or PKCS#8 under AES-KWP
+     */
+    public record Wrapped(Hash hash, Octets value) {}
+
+    /** The wrapping key's SubjectPublicKeyInfo. The first call generates it, and needs the right to create it. */
+    public Octets publicKey() {
+        TransportKeys transport = new TransportKeys(keys);
+        try {
+            return transport.prepare(WRAPPING_KEY, RSA_BITS).publicKey();
+        } catch (Refusal refusal) {
+            if (refusal.kind() == ProblemKind.NAME_TAKEN) {
+                return wrappingKey().publicKey();
+            }
+            throw refusal.is(Fault.ACTION_PROHIBITED) ? missing() : refusal;
+        }
+    }
+
+    /** A key with this label whose private key someone knows, or can decrypt with, would reveal every import. */
+    private TokenObject wrappingKey() {
+        return keys.lookUp(KeySelector.name(WRAPPING_KEY))
+                .map(key -> keys.object(key.current().handle()))
+                .filter(key -> TransportKeys.isOwn(key.attributes()))
+                .orElseThrow(WrappedImport::missing);
+    }
+
+    private static Refusal missing() {
+        return Refusal.conflict("The application has no transport key \"" + WRAPPING_KEY + "\". It needs the rights"
+                + " create and unwrap on this label, and must then request the wrapping key.");
+    }
+
+    /**
+     * @param properties without tags
+     * @param period of the rotation schedule; zero for none
+     * @throws Refusal NAME_TAKEN if another key has the name
+     */
+    public Key importKey(KeyEstablishment.NewKey target, KeySettings settings, Duration period, Wrapped wrapped) {
+        KeyEstablishment.NewKey key =
+                new KeyEstablishment.NewKey(target.name(), target.spec(), settings.addedTo(target.properties()));
+        // An HMAC key may have any length.
+        String kind =
+                key.spec().type() == KeyType.GENERIC_SECRET ? "" : key.spec().toString();
+        return keys.configuration().create(key.name(), key.spec(), settings, period, () -> {
+            OperationSpec use = use(wrapped);
+            List<ObjectHandle> created = explained(
+                    kind,
+                    () -> keys.token()
+                            .create(key.name(), session -> key.unwrapped(session, use, wrapped.value(), kind)));
+            return keys.find(new KeySelector.WithHandle(created.getFirst()));
+        });
+    }
+
+    /** Adds the version after the current one, unless that has the same public key. */
+    public Key addVersion(Key key, Wrapped wrapped) {
+        Key.Version seen = key.current();
+        if (!seen.main().attributes().flag(AttributeType.SENSITIVE)) {
+            throw Refusal.conflict("The key is exportable, so a wrapped version of it would be readable. Rotate it.");
+        }
+        Successor like = keys.successor(seen);
+        String kind = KeySpec.describe(seen.main().attributes());
+        VersionTerms terms =
+                new VersionTerms(seen.number(), KeyConfiguration.overlapOf(key).toMillis(), Staging.IF_NEEDED);
+        OperationSpec use = use(wrapped);
+        explained(
+                kind,
+                () -> keys.token()
+                        .inSession(session -> new KeyRequest.Unwrap(
+                                session,
+                                use,
+                                wrapped.value(),
+                                SuppliedKey.withoutSize(like.key()),
+                                SuppliedKey.withoutSize(like.publicKey()),
+                                kind,
+                                Optional.of(new KeyRequest.Predecessor(seen.handle(), terms)))));
+        return keys.find(new KeySelector.WithHandle(seen.handle()));
+    }
+
+    private OperationSpec use(Wrapped wrapped) {
+        if (wrapped.value().length() > KeyEstablishment.MAX_INPUT_BYTES) {
+            throw Refusal.malformed("The wrapped key is too long.");
+        }
+        MechanismParameters.Oaep oaep = new MechanismParameters.Oaep(wrapped.hash(), wrapped.hash(), Octets.EMPTY);
+        return new OperationSpec(
+                Mechanism.RSA_AES_KEY_WRAP,
+                new MechanismParameters.RsaAes(AES_BITS, oaep),
+                wrappingKey().handle());
+    }
+
+    private static List<ObjectHandle> explained(String kind, Supplier<List<ObjectHandle>> unwrap) {
+        try {
+            return unwrap.get();
+        } catch (Refusal refusal) {
+            if (refusal.fault().filter(BAD_INPUT::contains).isEmpty()) {
+                throw refusal;
+            }
+            throw Refusal.malformed("The wrapped key is damaged, or was made with another wrapping key or hash"
+                    + (kind.isEmpty() ? "." : ", or is not of the type " + kind + "."));
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package io.craton.hsm.keys.exchange;
+
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.AttributeAnswer;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.AttributeValue;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.tls.PemText;
+import io.craton.hsm.keys.KeyConfiguration;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.file.Pkcs8;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The value of a private or secret key that may leave its token in plain text. It is read as C_GetAttributeValue does, so
+ * it needs the right to export, and the audit log records it. Closing it wipes the value. Not thread-safe.
+ */
+public final class ReadableKey implements AutoCloseable {
+    static final List<AttributeType> VALUE = Arrays.stream(AttributeType.values())
+            .filter(type -> type.isKeyMaterial() && type != AttributeType.VENDOR_HMAC_KEY)
+            .toList();
+
+    private final Template key;
+
+    private ReadableKey(Template key) {
+        this.key = key;
+    }
+
+    /**
+     * Reads a version that is active, or only {@linkplain KeyConfiguration#isRetired below a minimum version}. Blocks.
+     *
+     * @throws Refusal if the key or the caller's grants do not allow it
+     */
+    public static ReadableKey read(KeyService keys, Key.Version version) {
+        return read(keys, version, VALUE);
+    }
+
+    /** As {@link #read}, for the key of the version's HMACs. The caller wipes it. */
+    public static byte[] hmacKey(KeyService keys, Key.Version version) {
+        boolean isOwn = version.main()
+                .attributes()
+                .keyType()
+                .filter(type -> type.isSecret() && type != KeyType.AES && type != KeyType.CHACHA20)
+                .isPresent();
+        AttributeType source = isOwn ? AttributeType.VALUE : AttributeType.VENDOR_HMAC_KEY;
+        try (ReadableKey key = read(keys, version, List.of(source))) {
+            return key.part(source);
+        }
+    }
+
+    private static ReadableKey read(KeyService keys, Key.Version version, List<AttributeType> wanted) {
+        TokenObject main = keys.object(version.handle());
+        if (!main.holdsKeyMaterial()) {
+            throw refused("the token has only its public key");
+        }
+        check(keys, main, KeyConfiguration.isRetired(version) ? KeyState.SUSPENDED : KeyState.ACTIVE);
+        return new ReadableKey(template(keys, main, wanted));
+    }
+
+    /** A secret key, or the seed of an EdDSA key. The caller wipes it. */
+    public byte[] value() {
+        return part(AttributeType.VALUE);
+    }
+
+    private byte[] part(AttributeType type) {
+        return Objects.requireNonNull(key.keyMaterial().get(type)).withBytes(byte[]::clone);
+    }
+
+    /** A private key in PEM: as PKCS#1 for RSA, as SEC 1 for EC, and otherwise as PKCS#8. */
+    public String pem() {
+        byte[] info = Pkcs8.encode(key);
+        byte[] inner = new byte[0];
+        try {
+            KeyType type = key.attributes().keyType().orElseThrow();
+            if (type != KeyType.RSA && type != KeyType.EC) {
+                return PemText.of("PRIVATE KEY", info);
+            }
+            inner = Pkcs8.traditional(key, info);
+            return PemText.of(type == KeyType.RSA ? "RSA PRIVATE KEY" : "EC PRIVATE KEY", inner);
+        } finally {
+            Arrays.fill(info, (byte) 0);
+            Arrays.fill(inner, (byte) 0);
+        }
+    }
+
+    @Override
+    public void close() {
+        key.close();
+    }
+
+    static Template template(KeyService keys, TokenObject main, List<AttributeType> wanted) {
+        List<AttributeAnswer> answers =
+                keys.token().inSession(session -> new HsmRequest.GetAttributes(session, main.handle(), wanted));
+        Map<AttributeType, Secret> material = new EnumMap<>(AttributeType.class);
+        for (int i = 0; i < answers.size(); i++) {
+            if (answers.get(i) instanceof AttributeAnswer.Material(Secret value)) {
+                material.put(wanted.get(i), value);
+            }
+        }
+        if (material.isEmpty() && !keys.token().permits(Right.EXPORT, main.attributes())) {
+            throw new Refusal(ProblemKind.NOT_ALLOWED, "The application needs the right export on the key.");
+        }
+        if (material.isEmpty()) {
+            throw refused("the token does not reveal its value. In approved mode, this applies to keys that were"
+                    + " created in standard mode");
+        }
+        return Template.of(main.attributes(), material);
+    }
+
+    /** A copy has no state, so a key may leave only if it is active, or in the state {@code tolerated}. */
+    static void check(KeyService keys, TokenObject key, KeyState tolerated) {
+        Optional<String> obstacle = obstacle(key.attributes());
+        if (obstacle.isPresent()) {
+            throw refused(obstacle.get());
+        }
+        AttributeAnswer answer = keys.token()
+                .inSession(session ->
+                        new HsmRequest.GetAttributes(session, key.handle(), List.of(AttributeType.VENDOR_KEY_STATE)))
+                .getFirst();
+        Optional<KeyState> state = answer instanceof AttributeAnswer.Value(AttributeValue.Number(long id))
+                ? KeyState.withId(id)
+                : Optional.empty();
+        if (state.filter(it -> it == KeyState.ACTIVE || it == tolerated).isEmpty()) {
+            throw refused(
+                    "its state is " + state.map(KeyState::word).orElse("unknown") + ", which a copy would not enforce");
+        }
+    }
+
+    /** The reason in the attributes of the key, as a clause. */
+    private static Optional<String> obstacle(Attributes key) {
+        if (!key.flag(AttributeType.EXTRACTABLE)) {
+            return Optional.of("it is not extractable (CKA_EXTRACTABLE), so it never leaves the token");
+        }
+        if (key.flag(AttributeType.SENSITIVE)) {
+            return Optional.of("it is sensitive (CKA_SENSITIVE), so it leaves the token only wrapped by another key");
+        }
+        if (key.has(AttributeType.VENDOR_USAGE_LIMITS)) {
+            return Optional.of("it has usage limits, which a copy would not enforce");
+        }
+        if (key.flag(AttributeType.ALWAYS_AUTHENTICATE)) {
+            return Optional.of("it needs the PIN for each use, and a copy would not");
+        }
+        if (key.flag(AttributeType.WRAP_WITH_TRUSTED)) {
+            return Optional.of("it may leave the token only wrapped by a trusted key (CKA_WRAP_WITH_TRUSTED)");
+        }
+        return Optional.empty();
+    }
+
+    static Refusal refused(String reason) {
+        return Refusal.conflict("The key cannot be exported: " + reason + ".");
+    }
+}
