@@ -14,6 +14,7 @@ import io.craton.hsm.actors.edge.object.TlsKeyDerivation;
 import io.craton.hsm.actors.edge.operation.DataPlane;
 import io.craton.hsm.actors.edge.operation.EncryptionBudget;
 import io.craton.hsm.actors.edge.operation.KeyLoans;
+import io.craton.hsm.actors.edge.operation.MultiPartOperations;
 import io.craton.hsm.actors.edge.operation.OperationMeter;
 import io.craton.hsm.actors.edge.operation.UsageBudget;
 import io.craton.hsm.actors.edge.session.ApprovedKeyFilter;
@@ -200,6 +201,7 @@ public final class Edge implements AutoCloseable {
                 factory,
                 new KeyPairFactory(factory, access, custodian, dispatcher, placement),
                 data,
+                new MultiPartOperations(data, registry, access, crypto, custodian, dispatcher, loans, limits),
                 transport,
                 new TlsKeyDerivation(access, data, factory, transport, custodian),
                 new KeyEncapsulation(access, data, factory, system::keyPolicy),

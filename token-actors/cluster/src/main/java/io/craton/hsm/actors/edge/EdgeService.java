@@ -10,6 +10,7 @@ import io.craton.hsm.actors.edge.object.ObjectService;
 import io.craton.hsm.actors.edge.object.TlsKeyDerivation;
 import io.craton.hsm.actors.edge.operation.DataPlane;
 import io.craton.hsm.actors.edge.operation.KeyLoans;
+import io.craton.hsm.actors.edge.operation.MultiPartOperations;
 import io.craton.hsm.actors.edge.session.SessionParking;
 import io.craton.hsm.actors.edge.session.SessionRegistry;
 import io.craton.hsm.actors.edge.session.SessionService;
@@ -59,6 +60,7 @@ final class EdgeService implements HsmService {
     private final ObjectFactory factory;
     private final KeyPairFactory pairs;
     private final DataPlane data;
+    private final MultiPartOperations parts;
     private final KeyTransport transport;
     private final TlsKeyDerivation tls;
     private final KeyEncapsulation encapsulation;
@@ -80,6 +82,7 @@ final class EdgeService implements HsmService {
             ObjectFactory factory,
             KeyPairFactory pairs,
             DataPlane data,
+            MultiPartOperations parts,
             KeyTransport transport,
             TlsKeyDerivation tls,
             KeyEncapsulation encapsulation,
@@ -99,6 +102,7 @@ final class EdgeService implements HsmService {
         this.factory = factory;
         this.pairs = pairs;
         this.data = data;
+        this.parts = parts;
         this.transport = transport;
         this.tls = tls;
         this.encapsulation = encapsulation;
@@ -175,14 +179,14 @@ final class EdgeService implements HsmService {
             case HsmRequest.GenerateRandom r -> data.random(call, r.session(), r.length());
 
             case HsmRequest.BeginOperation r ->
-                data.begin(call, r.session(), r.operationNumber(), r.operation(), r.use());
-            case HsmRequest.UpdateOperation r -> data.update(call, r.session(), r.operationNumber(), r.data());
-            case HsmRequest.DigestKey r -> data.digestKey(call, r.session(), r.operationNumber(), r.key());
+                parts.begin(call, r.session(), r.operationNumber(), r.operation(), r.use());
+            case HsmRequest.UpdateOperation r -> parts.update(call, r.session(), r.operationNumber(), r.data());
+            case HsmRequest.DigestKey r -> parts.digestKey(call, r.session(), r.operationNumber(), r.key());
             case HsmRequest.FinishOperation r ->
-                data.end(call, r.session(), r.operationNumber(), PartialOperation::finish);
+                parts.end(call, r.session(), r.operationNumber(), PartialOperation::finish);
             case HsmRequest.FinishVerify r ->
-                data.end(call, r.session(), r.operationNumber(), operation -> operation.finishVerify(r.signature()));
-            case HsmRequest.CancelOperation r -> data.cancel(call, r.session(), r.operationNumber());
+                parts.end(call, r.session(), r.operationNumber(), operation -> operation.finishVerify(r.signature()));
+            case HsmRequest.CancelOperation r -> parts.cancel(call, r.session(), r.operationNumber());
 
             case HsmRequest.ListTokens r -> sessions.views(call, r.slots());
             case HsmRequest.GetToken r -> sessions.view(call, r.slot());

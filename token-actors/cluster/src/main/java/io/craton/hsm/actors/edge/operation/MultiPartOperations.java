@@ -1,0 +1,265 @@
+package io.craton.hsm.actors.edge.operation;
+
+import io.craton.hsm.actors.crypto.CryptoDispatcher;
+import io.craton.hsm.actors.edge.session.ActiveOperation;
+import io.craton.hsm.actors.edge.session.EdgeObject;
+import io.craton.hsm.actors.edge.session.EdgeSession;
+import io.craton.hsm.actors.edge.session.ObjectResolver;
+import io.craton.hsm.actors.edge.session.SessionRegistry;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.Input;
+import io.craton.hsm.core.hsm.OperationSpec;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.mechanism.Pace;
+import io.craton.hsm.core.object.rules.ObjectRules;
+import io.craton.hsm.crypto.CryptoModule;
+import io.craton.hsm.crypto.custody.KeyCustodian;
+import io.craton.hsm.crypto.custody.OpenKey;
+import io.craton.hsm.crypto.engine.PartialOperation;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Runs operations in several parts. They begin with the checks of {@link DataPlane}, and each result is returned only if
+ * their keys may still be used. Thread-safe.
+ */
+public final class MultiPartOperations {
+    /** Maximum number of keys added to one digest. No protocol needs more. */
+    static final int MAX_DIGESTED_KEYS = 64;
+
+    private final DataPlane plane;
+    private final SessionRegistry registry;
+    private final ObjectResolver access;
+    private final CryptoModule crypto;
+    private final KeyCustodian custodian;
+    private final CryptoDispatcher dispatcher;
+    private final KeyLoans loans;
+    private final UsageBudget limits;
+
+    public MultiPartOperations(
+            DataPlane plane,
+            SessionRegistry registry,
+            ObjectResolver access,
+            CryptoModule crypto,
+            KeyCustodian custodian,
+            CryptoDispatcher dispatcher,
+            KeyLoans loans,
+            UsageBudget limits) {
+        this.plane = plane;
+        this.registry = registry;
+        this.access = access;
+        this.crypto = crypto;
+        this.custodian = custodian;
+        this.dispatcher = dispatcher;
+        this.loans = loans;
+        this.limits = limits;
+    }
+
+    public Outcome<Outcome.Unit> begin(
+            Call call, SessionHandle handle, long number, Operation operation, OperationSpec use) {
+        return registry.session(call, handle)
+                .flatMap(session -> step(session, number, () -> begin(call, session, number, operation, use)));
+    }
+
+    private Outcome<Outcome.Unit> begin(
+            Call call, EdgeSession session, long number, Operation operation, OperationSpec use) {
+        if (operation == Operation.DIGEST) {
+            return crypto.begin(operation, use.mechanism(), use.parameters(), null)
+                    .flatMap(parts -> session.begin(
+                            number,
+                            ActiveOperation.of(
+                                    session,
+                                    operation,
+                                    use,
+                                    Pace.QUICK,
+                                    new KeyDigest(parts, use.mechanism()),
+                                    List.of())));
+        }
+        UsageBudget.Charge charge = limits.charge(call, session.handle().slot(), use.key(), operation);
+        return plane.withGrant(
+                call,
+                session.handle(),
+                operation,
+                use,
+                resolved -> begin(call, session.handle(), operation, use, resolved.object(), charge)
+                        .flatMap(parts -> session.begin(
+                                number,
+                                ActiveOperation.of(
+                                        session,
+                                        operation,
+                                        use,
+                                        use.mechanism().pace(operation),
+                                        parts,
+                                        List.of(new ActiveOperation.KeyInUse(use.key(), resolved))))));
+    }
+
+    private Outcome<PartialOperation> begin(
+            Call call,
+            SessionHandle session,
+            Operation operation,
+            OperationSpec use,
+            EdgeObject object,
+            UsageBudget.Charge charge) {
+        if (!use.mechanism().isMultiPart()) {
+            return Outcome.refused(Fault.MECHANISM_INVALID);
+        }
+        Function<OpenKey, Outcome<PartialOperation>> begin = plane.counted(
+                call,
+                charge,
+                object,
+                Pace.QUICK,
+                use,
+                (key, parameters) -> key.begin(operation, use.mechanism(), parameters));
+        return object.needsPinPerUse()
+                ? loans.begin(call, session, operation, use, object, begin)
+                : plane.key(object).flatMap(begin);
+    }
+
+    /** Processes one part. A refusal ends the operation. */
+    public Outcome<byte[]> update(Call call, SessionHandle handle, long number, Input data) {
+        return registry.session(call, handle)
+                .flatMap(session -> step(session, number, () -> update(call, session, number, data)));
+    }
+
+    private Outcome<byte[]> update(Call call, EdgeSession session, long number, Input data) {
+        Optional<ActiveOperation> operation = session.operation(number);
+        if (operation.isEmpty()) {
+            return Outcome.refused(Fault.OPERATION_NOT_INITIALIZED);
+        }
+        ActiveOperation begun = operation.get();
+        Outcome<byte[]> result = begun.reserve(data.length())
+                .flatMap(_ -> dispatcher.onCallerThread(
+                        call, Pace.QUICK, () -> begun.parts().update(data.array(), data.offset(), data.length())));
+        // A part without output, as in every signature, needs no lease check and so works during an outage.
+        boolean silent = result instanceof Outcome.Done<byte[]>(byte[] output) && output.length == 0;
+        return silent ? result : released(call, session, begun, result);
+    }
+
+    /** A refused or failed step ends the operation, so that a retry cannot feed the same input twice. */
+    private static <T> Outcome<T> step(EdgeSession session, long number, Supplier<Outcome<T>> step) {
+        boolean goesOn = false;
+        try {
+            Outcome<T> outcome = step.get();
+            goesOn = outcome.isDone();
+            return outcome;
+        } finally {
+            if (!goesOn) {
+                session.endOperation(number).ifPresent(ActiveOperation::close);
+            }
+        }
+    }
+
+    /**
+     * Adds the value of a secret key to a digest, whose result then depends on that key's lease. A refusal ends the
+     * digest.
+     */
+    public Outcome<Outcome.Unit> digestKey(Call call, SessionHandle handle, long number, ObjectHandle key) {
+        return registry.session(call, handle)
+                .flatMap(session -> step(session, number, () -> digestKey(call, session, number, key)));
+    }
+
+    private Outcome<Outcome.Unit> digestKey(Call call, EdgeSession session, long number, ObjectHandle key) {
+        return session.operation(number)
+                // Any other operation would reveal the value.
+                .filter(begun -> begun.operation() == Operation.DIGEST)
+                .map(begun -> access.openKey(call, session, key, begun.purpose())
+                        .flatMap(resolved ->
+                                digestKey(call, session, number, begun, new ActiveOperation.KeyInUse(key, resolved))))
+                .orElseGet(() -> Outcome.refused(Fault.OPERATION_NOT_INITIALIZED));
+    }
+
+    private Outcome<Outcome.Unit> digestKey(
+            Call call, EdgeSession session, long number, ActiveOperation begun, ActiveOperation.KeyInUse key) {
+        if (begun.keys().size() == MAX_DIGESTED_KEYS) {
+            return Outcome.refused(Fault.DEVICE_MEMORY);
+        }
+        ActiveOperation next = begun.with(key);
+        EdgeObject object = key.resolved().object();
+        return ObjectRules.digestible(object.attributes())
+                .flatMap(_ -> checkState(call, session, begun, key))
+                .flatMap(_ -> next.reserve(0))
+                .flatMap(_ -> {
+                    if (!session.replaceOperation(number, begun, next)) {
+                        return Outcome.refused(Fault.OPERATION_NOT_INITIALIZED);
+                    }
+                    return dispatcher.onCallerThread(
+                            call, Pace.QUICK, () -> ((KeyDigest) next.parts()).update(custodian, object));
+                });
+    }
+
+    /** Ends an operation with {@code last}, even if that fails. */
+    public <T> Outcome<T> end(
+            Call call, SessionHandle handle, long number, Function<PartialOperation, Outcome<T>> last) {
+        return registry.session(call, handle).flatMap(session -> {
+            Optional<ActiveOperation> operation = session.endOperation(number);
+            if (operation.isEmpty()) {
+                return Outcome.refused(Fault.OPERATION_NOT_INITIALIZED);
+            }
+            try (ActiveOperation ending = operation.get()) {
+                Outcome<T> result = dispatcher.onCallerThread(call, ending.end(), () -> last.apply(ending.parts()));
+                return released(
+                        call,
+                        session,
+                        ending,
+                        ending.parts() instanceof LentOperation lent
+                                ? loans.released(call, handle, lent, result)
+                                : result);
+            }
+        });
+    }
+
+    /** Returns the result if the keys may still be used. If a key was lost, reports the reason for that instead. */
+    private <T> Outcome<T> released(Call call, EdgeSession session, ActiveOperation operation, Outcome<T> result) {
+        return result.isDone() || operation.hasLostKey() || isRestricted(call, session)
+                ? checkKeys(call, session, operation).flatMap(_ -> result)
+                : result;
+    }
+
+    private Outcome<Outcome.Unit> checkKeys(Call call, EdgeSession session, ActiveOperation operation) {
+        Outcome<Outcome.Unit> outcome = Outcome.OK;
+        for (ActiveOperation.KeyInUse key : operation.keys()) {
+            outcome = outcome.flatMap(_ -> checkKey(call, session, operation, key))
+                    .flatMap(_ -> checkState(call, session, operation, key));
+        }
+        return outcome;
+    }
+
+    /**
+     * Checks that the operation's key may still be used, renewing an expired lease. If the key exists but was dropped
+     * on this node meanwhile, returns OPERATION_NOT_INITIALIZED, and the client library restarts the operation.
+     */
+    private Outcome<Outcome.Unit> checkKey(
+            Call call, EdgeSession session, ActiveOperation operation, ActiveOperation.KeyInUse key) {
+        if (key.resolved().isValid() && !isRestricted(call, session)) {
+            return Outcome.OK;
+        }
+        return access.openKey(call, session, key.handle(), operation.purpose())
+                .flatMap(_ -> key.resolved().isValid() ? Outcome.OK : Outcome.refused(Fault.OPERATION_NOT_INITIALIZED));
+    }
+
+    /** The end date of a key can pass during an operation. */
+    private Outcome<Outcome.Unit> checkState(
+            Call call, EdgeSession session, ActiveOperation operation, ActiveOperation.KeyInUse key) {
+        return access.states()
+                .permits(
+                        call, session.handle().slot(), key.resolved().object(), operation.operation(), operation.use());
+    }
+
+    /** The grants may have changed since the operation began. */
+    private static boolean isRestricted(Call call, EdgeSession session) {
+        return !call.access().policy().isUnrestricted(session.handle().slot());
+    }
+
+    public Outcome<Outcome.Unit> cancel(Call call, SessionHandle handle, long number) {
+        return registry.session(call, handle).map(session -> {
+            session.endOperation(number).ifPresent(ActiveOperation::close);
+            return Outcome.Unit.UNIT;
+        });
+    }
+}
