@@ -84,7 +84,7 @@ public final class KeyLimitChanges {
         if (!key.is(ObjectClass.SECRET_KEY) && !key.is(operation.halfOfPair())) {
             throw refused("The other key of the pair is used to " + operation.label() + ". Select it by its handle.");
         }
-        boolean computesHmacs = operation == LimitedOperation.SIGN
+        boolean computesHmacs = (operation == LimitedOperation.SIGN || operation == LimitedOperation.VERIFY)
                 && key.attributes().flag(AttributeType.DECRYPT)
                 && key.attributes().keyType().filter(KeyType::hasHmacKey).isPresent();
         // A limit that an application has set must stay changeable, or a restore would block it for ever.

@@ -42,7 +42,9 @@ import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.secret.Secret;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -170,6 +172,48 @@ class SubkeyUseTest {
         }
         assertThat(read(generate("sensitive", "aes", KeyProperties.DEFAULT)))
                 .isInstanceOf(AttributeAnswer.Sensitive.class);
+    }
+
+    @Test
+    void computesTheHmacKeyAsADigestThatTheTokenRefusesForAnUnreadableKey() throws GeneralSecurityException {
+        byte[] label = Arrays.copyOf(utf8("Craton HSM HMAC key"), 128);
+        try (SuppliedKey zeros =
+                SuppliedKey.ofSecretKey(KeyType.AES, hsm.secrets().take(new byte[32]))) {
+            byte[] digest = MessageDigest.getInstance("SHA-512").digest(Arrays.copyOf(label, 128 + 32));
+            assertThat(hmacKey(keys.importKey("known", zeros, READABLE))).isEqualTo(Arrays.copyOf(digest, 32));
+        }
+        KeyProperties deriving = KeyProperties.DEFAULT.withPurposes(Set.of(KeyPurpose.ENCRYPT, KeyPurpose.DERIVE));
+        ObjectHandle key = generate("base", "aes", deriving).main().handle();
+
+        OperationSpec sha512 = new OperationSpec(Mechanism.SHA512, MechanismParameters.None.NONE, OperationSpec.NO_KEY);
+        keys.token().inSession(it -> new HsmRequest.BeginOperation(it, 1, Operation.DIGEST, sha512));
+        keys.token().inSession(it -> new HsmRequest.UpdateOperation(it, 1, Input.of(label)));
+        assertThatThrownBy(() -> keys.token().inSession(it -> new HsmRequest.DigestKey(it, 1, key)))
+                .hasMessageContaining(Fault.KEY_SIZE_RANGE.name());
+
+        OperationSpec prefixing = new OperationSpec(
+                Mechanism.CONCATENATE_DATA_AND_BASE, new MechanismParameters.Data(Octets.copyOf(label)), key);
+        Template derivable = Template.of(sessionObject().attributes().toBuilder()
+                .put(AttributeType.DERIVE, true)
+                .build());
+        ObjectHandle joined = keys.token().inSession(it -> new HsmRequest.DeriveKey(it, prefixing, derivable));
+        OperationSpec hashing =
+                new OperationSpec(Mechanism.SHA512_KEY_DERIVATION, MechanismParameters.None.NONE, joined);
+        assertNotPermitted(it -> new HsmRequest.DeriveKey(it, hashing, sessionObject()));
+    }
+
+    @Test
+    void countsTheVerificationOfHmacsAgainstTheLimitOfASecretKey() {
+        TokenObject key =
+                TokenObject.of(generate("rows", "aes", KeyProperties.DEFAULT.withPurposes(Set.of(KeyPurpose.ENCRYPT)))
+                        .main());
+        Optional<Long> none = Optional.empty();
+        keys.limits().apply(key, new LimitChange.SetLimits(LimitedOperation.VERIFY, Optional.of(1L), none, none, none));
+        KeyOperations hmacs = keys.operations().using(HMAC);
+        byte[] mac = hmacs.mac("rows", MESSAGE).value().toByteArray();
+
+        assertThat(hmacs.verifyMac("rows", 1, MESSAGE, mac)).isTrue();
+        assertThatThrownBy(() -> hmacs.verifyMac("rows", 1, MESSAGE, mac)).hasMessageContaining("usage limit");
     }
 
     @Test

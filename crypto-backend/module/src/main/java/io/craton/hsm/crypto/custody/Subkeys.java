@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 /** Computes the keys of {@link MechanismParameters.Subkey} with the services of the module. Thread-safe. */
 final class Subkeys {
     /** Persisted in effect: another text changes every HMAC key. */
-    private static final byte[] HMAC_KEY_LABEL = "Craton HSM HMAC key".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] HMAC_KEY_LABEL =
+            Arrays.copyOf("Craton HSM HMAC key".getBytes(StandardCharsets.US_ASCII), Hash.SHA_512.blockBytes());
 
     private static final Octets NO_OFFSET = Octets.wrap(new byte[HmacKey.BYTES]);
     private static final ParameterSet ED25519 = ParameterSet.ED25519;
@@ -60,20 +61,23 @@ final class Subkeys {
     }
 
     /**
-     * HMAC-SHA256 of a fixed text under the key's value, exclusive or its CKA_VENDOR_HMAC_KEY_OFFSET. This is not HKDF,
-     * whose first step C_DigestKey can compute. The value of a private key is hashed first, because it can be long.
+     * The first half of the SHA-512 of a fixed block and the key's value, exclusive or its CKA_VENDOR_HMAC_KEY_OFFSET.
+     * PKCS#11 can compute any HMAC or HKDF with a key that may derive, but no digest of more than one block that includes
+     * an unreadable key. HMAC-SHA512 with a long key uses that digest internally, but whole, so the half differs from it.
      */
     Outcome<Secret> hmacKey(Attributes key, Secret material) {
         KeyType type = key.keyType().orElseThrow();
         AttributeType part = type == KeyType.RSA ? AttributeType.PRIVATE_EXPONENT : AttributeType.VALUE;
-        Outcome<Secret> root = module.exportAttribute(type, material, part);
-        if (!type.isSecret()) {
-            root = closing(root, value -> value.withBytes(it -> module.digest(Mechanism.SHA256, it, 0, it.length)))
-                    .flatMap(this::hold);
-        }
-        Octets offset = key.bytes(AttributeType.VENDOR_HMAC_KEY_OFFSET).orElse(NO_OFFSET);
-        return closing(root, value -> hmac(value, HMAC_KEY_LABEL, 0, HMAC_KEY_LABEL.length))
-                .flatMap(computed -> hold(xor(computed, offset.toByteArray())));
+        Outcome<Secret> input = closing(
+                module.exportAttribute(type, material, part),
+                value -> hold(value.withBytes(it -> concatenation(HMAC_KEY_LABEL, it))));
+        Outcome<Secret> digest = closing(
+                        input, whole -> whole.withBytes(it -> module.digest(Mechanism.SHA512, it, 0, it.length)))
+                .flatMap(this::hold);
+        byte[] offset = key.bytes(AttributeType.VENDOR_HMAC_KEY_OFFSET)
+                .orElse(NO_OFFSET)
+                .toByteArray();
+        return closing(digest, whole -> hold(whole.withBytes(it -> xor(Arrays.copyOf(it, HmacKey.BYTES), offset))));
     }
 
     /** Adds the offset that gives an imported key the supplied HMAC key. A refusal closes the key. */
