@@ -8,17 +8,21 @@
 @import java.util.List
 @import java.util.Map
 @import java.util.function.BinaryOperator
+@import java.util.function.Function
 @import java.util.function.UnaryOperator
 @param Frame frame
 @param JsonNode application
 @param Listing<JsonNode> grants
+@param List<String> issuers
 @param List<String> tokens
 !{String name = application.path("name").asText();}
 !{String path = ApplicationLinks.page(name);}
 !{boolean revoked = application.path("state").asText().equals("revoked");}
 !{boolean editable = !revoked && application.has("changedAt");}
 !{boolean wildcard = application.path("wildcard").asBoolean();}
-!{JsonNode credentials = application.path("credentials");}
+!{Function<String, List<JsonNode>> exceptApiTokens = field -> application.path(field).valueStream().filter(it -> !it.path("text").asText().startsWith("token:")).toList();}
+!{List<JsonNode> credentials = exceptApiTokens.apply("credentials");}
+!{List<JsonNode> blocked = exceptApiTokens.apply("blockedCredentials");}
 !{UnaryOperator<String> value = limit -> application.path("limits").path(limit).asInt() == 0 ? "" : application.path("limits").path(limit).asText();}
 !{BinaryOperator<String> shown = (limit, unit) -> !value.apply(limit).isEmpty() ? Format.count(application.path("limits").path(limit).asLong()) + unit : limit.endsWith("Second") ? "No limit" : "Default of the node";}
 @template.layout(frame = frame, lead = application.path("description").asText(), actions = @`
@@ -94,33 +98,40 @@
       </tbody>
     </table>
     @template.ui.pager(list = grants)
-    <p class="muted small">Private keys also need the token's user PIN.@if(application.path("imported").asBoolean() || wildcard) If a certificate names slots, it gives access only to those.@endif</p>
+    <p class="muted small">Private keys also need the user PIN, unless the token is unattended.@if(application.path("imported").asBoolean() || wildcard) If a certificate names slots, it gives access only to those.@endif</p>
   @endif
 </section>
 <div class="columns">
 <section aria-labelledby="credentials">
   <h2 id="credentials">Credentials</h2>
-  <table class="stack" aria-labelledby="credentials">
-    <thead><tr><th scope="col">Identified by</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
-    <tbody>
-      @for(JsonNode credential : credentials.valueStream().limit(8).toList())
-        <tr>
-          <th scope="row">${ApplicationLinks.capitalised(credential.path("words").asText())}</th>
-          <td class="do">@if(editable && credentials.size() > 1 && frame.may(AdminOperation.APPLICATION_SET))@template.ui.confirm(frame = frame, label = "Remove", about = credential.path("words").asText(), action = path + "/credentials/remove", fields = Map.of("credential", credential.path("text").asText()), cli = ApplicationLinks.command("set", name, "--remove-credential", credential.path("text").asText()), loss = "Processes with this credential lose their sessions, and no node admits them again.")@endif</td>
-        </tr>
-      @endfor
-      @for(JsonNode credential : application.path("blockedCredentials").valueStream().limit(4).toList())
-        <tr><th scope="row">${ApplicationLinks.capitalised(credential.path("words").asText())}</th><td class="do">@template.ui.badge(text = "blocked", tone = "bad")</td></tr>
-      @endfor
-    </tbody>
-  </table>
-  @if(credentials.size() > 8 || application.path("blockedCredentials").size() > 4)
+  @if(credentials.isEmpty() && blocked.isEmpty())
+    <p class="muted">No certificate, JWT or Unix user identifies this application.</p>
+  @else
+    <table class="stack" aria-labelledby="credentials">
+      <thead><tr><th scope="col">Identified by</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
+      <tbody>
+        @for(JsonNode credential : credentials.stream().limit(8).toList())
+          <tr>
+            <th scope="row">${ApplicationLinks.capitalised(credential.path("words").asText())}</th>
+            <td class="do">@if(editable && !wildcard && frame.may(AdminOperation.APPLICATION_SET))@template.ui.confirm(frame = frame, label = "Remove", about = credential.path("words").asText(), action = path + "/credentials/remove", fields = Map.of("credential", credential.path("text").asText()), cli = ApplicationLinks.command("set", name, "--remove-credential", credential.path("text").asText()), loss = "Processes with this credential lose their sessions, and no node admits them again.")@endif</td>
+          </tr>
+        @endfor
+        @for(JsonNode credential : blocked.stream().limit(4).toList())
+          <tr><th scope="row">${ApplicationLinks.capitalised(credential.path("words").asText())}</th><td class="do">@template.ui.badge(text = "blocked", tone = "bad")</td></tr>
+        @endfor
+      </tbody>
+    </table>
+  @endif
+  @if(credentials.size() > 8 || blocked.size() > 4)
     <p class="muted small">There are more credentials. The command at the top of the page lists all of them.</p>
   @endif
   @if(editable && !wildcard && frame.may(AdminOperation.APPLICATION_SET))
-    <div class="row">@template.ui.dialog(frame = frame, label = "Add credential", submit = "Add", action = path + "/credentials", cli = ApplicationLinks.command("set", name) + " --add-credential KIND:NAME", content = @`@template.credentialFields()`)</div>
+    <div class="row">@template.ui.dialog(frame = frame, label = "Add credential", submit = "Add", action = path + "/credentials", cli = ApplicationLinks.command("set", name) + " --add-credential KIND:NAME", content = @`@template.credentialFields(issuers = issuers)`)</div>
   @endif
 </section>
+@if(!revoked && !wildcard)
+  @template.application-api-tokens(frame = frame, name = name, tokens = application.path("apiTokens"), editable = editable)
+@endif
 @if(!revoked)
   <section aria-labelledby="limits">
     <h2 id="limits">Limits</h2>

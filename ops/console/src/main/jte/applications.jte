@@ -3,9 +3,11 @@
 @import io.craton.hsm.ops.console.ApplicationLinks
 @import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.page.Listing
+@import java.util.List
 @import java.util.Map
 @param Frame frame
 @param Listing<JsonNode> list
+@param List<String> issuers
 @param boolean replicated
 !{boolean filtered = !list.value("name").isEmpty() || !list.value("key").isEmpty();}
 @template.layout(frame = frame, lead = replicated ? "Who may use which keys. Changes take effect on all nodes at once." : "These are the entries of this node's configuration file. To change applications here, upgrade the cluster.", actions = @`
@@ -13,10 +15,11 @@
   @template.ui.dialog(frame = frame, label = "Register application", submit = "Register", style = "primary", action = "/applications", cli = "craton-admin application create NAME", content = @`
     @template.ui.field(label = "Name", name = "name", required = true, hint = "Letters, digits, dots, hyphens and underscores.")
     @template.ui.field(label = "Description", name = "description")
-    @template.credentialFields(isNew = true)
+    @template.credentialFields(issuers = issuers, isNew = true)
   `)
 @endif
 `, content = @`
+@template.application-tabs(current = "/applications")
 @template.ui.filters(action = "/applications", active = filtered, content = @`
   @template.ui.field(label = "Application", name = "name", type = "search", value = list.value("name"))
   @template.ui.field(label = "May access the key", name = "key", type = "search", value = list.value("key"), placeholder = "Label of a key")

@@ -261,7 +261,9 @@ public record KeySpec(Family family, String size, KeyType type, Attributes param
                                         .or(() -> StatefulPublicKey.of(key).map(StatefulPublicKey::name))
                                         .orElse(type.name());
                     case SECRET ->
-                        (type == KeyType.GENERIC_SECRET ? "Secret" : hyphenated(type))
+                        (type == KeyType.GENERIC_SECRET
+                                        ? "Secret"
+                                        : hyphenated(type).replace("CHACHA", "ChaCha"))
                                 + suffix(key.number(AttributeType.VALUE_LEN).map(bytes -> bytes * Byte.SIZE));
                 })
                 .orElse("");

@@ -8,6 +8,7 @@ import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
 import java.time.LocalDate;
@@ -95,6 +96,7 @@ public record KeyDescription(Key.Version version) {
                         Locale.ROOT,
                         "Stateful: can sign %,d times in total, and never after a restore or recovery.",
                         scheme.signatures())));
+        derivation().ifPresent(sentences::add);
         if (key.flag(AttributeType.ALWAYS_AUTHENTICATE)) {
             sentences.add("Needs the user PIN for each use.");
         } else if (!main().isPrivate()) {
@@ -106,5 +108,16 @@ public record KeyDescription(Key.Version version) {
                     + KeyWords.list(allowed.stream().map(Mechanism::name).toList()) + ".");
         }
         return sentences;
+    }
+
+    private Optional<String> derivation() {
+        String use = "works only with a context, and not through PKCS#11.";
+        return switch (KeyDerivation.of(attributes())) {
+            case NONE -> Optional.empty();
+            case CONTEXT -> Optional.of("Derived: " + use);
+            case CONVERGENT ->
+                Optional.of(
+                        "Derived and convergent: " + use + " Equal plaintexts in a context have equal ciphertexts.");
+        };
     }
 }

@@ -95,6 +95,16 @@ public record NodeConfiguration(
         return Hosts.isWildcard(host) ? self().host() : host;
     }
 
+    /** The URL at which clients reach an HTTPS listener of this node. */
+    public String httpsUrl(String configuredHost, int port) {
+        String host = advertisedHost(configuredHost);
+        return "https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    }
+
+    public Optional<String> kmsUrl() {
+        return kms().map(it -> httpsUrl(it.host(), it.port()));
+    }
+
     /**
      * Settings that must be the same on all nodes.
      *

@@ -23,6 +23,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The list of the registered applications, and the page of each. Thread-safe. */
 final class ApplicationPages implements Area {
@@ -34,6 +36,9 @@ final class ApplicationPages implements Area {
 
     private static final List<String> LIMITS =
             List.of("signaturesPerSecond", "operationsPerSecond", "connections", "sessions", "requestMegabytes");
+
+    private static final Change API_TOKEN = Change.of(ONE + "/api-tokens", AdminOperation.API_TOKEN_CREATE, ONE, "")
+            .with(List.of("days"), List.of("days"));
 
     private final RouteCaller api;
     private final PageWriter writer;
@@ -54,6 +59,9 @@ final class ApplicationPages implements Area {
                 .withBody(form -> Map.of("addCredentials", List.of(credential(form, "")))));
         routes.change(Change.of(ONE + "/credentials/remove", AdminOperation.APPLICATION_SET, ONE, "Credential removed.")
                 .withBody(form -> Map.of("removeCredentials", List.of(form.text("credential")))));
+        routes.form(API_TOKEN.path(), this::createApiToken);
+        routes.change(Change.of(ONE + "/api-tokens/revoke", AdminOperation.APPLICATION_SET, ONE, "API token revoked.")
+                .withBody(form -> Map.of("removeCredentials", List.of("token:" + form.text("id")))));
         routes.change(Change.of(ONE + "/grant", AdminOperation.APPLICATION_GRANT, ONE, "Access granted.")
                 .withBody(form -> Map.of("grant", canonical(grant(form)))));
         routes.change(Change.of(ONE + "/ungrant", AdminOperation.APPLICATION_UNGRANT, ONE, "Grant removed.")
@@ -96,6 +104,8 @@ final class ApplicationPages implements Area {
                             Map.of(
                                     "list",
                                     list,
+                                    "issuers",
+                                    issuers(request),
                                     "replicated",
                                     found.path("replicated").asBoolean()));
                 });
@@ -112,16 +122,20 @@ final class ApplicationPages implements Area {
                         "application.jte",
                         frame,
                         Map.of(
-                                "application", application,
+                                "application",
+                                application,
                                 "grants",
-                                        Listing.of(
-                                                ApplicationLinks.page(name),
-                                                parameters,
-                                                application.path("grants"),
-                                                Map.of(),
-                                                "",
-                                                ROWS / 2),
-                                "tokens", tokens(request))));
+                                Listing.of(
+                                        ApplicationLinks.page(name),
+                                        parameters,
+                                        application.path("grants"),
+                                        Map.of(),
+                                        "",
+                                        ROWS / 2),
+                                "issuers",
+                                issuers(request),
+                                "tokens",
+                                tokens(request))));
     }
 
     /** Slot numbers and their texts. Empty if the tokens do not answer, which must not prevent a revocation. */
@@ -137,6 +151,30 @@ final class ApplicationPages implements Area {
             }
         }
         return options;
+    }
+
+    /** The JWT issuers as the options of a field. */
+    private List<String> issuers(SignedInRequest request) {
+        return api.get(request.caller(), AdminOperation.JWT_ISSUER_LIST, Map.of(), Map.of()).answer().stream()
+                .flatMap(found -> found.path("issuers").valueStream())
+                .map(issuer -> issuer.path("name").asText())
+                .flatMap(name -> Stream.of(name, name))
+                .toList();
+    }
+
+    /** The token is only in the response to the form, and never in the session or at an address. */
+    private FormResult createApiToken(SignedInRequest request, PageRequest parameters) {
+        Reply reply = API_TOKEN.ask(api, request, parameters.path());
+        if (!(reply instanceof Reply.Answered(JsonNode created))) {
+            return API_TOKEN.result(reply, parameters.path());
+        }
+        String name = parameters.pathParam("name");
+        Frame frame = writer.frame(
+                request,
+                Section.APPLICATIONS,
+                "New API token of " + name,
+                ApplicationLinks.command("api-token create", name));
+        return new FormResult.Shown(writer.page("api-token.jte", frame, Map.of("name", name, "created", created)));
     }
 
     private FormResult create(SignedInRequest request) {
@@ -157,10 +195,18 @@ final class ApplicationPages implements Area {
     }
 
     /** @param commonName used if the form has none */
-    private static String credential(Form form, String commonName) {
+    static String credential(Form form, String commonName) {
         String kind = form.text("kind");
         String value = form.text(kind).strip();
-        return kind + ":" + (value.isEmpty() && kind.equals("cn") ? commonName : value);
+        return switch (kind) {
+            case "none" -> kind;
+            case "jwt" ->
+                Stream.concat(Stream.of("jwt:" + value), form.text("claims").lines())
+                        .map(String::strip)
+                        .filter(line -> !line.isEmpty())
+                        .collect(Collectors.joining(","));
+            default -> kind + ":" + (value.isEmpty() && kind.equals("cn") ? commonName : value);
+        };
     }
 
     /** The text of a grant. Values are quoted, so that they cannot add fields. */

@@ -23,6 +23,7 @@ public final class Areas {
 
         // Keys and who uses them
         new ApplicationPages(api, writer).addTo(routes);
+        new JwtIssuerPages(api, writer).addTo(routes);
         new KeyPages(api, writer).addTo(routes);
         new InventoryPages(api, writer).addTo(routes);
         new KeyForms(api, writer).addTo(routes);

@@ -3,8 +3,10 @@ package io.craton.hsm.ops.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.ops.console.page.Form;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ApplicationPagesTest {
@@ -25,6 +27,16 @@ class ApplicationPagesTest {
         assertThat(grant("slot=0&keys=attribute&attribute=key-type&value=ec&allow[]=use")
                         .text())
                 .isEqualTo("slot=0 key-type=ec allow=use");
+    }
+
+    @Test
+    void buildsAJwtCredentialFromOneClaimOnEachLine() {
+        byte[] fields =
+                "kind=jwt&jwt=ci&claims=sub%3Drepo:shop*%0D%0A%0D%0A+ref%3Dmain+".getBytes(StandardCharsets.UTF_8);
+        try (Form form = Form.read(fields).orElseThrow()) {
+            assertThat(Credential.parse(ApplicationPages.credential(form, "")))
+                    .isEqualTo(new Credential.Jwt("ci", Map.of("sub", "repo:shop*", "ref", "main")));
+        }
     }
 
     @Test

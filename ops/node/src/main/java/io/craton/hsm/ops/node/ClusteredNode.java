@@ -341,6 +341,11 @@ public final class ClusteredNode implements NodeAssembly.Running {
     private NodeAccess access() {
         return new NodeAccess() {
             @Override
+            public Optional<String> kmsUrl() {
+                return configuration.kmsUrl();
+            }
+
+            @Override
             public Optional<AdminService> admin() {
                 return Optional.ofNullable(serving).map(ServingParts::admin);
             }

@@ -142,14 +142,12 @@ public final class NodeProcess {
                 ProgramVersion.number(),
                 parts == null ? List.of() : parts.groupsLed(),
                 configuration.gateway().socket().toString(),
-                configuration.admin().map(it -> url(it.host(), it.port())).orElse(null),
-                configuration.kms().map(it -> url(it.host(), it.port())).orElse(null),
+                configuration
+                        .admin()
+                        .map(it -> configuration.httpsUrl(it.host(), it.port()))
+                        .orElse(null),
+                configuration.kmsUrl().orElse(null),
                 parts == null ? List.of() : parts.groups());
-    }
-
-    private String url(String configuredHost, int port) {
-        String host = configuration.advertisedHost(configuredHost);
-        return "https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
 
     private String state(NodeAssembly.@Nullable Running parts, boolean serving) {

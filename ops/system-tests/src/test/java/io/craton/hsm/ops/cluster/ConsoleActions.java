@@ -66,7 +66,12 @@ final class ConsoleActions {
             entry("/slots/*/keys/*/unschedule", AdminOperation.KEY_ROTATION_REMOVE),
             entry("/slots/*/keys/*(/certificates/*)?/destroy", AdminOperation.OBJECT_DESTROY),
             entry("/applications", AdminOperation.APPLICATION_CREATE),
-            entry("/applications/*/(settings|credentials|credentials/remove)", AdminOperation.APPLICATION_SET),
+            entry(
+                    "/applications/*/(settings|credentials|credentials/remove|api-tokens/revoke)",
+                    AdminOperation.APPLICATION_SET),
+            entry("/applications/*/api-tokens", AdminOperation.API_TOKEN_CREATE),
+            entry("/jwt-issuers", AdminOperation.JWT_ISSUER_SET),
+            entry("/jwt-issuers/*/remove", AdminOperation.JWT_ISSUER_REMOVE),
             entry("/applications/*/grant", AdminOperation.APPLICATION_GRANT),
             entry("/applications/*/ungrant", AdminOperation.APPLICATION_UNGRANT),
             entry("/applications/*/revoke", AdminOperation.APPLICATION_REVOKE),

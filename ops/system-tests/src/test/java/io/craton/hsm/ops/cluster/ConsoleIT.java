@@ -38,6 +38,7 @@ class ConsoleIT {
             "/alerts",
             "/keys",
             "/applications",
+            "/jwt-issuers",
             "/slots",
             "/slots/0",
             "/sessions",

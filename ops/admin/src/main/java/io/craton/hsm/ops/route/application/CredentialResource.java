@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.route.application;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.auth.application.ApiTokens;
 import io.craton.hsm.auth.application.IssuerKeys;
 import io.craton.hsm.core.admin.AdminOperation;
@@ -40,11 +41,16 @@ public final class CredentialResource {
     /** @param days how long the token is valid; 90 by default */
     record ApiTokenRequest(@Nullable Integer days) implements OnRecord {}
 
-    /** @param token the cluster keeps only its digest */
+    /**
+     * @param token the cluster keeps only its digest
+     * @param kmsUrl the KMS listener of the node that answers; absent if it has none
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     record NewApiToken(
             @Unrecorded String token,
             String id,
             String expiresAt,
+            @Unrecorded @Nullable String kmsUrl,
             @Unrecorded List<String> unconfirmedNodes,
             @Unrecorded String words)
             implements NotCached, ResultOnRecord {
@@ -86,9 +92,11 @@ public final class CredentialResource {
             String keys,
             List<String> applications) {}
 
+    private final NodeAccess access;
     private final RegistryResource registry;
 
     public CredentialResource(NodeAccess access) {
+        this.access = access;
         this.registry = new RegistryResource(access);
     }
 
@@ -111,6 +119,7 @@ public final class CredentialResource {
                 issued.token(),
                 issued.credential().id(),
                 Instant.ofEpochMilli(issued.credential().expiresMillis()).toString(),
+                access.kmsUrl().orElse(null),
                 changed.unconfirmedNodes(),
                 changed.words());
     }

@@ -7,11 +7,15 @@ import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.KeyDerivation;
+import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.console.page.Assets;
@@ -316,6 +320,37 @@ class KeyPagesTest {
         assertThat(post("/slots/{slot}/keys/{key}/properties", "0", "name:data", "property=tags&replace=true&set="))
                 .isInstanceOf(FormResult.Done.class);
         assertThat(keys.show("data").at("/key/properties")).isEmpty();
+    }
+
+    @Test
+    void saysThatAKeyIsDerivedOrConvergent() {
+        String derived = generateDerived("aes", KeyDerivation.CONTEXT);
+        String convergent = generateDerived("chacha20", KeyDerivation.CONVERGENT);
+        open();
+
+        assertThat(page("/slots/{slot}/keys/{key}", derived, Map.of()))
+                .contains("Derived: works only with a context")
+                .doesNotContain("convergent");
+        assertThat(page("/slots/{slot}/keys/{key}", convergent, Map.of()))
+                .contains("ChaCha20 256", "Derived and convergent");
+        assertThat(page("/slots/{slot}/keys/{key}", keys.generate("aes", "plain"), Map.of()))
+                .doesNotContain("Derived");
+    }
+
+    private String generateDerived(String name, KeyDerivation derivation) {
+        KeyType type = KeySpec.named(name).type();
+        Template template = Template.of(
+                KeyProperties.DEFAULT
+                        .withDerivation(derivation)
+                        .attributes(name, ObjectClass.SECRET_KEY, type)
+                        .toBuilder()
+                        .put(AttributeType.VALUE_LEN, 32L)
+                        .build());
+        Mechanism mechanism = type == KeyType.AES ? Mechanism.AES_KEY_GEN : Mechanism.CHACHA20_KEY_GEN;
+        assertThat(keys.ask(session -> new HsmRequest.GenerateKey(session, mechanism, template))
+                        .isDone())
+                .isTrue();
+        return "name:" + name;
     }
 
     private void open() {

@@ -1,0 +1,57 @@
+package io.craton.hsm.ops.console;
+
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.console.page.Area;
+import io.craton.hsm.ops.console.page.Change;
+import io.craton.hsm.ops.console.page.Frame;
+import io.craton.hsm.ops.console.page.Frame.Section;
+import io.craton.hsm.ops.console.page.Listing;
+import io.craton.hsm.ops.console.page.Page;
+import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageWriter;
+import io.craton.hsm.ops.console.page.Routes;
+import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.RouteCaller;
+import java.util.Map;
+
+/** The issuers whose JWTs applications can present. Thread-safe. */
+final class JwtIssuerPages implements Area {
+    /** Not below {@code /applications}, where it could be the name of an application. */
+    private static final String LIST = "/jwt-issuers";
+
+    /** The rows have several lines. */
+    private static final int ROWS = 8;
+
+    private final RouteCaller api;
+    private final PageWriter writer;
+
+    JwtIssuerPages(RouteCaller api, PageWriter writer) {
+        this.api = api;
+        this.writer = writer;
+    }
+
+    @Override
+    public void addTo(Routes routes) {
+        routes.page(LIST, this::list);
+        Change save = Change.of(LIST, AdminOperation.JWT_ISSUER_SET, LIST, "JWT issuer saved.")
+                .with("issuer", "audience", "jwksUrl", "jwks", "authorities");
+        routes.form(
+                LIST,
+                (request, _) -> save.make(
+                        api, request, Map.of("name", request.form().text("name").strip())));
+        routes.change(
+                Change.of(LIST + "/{name}/remove", AdminOperation.JWT_ISSUER_REMOVE, LIST, "JWT issuer removed."));
+    }
+
+    private Page list(SignedInRequest request, PageRequest parameters) {
+        Frame frame =
+                writer.frame(request, Section.APPLICATIONS, "JWT issuers", "craton-admin application jwt-issuer list");
+        return writer.answered(
+                api.get(request.caller(), AdminOperation.JWT_ISSUER_LIST, Map.of(), Map.of()),
+                frame,
+                found -> writer.page(
+                        "jwt-issuers.jte",
+                        frame,
+                        Map.of("list", Listing.of(LIST, parameters, found.path("issuers"), Map.of(), "", ROWS))));
+    }
+}
