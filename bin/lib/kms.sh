@@ -22,7 +22,7 @@ create_demo_application() {
     urls=$(admin_urls)
     # If the application exists, this fails. After any other failure, so does the next command.
     as_operator "$urls" application create demo --credential none --description "Demo of the KMS listener" || true
-    as_operator "$urls" application grant demo --token "$1" --allow use,export,create,destroy,lifecycle &&
+    as_operator "$urls" application grant demo --token "$1" --all-keys --allow use,export,create,destroy,lifecycle &&
         as_operator "$urls" application api-token create demo --days $DEMO_API_TOKEN_DAYS >"$home/demo.token.new" &&
         mv "$home/demo.token.new" "$home/demo.token"
 }
