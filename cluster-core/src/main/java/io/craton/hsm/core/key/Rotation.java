@@ -78,6 +78,15 @@ public record Rotation(List<Part> objects, List<VersionRecord> versions) {
                         .toList());
     }
 
+    /** The successor takes over the label and the number of a data object, which the same change destroys. */
+    public static Rotation replacing(Member current, Member successor, long nowMillis) {
+        VersionRecord old = current.version();
+        Part main = successor.parts().getFirst();
+        return new Rotation(
+                List.of(labelled(main, current.parts().getFirst().label(), old.number())),
+                List.of(old.successor(main.handle(), old.number()).entering(Key.Stage.CURRENT, nowMillis)));
+    }
+
     private static Stream<Part> suffixed(Member member) {
         int number = member.version().number();
         return member.parts().stream().map(part -> labelled(part, VersionLabels.labelOf(part.label(), number), number));

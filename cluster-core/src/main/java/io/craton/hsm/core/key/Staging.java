@@ -5,5 +5,7 @@ public enum Staging {
     /** If it lacks the certificate, the trust or the usage limits of the current version. */
     IF_NEEDED,
     ALWAYS,
-    NEVER
+    NEVER,
+    /** Only for data. It gets the number of the current version, which is destroyed. That needs the right to destroy. */
+    REPLACE
 }

@@ -227,9 +227,12 @@ final class RotationDecisions {
                     schedule.overlapMillis(),
                     schedule.isStaged() ? Staging.ALWAYS : Staging.IF_NEEDED);
         });
+        if (terms.staging() == Staging.REPLACE) {
+            return replaced(current, successor, created);
+        }
         boolean isStaged = switch (terms.staging()) {
             case ALWAYS -> true;
-            case NEVER -> false;
+            case NEVER, REPLACE -> false;
             case IF_NEEDED ->
                 missing(
                                 current,
@@ -249,6 +252,19 @@ final class RotationDecisions {
                         Rotation.promoting(Optional.of(current), successor, clock.millis()),
                         created,
                         Stream.concat(recorded, deactivation(current, terms.overlapMillis())));
+    }
+
+    private Decision<TokenEvent> replaced(Member current, Member successor, List<StoredObject> created) {
+        Part main = current.parts().getFirst();
+        List<ObjectHandle> gone = List.of(main.handle());
+        return access.refusal(gone, Right.DESTROY)
+                .orElseGet(() -> main.is(ObjectClass.DATA)
+                                && ObjectRules.destroyable(main.attributes()).isDone()
+                        ? written(
+                                Rotation.replacing(current, successor, clock.millis()),
+                                created,
+                                Stream.of(new TokenEvent.PartsDestroyed(gone)))
+                        : KeyDecisions.refused(KeyRefusal.NOT_DESTROYABLE));
     }
 
     Decision<TokenEvent> complete(ObjectHandle key, KeyChange.CompleteRotation it) {

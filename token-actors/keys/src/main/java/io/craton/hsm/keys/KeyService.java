@@ -381,7 +381,7 @@ public final class KeyService {
     }
 
     public VersionedSecrets secrets() {
-        return new VersionedSecrets(token);
+        return new VersionedSecrets(this);
     }
 
     private KeyChangeResult change(ObjectHandle key, KeyChange change) {

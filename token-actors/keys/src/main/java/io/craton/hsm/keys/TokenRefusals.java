@@ -9,6 +9,7 @@ import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.Staging;
 import java.util.Optional;
 
 /** Tells an application why its grants, its rates or the key rules have refused a call. No text names another object. */
@@ -31,8 +32,13 @@ final class TokenRefusals {
                         "The key rule " + rule.label() + " forbids this (docs/concepts/key-policy.md)."));
     }
 
-    /** The token does not say which of the two rights is missing for a scheduled deletion. */
+    /** The token does not say which of the two rights is missing for a replacement or a scheduled deletion. */
     static Optional<Refusal> of(HsmRequest<?> request, Fault fault, Call call) {
+        if (request instanceof KeyRequest.AddVersion it
+                && it.staging() == Staging.REPLACE
+                && call.access().denial().equals(Optional.of(Denial.LIFECYCLE_NOT_GRANTED))) {
+            return Optional.of(notGranted(fault, "replace the current version of this secret", "lifecycle,destroy"));
+        }
         return request instanceof KeyRequest.Change it
                         && it.change() instanceof KeyChange.ScheduleDeletion
                         && call.access().denial().equals(Optional.of(Denial.LIFECYCLE_NOT_GRANTED))

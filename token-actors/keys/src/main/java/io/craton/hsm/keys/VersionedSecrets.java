@@ -1,6 +1,8 @@
 package io.craton.hsm.keys;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.AttributeAnswer;
@@ -8,7 +10,9 @@ import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.Rotation;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
@@ -16,20 +20,76 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Secrets such as passwords, which applications store and read back. A secret is a {@link Key} whose versions are private
  * data objects, so it is found, listed and destroyed like any key, and PKCS#11 applications can read it. Reading needs
- * the right to export.
+ * the right to export. Settings and marks are tags, so changing them needs the rights to create and destroy.
  */
 public final class VersionedSecrets {
     /** In Base64, it fits into one request of every protocol. */
     public static final int MAX_BYTES = 32 * 1024;
 
+    /** The secret without a value whose settings are the {@link #defaults}. */
+    public static final String DEFAULTS_NAME = "kms-secret-defaults";
+
+    /** The objects that hold the settings of a token. {@link #lookUp} and {@link #names} leave them out. */
+    private static final Set<String> RESERVED_NAMES = Set.of(DEFAULTS_NAME, KeyConfiguration.NO_UPSERT_NAME);
+
+    /** Each failed attempt means that another write has succeeded. */
+    private static final int MAX_ATTEMPTS = 32;
+
+    private static final Set<ProblemKind> LOST_RACE =
+            Set.of(ProblemKind.CONFLICT, ProblemKind.NAME_TAKEN, ProblemKind.NOT_FOUND);
+
+    /** @param notTrimmed why versions beyond the limit were not destroyed; the next write tries again */
+    public record Written(StoredSecret secret, SecretVersion version, Optional<Refusal> notTrimmed) {}
+
+    private final KeyService keys;
     private final TokenAccess token;
 
-    VersionedSecrets(TokenAccess token) {
-        this.token = token;
+    VersionedSecrets(KeyService keys) {
+        this.keys = keys;
+        this.token = keys.token();
+    }
+
+    /** Empty also for the name of a key, and for the label of a single version. */
+    public Optional<StoredSecret> lookUp(String name) {
+        return RESERVED_NAMES.contains(name) ? Optional.empty() : stored(name);
+    }
+
+    private Optional<StoredSecret> stored(String name) {
+        return keys.lookUp(KeySelector.name(name))
+                .filter(key -> isSecret(key) && key.name().equals(name))
+                .map(StoredSecret::new);
+    }
+
+    private static boolean isSecret(Key key) {
+        return key.main().is(ObjectClass.DATA) && key.current().stage() == Key.Stage.CURRENT;
+    }
+
+    /**
+     * The names that begin with a prefix.
+     *
+     * @throws Refusal if the token has more matching objects than {@link KeyService#list} returns
+     */
+    public List<String> names(String prefix) {
+        KeyService.Listing listing = keys.list(prefix);
+        if (!listing.isComplete()) {
+            throw Refusal.conflict("The token has too many keys and secrets for one list. List a longer path.");
+        }
+        return listing.keys().stream()
+                .filter(VersionedSecrets::isSecret)
+                .map(Key::name)
+                .filter(name -> name.startsWith(prefix) && name.length() > prefix.length())
+                .filter(name -> !RESERVED_NAMES.contains(name))
+                .toList();
     }
 
     /**
@@ -38,25 +98,241 @@ public final class VersionedSecrets {
      * @throws Refusal NAME_TAKEN if a key or secret has the name
      */
     public Key create(String name, Octets value) {
-        ObjectHandle created =
-                token.create(name, session -> new HsmRequest.CreateObject(session, template(name, value)));
-        return token.ask(new KeyRequest.Find(token.scope(), new KeySelector.WithHandle(created)));
+        checkSize(value.length());
+        return create(name, value, "");
+    }
+
+    private Key create(String name, Octets value, String tags) {
+        return find(token.create(name, session -> new HsmRequest.CreateObject(session, template(name, value, tags))));
     }
 
     /**
-     * Stores the next version.
+     * Stores the next version, and selects it. It inherits the settings, which do not apply to this method.
      *
      * @throws Refusal CONFLICT unless the selected version of {@code secret} is still current
      */
     public Key addVersion(Key secret, Octets value) {
-        Key.Version current = requireSecret(secret.selectedVersion());
-        return KeyService.after(token.inSession(session -> new KeyRequest.AddVersion(
-                session,
-                current.handle(),
-                current.number(),
-                0,
-                Staging.NEVER,
-                List.of(template(secret.name(), value)))));
+        checkSize(value.length());
+        return add(secret, value, Map.of());
+    }
+
+    private Key add(Key secret, Octets value, Map<String, String> marks) {
+        Key.Version seen = requireSecret(secret.selectedVersion());
+        boolean replaces = SecretVersion.of(seen).isNotWritten() || value.isEmpty();
+        Template next = template(secret.name(), value, SecretSettings.of(secret).withMarks(marks));
+        KeyChangeResult added = token.inSession(session -> new KeyRequest.AddVersion(
+                session, seen.handle(), seen.number(), 0, replaces ? Staging.REPLACE : Staging.NEVER, List.of(next)));
+        ObjectHandle handle = added.objects().getFirst();
+        return added.key()
+                .flatMap(key -> key.versions().stream()
+                        .filter(it -> it.handle().equals(handle))
+                        .findFirst()
+                        .map(key::selecting))
+                .orElseGet(() -> find(handle));
+    }
+
+    /**
+     * Stores the first or the next version under the settings of the secret and the {@link #defaults}.
+     *
+     * @param ifVersion the version that must be current, or 0 if the secret must have none; with it, this is safe to repeat
+     * @param value makes the value from the present secret; called again if another write came first
+     */
+    public Written put(String name, OptionalInt ifVersion, Function<Optional<StoredSecret>, Octets> value) {
+        checkName(name);
+        SecretSettings defaults = defaults();
+        Key written = retrying(name, present -> {
+            SecretSettings settings = settingsOf(present).under(defaults);
+            checkVersion(present, settings, ifVersion);
+            Octets next = value.apply(present);
+            checkSize(next.length());
+            Map<String, String> marks = settings.lifetime().isZero()
+                    ? Map.of()
+                    : Map.of(
+                            SecretVersion.EXPIRES,
+                            millisFromNow(settings.lifetime().toMillis()));
+            return present.isEmpty()
+                    ? create(name, next, SecretSettings.text(marks))
+                    : add(present.get().key(), next, marks);
+        });
+        return new Written(
+                new StoredSecret(written),
+                SecretVersion.of(written.selectedVersion()),
+                trim(written, SecretSettings.of(written).under(defaults).kept()));
+    }
+
+    private static void checkVersion(Optional<StoredSecret> present, SecretSettings settings, OptionalInt ifVersion) {
+        if (ifVersion.isEmpty() && settings.needsVersion()) {
+            throw Refusal.malformed("check-and-set parameter required for this call. Send the current version.");
+        }
+        int current = present.map(StoredSecret::currentVersion).orElse(0);
+        if (ifVersion.orElse(current) != current) {
+            // Clients of the Vault API search for these words.
+            throw Refusal.conflict("check-and-set parameter did not match the current version");
+        }
+    }
+
+    private Optional<Refusal> trim(Key secret, int kept) {
+        try {
+            secret.versions().stream()
+                    .filter(it -> it.number() <= secret.selectedVersion().number() - kept)
+                    .forEach(it -> destroyObject(secret.selecting(it)));
+            return Optional.empty();
+        } catch (Refusal refusal) {
+            return Optional.of(refusal);
+        }
+    }
+
+    /** Repeats a change that was refused while another request changed the current version. */
+    private <T> T retrying(String name, Function<Optional<StoredSecret>, T> change) {
+        Optional<StoredSecret> present = stored(name);
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            try {
+                return change.apply(present);
+            } catch (Refusal refusal) {
+                Optional<StoredSecret> now = LOST_RACE.contains(refusal.kind()) ? stored(name) : present;
+                if (currentHandle(now).equals(currentHandle(present))) {
+                    throw refusal;
+                }
+                present = now;
+            }
+        }
+        throw new Refusal(ProblemKind.TOO_MANY_REQUESTS, "Other requests keep changing the secret. Try again.");
+    }
+
+    private static Optional<ObjectHandle> currentHandle(Optional<StoredSecret> secret) {
+        return secret.map(it -> it.key().current().handle());
+    }
+
+    /** @throws Refusal CONFLICT if the version is deleted or destroyed */
+    public Octets read(Key.Version version) {
+        ObjectHandle handle = requireSecret(version).handle();
+        if (!SecretVersion.of(version).isReadableAt(keys.time().instant())) {
+            throw Refusal.conflict("Version " + version.number() + " of the secret has no value, or is deleted. An"
+                    + " application can bring back a deleted version with \"vault kv undelete\".");
+        }
+        AttributeAnswer answer = token.inSession(
+                        session -> new HsmRequest.GetAttributes(session, handle, List.of(AttributeType.VALUE)))
+                .getFirst();
+        if (answer instanceof AttributeAnswer.Value(AttributeValue.Bytes(Octets value))) {
+            return value;
+        }
+        throw TokenRefusals.notGranted(Fault.ATTRIBUTE_SENSITIVE, "read this secret", Right.EXPORT.text());
+    }
+
+    /** Marks versions as deleted, so that {@link #read} refuses them. Unknown numbers are skipped. */
+    public void delete(StoredSecret secret, List<Integer> numbers) {
+        for (Key.Version version : secret.withValues(numbers)) {
+            if (SecretVersion.of(version).isReadableAt(keys.time().instant())) {
+                Map<String, String> tags = SecretVersion.of(version).tags();
+                tags.put(SecretVersion.DELETED, millisFromNow(0));
+                setTags(version, SecretSettings.text(tags));
+            }
+        }
+    }
+
+    /** Undoes {@link #delete}, and also a deletion that is still to come. */
+    public void undelete(StoredSecret secret, List<Integer> numbers) {
+        for (Key.Version version : secret.withValues(numbers)) {
+            Map<String, String> tags = SecretVersion.of(version).tags();
+            if (tags.keySet().removeAll(Set.of(SecretVersion.DELETED, SecretVersion.EXPIRES))) {
+                setTags(version, SecretSettings.text(tags));
+            }
+        }
+    }
+
+    /** Destroys versions. An object without a value replaces the current one, so that its number is not used again. */
+    public void destroy(String name, List<Integer> numbers) {
+        var _ = retrying(name, present -> {
+            present.filter(_ -> !RESERVED_NAMES.contains(name)).ifPresent(secret -> destroy(secret, numbers));
+            return present;
+        });
+    }
+
+    private void destroy(StoredSecret secret, List<Integer> numbers) {
+        // The current version needs more rights, so it goes first.
+        for (Key.Version version : secret.withValues(numbers).reversed()) {
+            Key selected = secret.key().selecting(version);
+            if (version.stage() == Key.Stage.CURRENT) {
+                add(selected, Octets.EMPTY, Map.of(SecretVersion.NO_VALUE, SecretVersion.DESTROYED));
+            } else {
+                destroyObject(selected);
+            }
+        }
+    }
+
+    private void destroyObject(Key selected) {
+        try {
+            keys.destroy(selected, false);
+        } catch (Refusal refusal) {
+            if (!refusal.is(Fault.OBJECT_HANDLE_INVALID)) {
+                throw refusal;
+            }
+        }
+    }
+
+    /** Changes the settings of a secret, and creates it without a value if it does not exist. */
+    public void configure(String name, UnaryOperator<SecretSettings> change) {
+        checkName(name);
+        store(name, change);
+    }
+
+    /** The settings of all secrets of the token. They do not apply to a caller whose grants hide {@link #DEFAULTS_NAME}. */
+    public SecretSettings defaults() {
+        return settingsOf(stored(DEFAULTS_NAME));
+    }
+
+    public void configureDefaults(UnaryOperator<SecretSettings> change) {
+        store(DEFAULTS_NAME, change);
+    }
+
+    private void store(String name, UnaryOperator<SecretSettings> change) {
+        var _ = retrying(name, present -> {
+            SecretSettings settings = change.apply(settingsOf(present));
+            settings.check();
+            if (present.isEmpty()) {
+                return create(
+                        name,
+                        Octets.EMPTY,
+                        settings.withMarks(Map.of(SecretVersion.NO_VALUE, SecretVersion.NOT_WRITTEN)));
+            }
+            Key.Version current = present.get().key().current();
+            if (!settings.equals(present.get().settings())) {
+                setTags(current, settings.withMarks(SecretVersion.of(current).marks()));
+                if (!find(current.handle()).current().handle().equals(current.handle())) {
+                    throw Refusal.conflict("The secret has just got a new version. Try again.");
+                }
+            }
+            return present.get().key();
+        });
+    }
+
+    private static SecretSettings settingsOf(Optional<StoredSecret> secret) {
+        return secret.map(StoredSecret::settings).orElse(SecretSettings.DEFAULT);
+    }
+
+    private void setTags(Key.Version version, String tags) {
+        Attributes change = Attributes.builder()
+                .put(AttributeType.VENDOR_TAGS, KeyWords.utf8(tags))
+                .build();
+        token.inSession(session -> new HsmRequest.SetAttributes(session, version.handle(), Template.of(change)));
+    }
+
+    private String millisFromNow(long millis) {
+        return Long.toString(keys.time().millis() + millis);
+    }
+
+    private Key find(ObjectHandle handle) {
+        return keys.find(new KeySelector.WithHandle(handle));
+    }
+
+    private static void checkName(String name) {
+        if (name.isEmpty()
+                || name.endsWith("/")
+                || KeyWords.utf8(name).length() > Rotation.MAX_LABEL_BYTES
+                || RESERVED_NAMES.contains(name)) {
+            throw Refusal.malformed("The name of a secret must have 1 to " + Rotation.MAX_LABEL_BYTES
+                    + " bytes, must not end with a slash, and must not be that of a setting of the token.");
+        }
     }
 
     /** @throws Refusal unless a secret can have this many bytes */
@@ -64,17 +340,6 @@ public final class VersionedSecrets {
         if (bytes == 0 || bytes > MAX_BYTES) {
             throw Refusal.malformed("A secret must have between 1 and " + MAX_BYTES + " bytes.");
         }
-    }
-
-    public Octets read(Key.Version version) {
-        ObjectHandle handle = requireSecret(version).handle();
-        AttributeAnswer answer = token.inSession(
-                        session -> new HsmRequest.GetAttributes(session, handle, List.of(AttributeType.VALUE)))
-                .getFirst();
-        if (answer instanceof AttributeAnswer.Value(AttributeValue.Bytes(Octets value))) {
-            return value;
-        }
-        throw new Refusal(ProblemKind.NOT_ALLOWED, "Reading a secret needs the right to export it.");
     }
 
     /** @throws Refusal if this is the version of a key or a certificate */
@@ -85,14 +350,14 @@ public final class VersionedSecrets {
         return version;
     }
 
-    private static Template template(String name, Octets value) {
-        checkSize(value.length());
-        return Template.of(Attributes.builder()
+    private static Template template(String name, Octets value, String tags) {
+        Attributes.Builder object = Attributes.builder()
                 .put(ObjectClass.DATA)
                 .put(AttributeType.TOKEN, true)
                 .put(AttributeType.PRIVATE, true)
                 .put(AttributeType.LABEL, KeyWords.utf8(name))
-                .put(AttributeType.VALUE, value)
-                .build());
+                .put(AttributeType.VALUE, value);
+        return Template.of(
+                (tags.isEmpty() ? object : object.put(AttributeType.VENDOR_TAGS, KeyWords.utf8(tags))).build());
     }
 }

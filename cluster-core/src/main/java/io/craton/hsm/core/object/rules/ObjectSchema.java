@@ -236,6 +236,7 @@ public final class ObjectSchema {
         return new ObjectSchema(ObjectClass.DATA)
                 .storage()
                 .with(optional(NEVER, EMPTY), AttributeType.APPLICATION, AttributeType.OBJECT_ID, AttributeType.VALUE)
+                .with(AttributeType.VENDOR_TAGS, optional(FREE))
                 .with(AttributeType.VENDOR_KEY_VERSION, byToken());
     }
 

@@ -124,7 +124,7 @@ final class RotationResource {
         String words = switch (staging) {
             case ALWAYS -> "Stage the next version of " + name(key);
             case IF_NEEDED -> "Rotate " + name(key) + withOverlap(overlap);
-            case NEVER -> "Rotate, without staging, " + name(key) + withOverlap(overlap);
+            case NEVER, REPLACE -> "Rotate, without staging, " + name(key) + withOverlap(overlap);
         };
         return Plan.of(key, words, () -> rotated(call, key, losing, () -> change.apply(overlap, staging)));
     }

@@ -13,6 +13,8 @@ import io.craton.hsm.ops.kms.vault.Reply;
 import io.craton.hsm.ops.kms.vault.Routes;
 import io.craton.hsm.ops.kms.vault.VaultErrors;
 import io.craton.hsm.ops.kms.vault.VaultRequest;
+import io.craton.hsm.ops.kms.vault.kv.KvData;
+import io.craton.hsm.ops.kms.vault.kv.KvMetadata;
 import io.craton.hsm.ops.kms.vault.sys.MountTable;
 import io.craton.hsm.ops.kms.vault.sys.ServerStatus;
 import io.craton.hsm.ops.kms.vault.sys.SignIn;
@@ -23,9 +25,13 @@ import java.util.Optional;
 
 /** The HTTP API of Vault and OpenBao (docs/reference/vault-api.md). */
 public final class VaultAdapter implements KmsAdapter {
+    private static final String TRANSIT_PATHS = "The paths of Transit are in docs/reference/vault-api.md.";
+    private static final String KV_PATHS = "Invalid path for a versioned K/V secrets engine. Put data/ or metadata/"
+            + " before the name of a secret, or use \"vault kv\".";
+
     private final KmsAccess access;
     private final Routes transit = transit();
-    private final Routes kv = new Routes("kv");
+    private final Routes kv = kv();
 
     /** The only paths that need no credential. */
     private final Routes open = new Routes("");
@@ -47,6 +53,13 @@ public final class VaultAdapter implements KmsAdapter {
         Routes routes = new Routes("transit");
         TransitCryptography.addTo(routes);
         TransitKeys.addTo(routes);
+        return routes;
+    }
+
+    private static Routes kv() {
+        Routes routes = new Routes("kv");
+        KvData.addTo(routes);
+        KvMetadata.addTo(routes);
         return routes;
     }
 
@@ -91,7 +104,12 @@ public final class VaultAdapter implements KmsAdapter {
             case KV -> kv.answer(request, application, mount);
             case BOTH -> transit.answer(request, application, mount).or(() -> kv.answer(request, application, mount));
         };
-        return response.orElseGet(() -> VaultErrors.response(404, "unsupported path"));
+        return response.orElseGet(() -> switch (mount.engines()) {
+            case TRANSIT -> VaultErrors.response(404, "unsupported path. " + TRANSIT_PATHS);
+            // Vault sends a warning here, which the CLI shows in place of "No value found".
+            case KV -> new Reply(404, Reply.Form.DATA, null).response("", List.of(KV_PATHS));
+            case BOTH -> VaultErrors.response(404, "unsupported path. " + TRANSIT_PATHS + " " + KV_PATHS);
+        });
     }
 
     @Override

@@ -1,0 +1,49 @@
+package io.craton.hsm.keys;
+
+import io.craton.hsm.core.key.Key;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** A secret with its settings and the marks of its versions, when the token answered. */
+public record StoredSecret(Key key) {
+    /** Zero if the secret has only settings so far. */
+    public int currentVersion() {
+        return SecretVersion.of(key.current()).isNotWritten()
+                ? 0
+                : key.current().number();
+    }
+
+    public SecretSettings settings() {
+        return SecretSettings.of(key);
+    }
+
+    /**
+     * Empty if the version never existed, or if it is destroyed and older than the versions that are kept.
+     *
+     * @param number {@link KeyOperations#CURRENT} for the current one
+     */
+    public Optional<SecretVersion> version(int number, SecretSettings defaults) {
+        int wanted = number == KeyOperations.CURRENT ? currentVersion() : number;
+        return versions(defaults).stream().filter(it -> it.number() == wanted).findFirst();
+    }
+
+    /** Oldest first. The token keeps no record of a destroyed version, so these are the gaps among the kept numbers. */
+    public List<SecretVersion> versions(SecretSettings defaults) {
+        int current = currentVersion();
+        int oldest = Math.max(1, current - settings().under(defaults).kept() + 1);
+        return IntStream.concat(
+                        key.versions().stream().mapToInt(Key.Version::number).filter(number -> number < oldest),
+                        IntStream.rangeClosed(oldest, current))
+                .mapToObj(number -> new SecretVersion(number, key.version(number)))
+                .toList();
+    }
+
+    /** Those of these versions that still have a value, oldest first. */
+    List<Key.Version> withValues(List<Integer> numbers) {
+        return key.versions().stream()
+                .filter(it ->
+                        numbers.contains(it.number()) && !SecretVersion.of(it).isDestroyed())
+                .toList();
+    }
+}
