@@ -28,10 +28,7 @@ final class KmsEndpoint {
                 configuration.cluster().name(), configuration.node().name(), ProgramVersion.number(), isReady);
     }
 
-    /**
-     * Starts the listener, if one is configured. The gateway must be open, because it adds the enrolled certificates to
-     * the TLS settings that both share.
-     */
+    /** Starts the listener, if one is configured. */
     Optional<KmsListener> open(ApplicationService applications, HsmService audited, ClusterTime time)
             throws IOException {
         if (configuration.kms().isEmpty()) {
@@ -39,6 +36,7 @@ final class KmsEndpoint {
         }
         NodeConfiguration.Kms address = configuration.kms().get();
         RenewableTls tls = foundation.certificates().gateway().orElseThrow();
+        tls.alsoTrust(certificate -> applications.admission().list().isEnrolled(certificate));
         KmsAccess access = new KmsAccess(
                 applications.authenticator(
                         foundation.clusterKey(),

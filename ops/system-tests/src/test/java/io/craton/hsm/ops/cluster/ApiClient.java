@@ -80,6 +80,11 @@ final class ApiClient implements AutoCloseable {
 
     /** A builder for a client that trusts the nodes and presents the certificate of {@code operator}, if not null. */
     static HttpClient.Builder builder(Path home, @Nullable String operator) {
+        return presenting(home, operator == null ? null : home.resolve("operators/" + operator));
+    }
+
+    /** @param files the path of a certificate and its key, without {@code .pem} and {@code .key} */
+    static HttpClient.Builder presenting(Path home, @Nullable Path files) {
         try {
             TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
             KeyStore authorities = KeyStore.getInstance("PKCS12");
@@ -89,20 +94,20 @@ final class ApiClient implements AutoCloseable {
             }
             trust.init(authorities);
             SSLContext context = SSLContext.getInstance("TLSv1.3");
-            context.init(operator == null ? new KeyManager[0] : keys(home, operator), trust.getTrustManagers(), null);
+            context.init(files == null ? new KeyManager[0] : keys(files), trust.getTrustManagers(), null);
             return HttpClient.newBuilder().sslContext(context).connectTimeout(DEADLINE);
         } catch (GeneralSecurityException | IOException e) {
             throw new AssertionError(e);
         }
     }
 
-    private static KeyManager[] keys(Path home, String operator) throws GeneralSecurityException, IOException {
-        List<X509Certificate> chain = PemFiles.certificates(home.resolve("operators/" + operator + ".pem"));
+    private static KeyManager[] keys(Path files) throws GeneralSecurityException, IOException {
+        List<X509Certificate> chain = PemFiles.certificates(Path.of(files + ".pem"));
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, new char[0]);
         store.setKeyEntry(
                 "me",
-                PemFiles.privateKey(home.resolve("operators/" + operator + ".key"), chain.getFirst()),
+                PemFiles.privateKey(Path.of(files + ".key"), chain.getFirst()),
                 new char[0],
                 chain.toArray(X509Certificate[]::new));
         KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
