@@ -19,6 +19,7 @@ public final class Metrics {
             ClockMetrics.CLOCK,
             NodeMetrics.CRYPTO,
             NodeMetrics.GATEWAY,
+            KmsMetrics.KMS,
             UsageMetrics.APPLICATION,
             UsageMetrics.KEY,
             NodeMetrics.AUTH,

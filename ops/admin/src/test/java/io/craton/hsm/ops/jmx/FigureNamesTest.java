@@ -56,7 +56,8 @@ class FigureNamesTest {
             "craton_backup_last_timestamp_seconds",
             "craton_disk_free_bytes",
             "craton_disk_size_bytes",
-            "craton_key_uses");
+            "craton_key_uses",
+            "craton_kms_requests");
 
     private static final List<String> GATEWAY = NodeMetrics.GATEWAY.metrics().stream()
             .map(Metric::attributeName)

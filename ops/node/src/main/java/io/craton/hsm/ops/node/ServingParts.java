@@ -55,6 +55,7 @@ import io.craton.hsm.ops.kms.KmsListener;
 import io.craton.hsm.ops.members.Leaving;
 import io.craton.hsm.ops.members.LeavingEvent;
 import io.craton.hsm.ops.members.MemberKeyService;
+import io.craton.hsm.ops.metrics.KmsMetrics;
 import io.craton.hsm.ops.node.restore.PendingRevocations;
 import io.craton.hsm.ops.operators.AgreedOperators;
 import io.craton.hsm.ops.operators.AgreedSettings;
@@ -71,6 +72,7 @@ import io.craton.hsm.raft.replica.RaftNode;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -454,11 +456,15 @@ final class ServingParts implements AutoCloseable {
         return gateway != null;
     }
 
-    /** Empty while the gateway is closed. */
+    /** The counters of the gateway and of the KMS listener. Empty while they are closed. */
     List<Counter> gatewayCounts() {
-        return Optional.ofNullable(gateway)
-                .map(open -> GatewayCounts.of(open.metrics(), node.load()))
-                .orElseGet(List::of);
+        List<Counter> counts = new ArrayList<>();
+        Optional.ofNullable(gateway).ifPresent(open -> counts.addAll(GatewayCounts.of(open.metrics(), node.load())));
+        for (KmsListener.Count it :
+                Optional.ofNullable(kms).map(KmsListener::counts).orElseGet(List::of)) {
+            counts.add(KmsMetrics.requests(it.protocol(), it.outcome(), it.requests()));
+        }
+        return counts;
     }
 
     @Override

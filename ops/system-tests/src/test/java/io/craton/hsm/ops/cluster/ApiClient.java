@@ -61,6 +61,11 @@ final class ApiClient implements AutoCloseable {
         return new ApiClient(client(home, null), url(home, node));
     }
 
+    /** A client of the node's KMS listener, without a certificate. */
+    static ApiClient kms(TestCluster cluster, String node) {
+        return new ApiClient(client(cluster.home(), null), cluster.kmsUrl(node));
+    }
+
     static String url(Path home, String node) {
         try {
             Matcher port = Pattern.compile("(?s)admin \\{\\s+port = (\\d+)")

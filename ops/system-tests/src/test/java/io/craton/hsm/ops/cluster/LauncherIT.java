@@ -121,18 +121,19 @@ class LauncherIT {
     @Test
     void aRunningNodeTakesOverARenewedCertificate() throws SSLPeerUnverifiedException {
         List<Long> before = pids();
-        BigInteger serial = serialOfN1();
+        BigInteger serial = serialOf(ApiClient.anonymous(cluster.home(), "n1"));
 
         cluster.craton("certificate", "renew", "n1");
 
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .untilAsserted(() -> assertThat(serialOfN1()).isNotEqualTo(serial));
+        Awaitility.await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+            assertThat(serialOf(ApiClient.anonymous(cluster.home(), "n1"))).isNotEqualTo(serial);
+            assertThat(serialOf(ApiClient.kms(cluster, "n1"))).isNotEqualTo(serial);
+        });
         assertThat(pids()).isEqualTo(before);
     }
 
-    private static BigInteger serialOfN1() throws SSLPeerUnverifiedException {
-        try (ApiClient fresh = ApiClient.anonymous(cluster.home(), "n1")) {
+    private static BigInteger serialOf(ApiClient fresh) throws SSLPeerUnverifiedException {
+        try (fresh) {
             return ((X509Certificate) fresh.get("/health/live")
                             .response()
                             .sslSession()

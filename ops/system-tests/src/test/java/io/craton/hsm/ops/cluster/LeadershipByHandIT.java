@@ -55,6 +55,7 @@ class LeadershipByHandIT {
                                     .isEmpty());
             try (ApiClient drained = ApiClient.anonymous(cluster.home(), target)) {
                 assertThat(drained.get("/health/ready").status()).isEqualTo(503);
+                cluster.awaitKmsHealth(target, 503);
                 assertThat(drained.get("/health/live").status()).isEqualTo(200);
                 await().atMost(SOON)
                         .until(() -> drained.get("/health/safe-to-stop").status() == 200);

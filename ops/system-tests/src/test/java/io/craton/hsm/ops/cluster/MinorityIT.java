@@ -107,6 +107,7 @@ class MinorityIT {
         long killed = System.nanoTime();
         awaitState(state -> state.equals("no-majority"));
         long known = System.nanoTime();
+        cluster.awaitKmsHealth(ALONE, 503);
         signer.awaitOperationsAfter(killed + LEASE.toNanos(), 20);
         verifier.awaitOperationsAfter(killed + LEASE.toNanos(), 20);
         checkSupportBundle();

@@ -58,7 +58,7 @@ final class TestCluster implements AutoCloseable {
     private static final @Nullable String RUN = System.getProperty("craton.test.run");
 
     /** One slot for each class that takes one, plus one. Clients query every slot, so extra slots cost time. */
-    static final int SHARED_SLOTS = 19;
+    static final int SHARED_SLOTS = 20;
 
     /** The node of the shared cluster that continues to verify without a majority. */
     static final String VERIFYING = "n3";
@@ -455,6 +455,15 @@ final class TestCluster implements AutoCloseable {
 
     String kmsUrl(String node) {
         return NodeConf.read(home.resolve(node).resolve("node.conf")).kmsUrl().orElseThrow();
+    }
+
+    /** Waits until the health check of a node's KMS listener answers with this status. */
+    void awaitKmsHealth(String node, int status) {
+        try (ApiClient kms = ApiClient.kms(this, node)) {
+            Awaitility.await("the KMS health of " + node)
+                    .atMost(Duration.ofSeconds(30))
+                    .until(() -> kms.get("/healthz").status(), answered -> answered == status);
+        }
     }
 
     /** The CA of the nodes' certificates. */

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param serving whether it answers PKCS#11 requests
  * @param draining whether it has been told to give up leadership
  * @param certificates the certificates that it presents
- * @param counters its gateway's counters
+ * @param counters the counters of its gateway and its KMS listener
  * @param operations usage statistics since it started serving
  * @param gateway its address for remote applications, as {@code tls://host:port}; empty if it has none
  */
