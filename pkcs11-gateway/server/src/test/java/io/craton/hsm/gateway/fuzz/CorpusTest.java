@@ -1,16 +1,13 @@
 package io.craton.hsm.gateway.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.craton.hsm.core.Fuzzers;
 import io.craton.hsm.gateway.library.NativeTests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,28 +19,17 @@ class CorpusTest {
 
     @Test
     void noRequestBreaksTheGateway() throws IOException {
-        replay("RequestFuzz", RequestFuzz::fuzzerTestOneInput);
+        Fuzzers.replay("RequestFuzz", RequestFuzz::fuzzerTestOneInput);
     }
 
     @Test
     void noCommandBreaksAStateMachine() throws IOException {
-        replay("StateMachineFuzz", StateMachineFuzz::fuzzerTestOneInput);
+        Fuzzers.replay("StateMachineFuzz", StateMachineFuzz::fuzzerTestOneInput);
     }
 
     @Test
     void noRecordBreaksACodec() throws IOException {
-        replay("RecordFuzz", RecordFuzz::fuzzerTestOneInput);
-    }
-
-    private static void replay(String name, Consumer<byte[]> target) throws IOException {
-        try (Stream<Path> files = Files.list(FuzzIT.CORPUS.resolve(name))) {
-            List<Path> inputs = files.toList();
-            assertThat(inputs).isNotEmpty();
-            for (Path input : inputs) {
-                byte[] bytes = Files.readAllBytes(input);
-                assertThatCode(() -> target.accept(bytes)).as(input.toString()).doesNotThrowAnyException();
-            }
-        }
+        Fuzzers.replay("RecordFuzz", RecordFuzz::fuzzerTestOneInput);
     }
 
     /** Under the address and undefined-behaviour sanitizers. */
@@ -52,7 +38,7 @@ class CorpusTest {
         Path log = directory.resolve("log");
         Process process = new ProcessBuilder(
                         NativeTests.built("replay_library").toString(),
-                        FuzzIT.CORPUS.resolve("library").toString())
+                        Fuzzers.CORPUS.resolve("library").toString())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();

@@ -18,9 +18,12 @@ final class GrpcFrames {
 
     /** The length of the message after the prefix at the start of {@code bytes}. */
     static long length(byte[] bytes) {
-        if (bytes[0] != 0) {
+        if (bytes[0] == 1) {
             throw new Refusal(
                     ProblemKind.METHOD_NOT_ALLOWED, "Compression is not supported. Turn it off in the client.");
+        }
+        if (bytes[0] != 0) {
+            throw Refusal.malformed("The body does not start with the prefix of a gRPC message.");
         }
         return Integer.toUnsignedLong(ByteBuffer.wrap(bytes).getInt(1));
     }

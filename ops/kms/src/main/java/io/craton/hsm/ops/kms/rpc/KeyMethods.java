@@ -10,6 +10,7 @@ import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.PublishedKey;
@@ -109,7 +110,11 @@ final class KeyMethods {
 
     private static Message rotate(RpcCall call, RotateKeyRequest request) {
         Fields.require("current_version", request.getCurrentVersion() != 0);
-        Key key = call.findAt(request.getName(), request.getCurrentVersion());
+        Key key = call.find(request.getName());
+        if (key.current().number() != request.getCurrentVersion()) {
+            throw Refusal.conflict("The current version of " + call.keys().inWords(key) + " is "
+                    + key.current().number() + ". If you are repeating a request, it may have taken effect.");
+        }
         Duration overlap =
                 request.hasOverlapSeconds() ? Duration.ofSeconds(request.getOverlapSeconds()) : key.defaultOverlap();
         return KeyMessages.of(call.keys().rotate(key, overlap, Staging.IF_NEEDED));
@@ -123,7 +128,12 @@ final class KeyMethods {
                     + " has another uid, so it is not the one that you have seen. Nothing was destroyed.");
         }
         Key selected = request.hasVersion() ? key.selecting(call.version(key, request.getVersion())) : key;
-        call.keys().destroy(selected, !request.hasVersion());
+        if (request.hasVersion() && key.main().is(ObjectClass.DATA)) {
+            // This keeps the number of the current version, on which a repeated PutSecret relies.
+            call.keys().secrets().destroy(key.name(), List.of(request.getVersion()));
+        } else {
+            call.keys().destroy(selected, !request.hasVersion());
+        }
         return DestroyKeyResponse.getDefaultInstance();
     }
 

@@ -43,15 +43,4 @@ record RpcCall(KeyService keys, SecretArrays arrays, long deadlineNanos) {
                         ProblemKind.NOT_FOUND,
                         KeyWords.capitalized(keys.inWords(key)) + " has no version " + number + "."));
     }
-
-    /** Finds a key for a change that follows the version that the caller has seen. */
-    Key findAt(String name, int seen) {
-        Key key = find(name);
-        int current = key.current().number();
-        if (current != seen) {
-            throw Refusal.conflict("The current version of " + keys.inWords(key) + " is " + current + ", not " + seen
-                    + ". If you are repeating a request, it may have taken effect.");
-        }
-        return key;
-    }
 }

@@ -8,6 +8,7 @@ import io.craton.hsm.ops.kms.rpc.v1.GetSecretRequest;
 import io.craton.hsm.ops.kms.rpc.v1.PutSecretRequest;
 import io.craton.hsm.ops.kms.rpc.v1.Secret;
 import java.util.List;
+import java.util.OptionalInt;
 
 /** The methods that store and read secrets. {@link KeyMethods} describes, lists and destroys them. */
 final class SecretMethods {
@@ -20,13 +21,13 @@ final class SecretMethods {
     }
 
     private static Message put(RpcCall call, PutSecretRequest request) {
-        VersionedSecrets.checkSize(request.getValue().size());
-        VersionedSecrets secrets = call.keys().secrets();
-        Octets value = Octets.of(request.getValue());
-        return KeyMessages.of(
-                request.getCurrentVersion() == 0
-                        ? secrets.create(KeyMessages.newName(request.getName()), value)
-                        : secrets.addVersion(call.findAt(request.getName(), request.getCurrentVersion()), value));
+        VersionedSecrets.Written written = call.keys()
+                .secrets()
+                .put(
+                        KeyMessages.newName(request.getName()),
+                        OptionalInt.of(request.getCurrentVersion()),
+                        _ -> Octets.of(request.getValue()));
+        return KeyMessages.of(written.secret().key());
     }
 
     private static Message get(RpcCall call, GetSecretRequest request) {
