@@ -154,9 +154,12 @@ final class KmsExchange implements AutoCloseable {
         return chunk;
     }
 
-    /** Closing an HTTP/1 connection with unread bytes resets it, and the client would not see the response. */
+    /**
+     * Unread bytes reset the connection or the stream, and the client might not see the response. Only one request per
+     * connection waits for them, because its memory may not be charged.
+     */
     private void discardRest() throws IOException {
-        if (request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2
+        if ((request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2 && unchargedBytes == 0)
                 || request.getHeaders().contains(HttpHeader.EXPECT)) {
             return;
         }

@@ -94,6 +94,7 @@ class ImageIT {
                 .extracting(Result::out)
                 .isEqualTo(Files.readString(home().resolve("hsm-0/node.pem")));
         scrapeMetrics();
+        curl("--insecure", "https://127.0.0.1:7110/healthz").succeeds();
         createToken();
         signFromAnApplicationPod();
 
