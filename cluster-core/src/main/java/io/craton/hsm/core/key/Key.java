@@ -74,6 +74,33 @@ public record Key(
             return bytes(AttributeType.LABEL);
         }
 
+        public boolean signs() {
+            return attributes.flag(AttributeType.SIGN);
+        }
+
+        public boolean encrypts() {
+            return attributes.flag(AttributeType.ENCRYPT);
+        }
+
+        public boolean decrypts() {
+            return attributes.flag(AttributeType.DECRYPT);
+        }
+
+        /** Whether a token generated it, so that it was not imported, unwrapped or derived. */
+        public boolean isGenerated() {
+            return attributes.flag(AttributeType.LOCAL);
+        }
+
+        /** Whether its attributes allow reading its value in plain. */
+        public boolean isReadable() {
+            return attributes.flag(AttributeType.EXTRACTABLE) && !attributes.flag(AttributeType.SENSITIVE);
+        }
+
+        /** The length of a secret key; 0 for other parts. */
+        public long secretBytes() {
+            return attributes.number(AttributeType.VALUE_LEN).orElse(0L);
+        }
+
         public Part with(Attributes changed) {
             return new Part(handle, changed, limits);
         }

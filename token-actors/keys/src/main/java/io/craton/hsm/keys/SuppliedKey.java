@@ -12,7 +12,7 @@ import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.crypto.encoding.KeyTemplates;
-import io.craton.hsm.crypto.encoding.RsaEncoding;
+import io.craton.hsm.keys.file.Pkcs8;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -86,15 +86,7 @@ public final class SuppliedKey implements AutoCloseable {
                 || !p.gcd(q).equals(BigInteger.ONE)) {
             throw Refusal.malformed("The key cannot be imported: its numbers are not those of an RSA key.");
         }
-        byte[] encoded = RsaEncoding.pkcs8(
-                p.multiply(q),
-                e,
-                d,
-                p,
-                q,
-                d.mod(p.subtract(BigInteger.ONE)),
-                d.mod(q.subtract(BigInteger.ONE)),
-                q.modInverse(p));
+        byte[] encoded = Pkcs8.ofRsa(e, d, p, q);
         try {
             return ofPkcs8(encoded, secrets);
         } finally {

@@ -2,7 +2,6 @@ package io.craton.hsm.keys;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
@@ -18,7 +17,6 @@ import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.object.AttributeType;
-import io.craton.hsm.keys.transfer.TransportKeys;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,12 +26,10 @@ import java.util.function.Supplier;
 /**
  * The import of keys that their owner has wrapped for this token with CKM_RSA_AES_KEY_WRAP ("bring your own key"). The
  * token unwraps them, so they are never readable. Methods block, and throw a {@link Refusal}.
+ *
+ * @param wrappingKey finds the private key that unwraps
  */
-public record WrappedImport(KeyService keys) {
-    /** The label of the token's wrapping key. Applications need the right to unwrap with it. */
-    public static final String WRAPPING_KEY = "kms-wrapping-key";
-
-    private static final int RSA_BITS = 4_096;
+public record WrappedImport(KeyService keys, Supplier<ObjectHandle> wrappingKey) {
     private static final int AES_BITS = 256;
 
     /** They get one message, which says nothing about the content of a wrapped key. */
@@ -49,32 +45,6 @@ public record WrappedImport(KeyService keys) {
      * @param value an AES-256 key under RSA-OAEP, followed by the secret key or PKCS#8 under AES-KWP
      */
     public record Wrapped(Hash hash, Octets value) {}
-
-    /** The wrapping key's SubjectPublicKeyInfo. The first call generates it, and needs the right to create it. */
-    public Octets publicKey() {
-        TransportKeys transport = new TransportKeys(keys);
-        try {
-            return transport.prepare(WRAPPING_KEY, RSA_BITS).publicKey();
-        } catch (Refusal refusal) {
-            if (refusal.kind() == ProblemKind.NAME_TAKEN) {
-                return wrappingKey().publicKey();
-            }
-            throw refusal.is(Fault.ACTION_PROHIBITED) ? missing() : refusal;
-        }
-    }
-
-    /** A key with this label whose private key someone knows, or can decrypt with, would reveal every import. */
-    private TokenObject wrappingKey() {
-        return keys.lookUp(KeySelector.name(WRAPPING_KEY))
-                .map(key -> keys.object(key.current().handle()))
-                .filter(key -> TransportKeys.isOwn(key.attributes()))
-                .orElseThrow(WrappedImport::missing);
-    }
-
-    private static Refusal missing() {
-        return Refusal.conflict("The application has no transport key \"" + WRAPPING_KEY + "\". It needs the rights"
-                + " create and unwrap on this label, and must then request the wrapping key.");
-    }
 
     /**
      * @param properties without tags
@@ -128,9 +98,7 @@ public record WrappedImport(KeyService keys) {
         }
         MechanismParameters.Oaep oaep = new MechanismParameters.Oaep(wrapped.hash(), wrapped.hash(), Octets.EMPTY);
         return new OperationSpec(
-                Mechanism.RSA_AES_KEY_WRAP,
-                new MechanismParameters.RsaAes(AES_BITS, oaep),
-                wrappingKey().handle());
+                Mechanism.RSA_AES_KEY_WRAP, new MechanismParameters.RsaAes(AES_BITS, oaep), wrappingKey.get());
     }
 
     private static List<ObjectHandle> explained(String kind, Supplier<List<ObjectHandle>> unwrap) {

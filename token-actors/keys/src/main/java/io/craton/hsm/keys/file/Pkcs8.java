@@ -71,6 +71,19 @@ public final class Pkcs8 {
         }
     }
 
+    /** An RSA key from its exponents and its primes, which must be coprime. The caller wipes the result. */
+    public static byte[] ofRsa(BigInteger e, BigInteger d, BigInteger p, BigInteger q) {
+        return RsaEncoding.pkcs8(
+                p.multiply(q),
+                e,
+                d,
+                p,
+                q,
+                d.mod(p.subtract(BigInteger.ONE)),
+                d.mod(q.subtract(BigInteger.ONE)),
+                q.modInverse(p));
+    }
+
     private static byte[] rsa(Template key) {
         Stream<BigInteger> open = Stream.of(AttributeType.MODULUS, AttributeType.PUBLIC_EXPONENT)
                 .map(type -> new BigInteger(

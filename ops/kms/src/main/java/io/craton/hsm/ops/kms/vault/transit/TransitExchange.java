@@ -7,12 +7,12 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KeyType;
-import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.keys.KeySettings;
 import io.craton.hsm.keys.PublishedKey;
 import io.craton.hsm.keys.WrappedImport;
 import io.craton.hsm.keys.exchange.ReadableKey;
+import io.craton.hsm.keys.transfer.WrappingKey;
 import io.craton.hsm.ops.kms.vault.Parameters;
 import io.craton.hsm.ops.kms.vault.Reply;
 import io.craton.hsm.ops.kms.vault.Routes;
@@ -39,7 +39,7 @@ final class TransitExchange {
     }
 
     private static Reply wrappingKey(VaultCall call) {
-        Octets info = new WrappedImport(call.keys()).publicKey();
+        Octets info = new WrappingKey(call.keys()).publicKey();
         return Reply.of(Reply.object().put("public_key", new PublishedKey(1, KeyState.ACTIVE, info).pem()));
     }
 
@@ -47,7 +47,8 @@ final class TransitExchange {
         Parameters request = call.parameters();
         request.refuse("exportable", "Everyone who has seen the wrapped key could then import and read it.");
         KeySettings settings = new KeySettings(1, 0, false, request.isSet("allow_rotation"));
-        new WrappedImport(call.keys())
+        new WrappingKey(call.keys())
+                .imports()
                 .importKey(
                         TransitKeys.newKey(call), settings, TransitKeys.period(call, Duration.ZERO), wrapped(request));
         return Reply.noContent();
@@ -57,10 +58,10 @@ final class TransitExchange {
         call.parameters().refuse("version", "The new version follows the latest one.");
         WrappedImport.Wrapped wrapped = wrapped(call.parameters());
         Key key = TransitKeys.find(call);
-        if (key.main().attributes().flag(AttributeType.LOCAL)) {
+        if (key.main().isGenerated()) {
             throw Refusal.conflict("The latest version of the key was generated, so it takes no imported versions.");
         }
-        new WrappedImport(call.keys()).addVersion(key, wrapped);
+        new WrappingKey(call.keys()).imports().addVersion(key, wrapped);
         return Reply.noContent();
     }
 
@@ -103,10 +104,10 @@ final class TransitExchange {
 
     private static Function<Key.Version, String> form(VaultCall call, Key key) {
         boolean isSecret = TransitKeyView.type(key).isSecret();
-        boolean signs = key.main().attributes().flag(AttributeType.SIGN);
+        boolean signs = key.main().signs();
         String type = call.parameters().requiredText("type");
         boolean fits = switch (type) {
-            case "encryption-key" -> key.main().attributes().flag(AttributeType.DECRYPT);
+            case "encryption-key" -> key.main().decrypts();
             case "signing-key" -> signs && !isSecret;
             case "cmac-key" -> signs && TransitKeyView.type(key) == KeyType.AES;
             case "hmac-key" -> true;

@@ -9,8 +9,6 @@ import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.KeyType;
-import io.craton.hsm.core.object.AttributeType;
-import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.ops.kms.vault.Parameters;
 import java.util.List;
 import java.util.Optional;
@@ -74,11 +72,11 @@ record TransitKeyType(String word, int number, KeySpec spec, Set<KeyPurpose> pur
 
     /** Empty for the keys that Vault has no type for, such as Ed448. */
     static Optional<TransitKeyType> of(Key key) {
-        Attributes main = key.main().attributes();
-        String name = KeySpec.nameOf(main);
-        boolean isCmac = main.flag(AttributeType.SIGN) && !main.flag(AttributeType.DECRYPT);
+        Key.Part main = key.main();
+        String name = KeySpec.nameOf(main.attributes());
+        boolean isCmac = main.signs() && !main.decrypts();
         return ALL.stream()
-                .filter(it -> main.keyType().equals(Optional.of(it.spec.type())))
+                .filter(it -> main.attributes().keyType().equals(Optional.of(it.spec.type())))
                 .filter(it ->
                         it.isHmac() || it.hasParameterSet() || it.spec.name().equals(name))
                 .filter(it -> it.spec.type() != KeyType.AES || it.isCipher() != isCmac)

@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.KeyType;
-import io.craton.hsm.core.object.AttributeType;
-import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.keys.KeyConfiguration;
@@ -22,11 +20,11 @@ final class TransitKeyView {
     private TransitKeyView() {}
 
     static Reply of(VaultCall call, Key key) {
-        Attributes main = key.main().attributes();
+        Key.Part main = key.main();
         KeySettings settings = KeySettings.of(key);
         int oldest = key.versions().getFirst().number();
         boolean isSecret = type(key).isSecret();
-        boolean encrypts = main.flag(AttributeType.DECRYPT) || main.flag(AttributeType.ENCRYPT);
+        boolean encrypts = main.decrypts() || main.encrypts();
         ObjectNode data = Reply.object()
                 .put("name", key.name())
                 .put("type", TransitKeyType.wordOf(key))
@@ -38,20 +36,20 @@ final class TransitKeyView {
                 .put("exportable", isExportable(key))
                 .put("allow_plaintext_backup", false)
                 .put("auto_rotate_period", KeyConfiguration.periodOf(key).toSeconds())
-                .put("imported_key", !main.flag(AttributeType.LOCAL))
+                .put("imported_key", !main.isGenerated())
                 .put("supports_encryption", encrypts)
-                .put("supports_decryption", main.flag(AttributeType.DECRYPT))
-                .put("supports_signing", !isSecret && main.flag(AttributeType.SIGN))
+                .put("supports_decryption", main.decrypts())
+                .put("supports_signing", !isSecret && main.signs())
                 .put("supports_derivation", KeyDerivation.CONTEXT.suits(type(key)) && (encrypts || !isSecret));
-        if (!main.flag(AttributeType.LOCAL)) {
+        if (!main.isGenerated()) {
             data.put("imported_key_allow_rotation", settings.isRotationAllowed());
         }
-        addDerivation(data, KeyDerivation.of(main));
+        addDerivation(data, KeyDerivation.of(main.attributes()));
         if (type(key) == KeyType.ML_DSA || type(key) == KeyType.SLH_DSA) {
-            data.put("parameter_set", KeySpec.nameOf(main).replace("ml-dsa-", ""));
+            data.put("parameter_set", KeySpec.nameOf(main.attributes()).replace("ml-dsa-", ""));
         }
         if (type(key) == KeyType.GENERIC_SECRET) {
-            data.put("key_size", main.number(AttributeType.VALUE_LEN).orElse(0L));
+            data.put("key_size", main.secretBytes());
         } else {
             addVersions(call, key, data.putObject("keys"));
         }
@@ -110,8 +108,7 @@ final class TransitKeyView {
     }
 
     static boolean isExportable(Key key) {
-        Attributes main = key.main().attributes();
-        return main.flag(AttributeType.EXTRACTABLE) && !main.flag(AttributeType.SENSITIVE);
+        return key.main().isReadable();
     }
 
     static KeyType type(Key key) {

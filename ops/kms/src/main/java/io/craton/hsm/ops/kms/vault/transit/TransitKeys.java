@@ -10,7 +10,7 @@ import io.craton.hsm.keys.KeyConfiguration;
 import io.craton.hsm.keys.KeyEstablishment.NewKey;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.KeySettings;
-import io.craton.hsm.keys.WrappedImport;
+import io.craton.hsm.keys.transfer.WrappingKey;
 import io.craton.hsm.ops.kms.vault.Parameters;
 import io.craton.hsm.ops.kms.vault.Reply;
 import io.craton.hsm.ops.kms.vault.Routes;
@@ -82,7 +82,7 @@ public final class TransitKeys {
         return Reply.keys(listing.keys().stream()
                 .filter(key -> key.main().isKey())
                 .map(Key::name)
-                .filter(name -> !name.isEmpty() && !name.equals(WrappedImport.WRAPPING_KEY))
+                .filter(name -> !name.isEmpty() && !name.equals(WrappingKey.LABEL))
                 .toList());
     }
 
