@@ -38,6 +38,21 @@ public final class EnrolledClients extends X509ExtendedTrustManager {
             -----END CERTIFICATE-----
             """);
 
+    /** The same for {@link #APPLICATION_ISSUER}. Clients in Java and Go select certificates as browsers do. */
+    private static final X509Certificate APPLICATION_ISSUER_NAME = parse("""
+            -----BEGIN CERTIFICATE-----
+            MIIBqzCCAVCgAwIBAgIUE4+31PCrVGk5SeFCKNN5szsGfvwwCgYIKoZIzj0EAwIw
+            KzEpMCcGA1UEAwwgQ3JhdG9uIEhTTSBlbnJvbGxlZCBhcHBsaWNhdGlvbnMwIBcN
+            MjYxMjI4MDQwNzU3WhgPMjEyNjEyMDQwNDA3NTdaMCsxKTAnBgNVBAMMIENyYXRv
+            biBIU00gZW5yb2xsZWQgYXBwbGljYXRpb25zMFkwEwYHKoZIzj0CAQYIKoZIzj0D
+            AQcDQgAEd9SPcZkAln3Wl5kQxDhus0j0PsJTaK7r06APbkZAhgXdHlOA78sDEIfy
+            uwocKMRjDwjETWfU8DHbUHfZlMpkeKNQME4wHQYDVR0OBBYEFNST8zTBUAc6Nqru
+            qJjlD4VPgF5RMB8GA1UdIwQYMBaAFNST8zTBUAc6NqruqJjlD4VPgF5RMAwGA1Ud
+            EwEB/wQCMAAwCgYIKoZIzj0EAwIDSQAwRgIhAPo0mR2GH/ZCBbpa4Y3U2NQ8sHxI
+            2V+3Y8sFmydwu0STAiEA1pQ5GILvlW4cge/5rYT+YZSDncOAzeNfwWG/DhE3k7A=
+            -----END CERTIFICATE-----
+            """);
+
     private final TlsUse use;
     private final X509ExtendedTrustManager authorities;
     private final Predicate<X509Certificate> isEnrolled;
@@ -129,11 +144,8 @@ public final class EnrolledClients extends X509ExtendedTrustManager {
     @Override
     public X509Certificate[] getAcceptedIssuers() {
         X509Certificate[] issuers = authorities.getAcceptedIssuers();
-        if (use != TlsUse.ADMIN) {
-            return issuers;
-        }
         X509Certificate[] all = Arrays.copyOf(issuers, issuers.length + 1);
-        all[issuers.length] = ISSUER_NAME;
+        all[issuers.length] = use == TlsUse.ADMIN ? ISSUER_NAME : APPLICATION_ISSUER_NAME;
         return all;
     }
 }
