@@ -79,6 +79,7 @@
     <axe-core.version>4.11.3</axe-core.version>
     <playwright.version>1.62.0</playwright.version>
     <s3proxy.version>4.1.0</s3proxy.version>
+    <spring-vault.version>4.1.2</spring-vault.version>
     <protobuf.version>4.36.2</protobuf.version>
     <!-- The last release whose program for Linux is published. -->
     <protoc-gen-grpc.version>1.83.0</protoc-gen-grpc.version>
@@ -437,6 +438,11 @@
         <version>${json-schema.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.springframework.vault</groupId>
+        <artifactId>spring-vault-core</artifactId>
+        <version>${spring-vault.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
         <version>${assertj.version}</version>
@@ -633,6 +639,10 @@
                     <exclude>junit:junit</exclude>
                     <exclude>org.scalatest:*</exclude>
                   </excludes>
+                  <includes>
+                    <!-- For Spring Vault, which tests run as a program. -->
+                    <include>commons-logging:commons-logging:*:jar:test</include>
+                  </includes>
                 </bannedDependencies>
               </rules>
             </configuration>

@@ -8,7 +8,7 @@ import java.util.Set;
 
 /** Plays the operator of {@code docs/integrate}, who registers one application and grants what each guide prints. */
 final class GuideGrants {
-    private static final String HEADING = "Grant access";
+    static final String HEADING = "Grant access";
 
     private final AdminProgram admin;
     private final String application;
@@ -21,12 +21,6 @@ final class GuideGrants {
 
     void register(Guide preparations) {
         commands(preparations, "Register the application").forEach(admin::doneWhenAvailable);
-    }
-
-    void add(Guide guide) {
-        List<String> commands = guide.adminCommands(HEADING);
-        assertThat(commands).isNotEmpty();
-        commands.forEach(this::add);
     }
 
     void add(String command) {

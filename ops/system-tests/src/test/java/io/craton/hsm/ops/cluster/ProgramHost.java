@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.craton.hsm.core.Repository;
@@ -54,22 +55,33 @@ final class ProgramHost {
         this.namespace = namespace;
     }
 
-    /** Creates a host with the module and its files installed as {@code docs/integrate} expects. */
-    static ProgramHost prepared(TestCluster cluster, Path root, String application) throws IOException {
+    /** Creates a host without any files of Craton HSM. */
+    static ProgramHost empty(TestCluster cluster, Path root, String application) throws IOException {
+        Files.createDirectories(root.resolve("etc"));
         GuideGrants grants = new GuideGrants(AdminProgram.demo(cluster, root), application);
         ProgramHost host = new ProgramHost(cluster, root, new ArrayList<>(), grants, List.of());
         // Must be accessible to the programs' user accounts.
         Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxr-xr-x"));
-        Files.createDirectory(root.resolve("etc"));
         Files.writeString(root.resolve("etc/pin.line"), Files.readString(cluster.pinFile()) + "\n");
+        return host;
+    }
+
+    /** Creates a host with the module and its files installed as {@code docs/integrate} expects. */
+    static ProgramHost prepared(TestCluster cluster, Path root, String application) throws IOException {
+        ProgramHost host = empty(cluster, root, application);
         cluster.craton("client-certificate", application);
         Path client = cluster.home().resolve("applications").resolve(application);
         host.run("cp " + client + "/* " + cluster.pinFile() + " .");
         host.installClientPackage();
         Guide preparations = Guide.read(host, "README.md");
         preparations.follow("Before you begin");
-        grants.register(preparations);
+        host.grants.register(preparations);
         return host;
+    }
+
+    /** Puts a program on this host's search path. */
+    void install(Path program) throws IOException {
+        Files.createSymbolicLink(Files.createDirectories(root.resolve("bin")).resolve(program.getFileName()), program);
     }
 
     /** Puts the files of the package below {@link #root}. ClientPackageIT tests the package itself. */
@@ -105,10 +117,17 @@ final class ProgramHost {
         return Stream.concat(namespace.stream(), Stream.of(command)).toArray(String[]::new);
     }
 
-    /** Reads a guide, and grants the application what the guide asks for. */
+    /** Reads a guide, and gives the application the grants and keys that the guide asks for. */
     Guide guide(String page) throws IOException {
-        Guide guide = Guide.read(this, page);
-        grants.add(guide);
+        return granted(Guide.read(this, page));
+    }
+
+    Guide granted(Guide guide) throws IOException {
+        List<String> commands = guide.adminCommands(GuideGrants.HEADING);
+        assertThat(commands).isNotEmpty();
+        for (String command : commands) {
+            operate(command);
+        }
         return guide;
     }
 
@@ -179,7 +198,7 @@ final class ProgramHost {
 
     /** Runs commands with a deadline, at which all their processes are killed. */
     String run(String commands, Duration deadline) {
-        String script = "cd " + root + "; exec <etc/pin.line\n" + commands;
+        String script = "cd " + root + "; exec <etc/pin.line 2>&1\n" + commands;
         String seconds = String.valueOf(deadline.toSeconds());
         return cluster.run(
                 environment(),
@@ -236,7 +255,9 @@ final class ProgramHost {
     /** Environment variables that redirect programs from {@code /etc} to this host's files. */
     private Map<String, String> environment() {
         return Map.of(
-                "PATH", System.getenv("PATH") + ":/usr/sbin:" + Path.of(System.getProperty("java.home"), "bin"),
+                "PATH",
+                        root + "/bin:" + System.getenv("PATH") + ":/usr/sbin:"
+                                + Path.of(System.getProperty("java.home"), "bin"),
                 "CRATON_HSM_CONFIG", root + "/etc/craton-hsm/client.conf",
                 "XDG_CONFIG_HOME", root + "/etc",
                 "APACHE_CONFDIR", root + "/etc/apache2",

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 /** Clients that send the same request to a program repeatedly, one at a time each, until this is closed. */
 final class ProgramLoad implements AutoCloseable {
     /** Keeps the load low enough to leave most of two processors to the cluster. */
-    private static final Duration PAUSE = Duration.ofMillis(500);
+    static final Duration PAUSE = Duration.ofMillis(500);
 
     private final String program;
     private final Request request;
