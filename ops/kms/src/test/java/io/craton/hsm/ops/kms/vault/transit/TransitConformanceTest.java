@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.SuppliedKey;
+import io.craton.hsm.ops.kms.KmsFixture;
 import io.craton.hsm.ops.kms.vault.transit.TransitToken.Answer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,8 +19,9 @@ import org.junit.jupiter.api.Test;
 
 /** Keys that were exported from Vault 2.0.1 give the answers that Vault gave. */
 class TransitConformanceTest {
-    private final TransitToken vault = TransitToken.on(InMemoryNode.blank());
-    private final KeyService keys = vault.keys();
+    private final KmsFixture fixture = new KmsFixture();
+    private final TransitToken vault = TransitToken.of(fixture);
+    private final KeyService keys = fixture.keys();
 
     @Test
     void answersLikeVaultWithTheSameKeys() throws IOException {

@@ -15,6 +15,7 @@ import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.SuppliedKey;
+import io.craton.hsm.ops.kms.KmsFixture;
 import io.craton.hsm.ops.kms.vault.Parameters;
 import io.craton.hsm.ops.kms.vault.transit.TransitToken.Answer;
 import java.time.Duration;
@@ -33,8 +34,9 @@ class TransitCryptographyTest {
     private static final String HELLO_SHA_256 = "LPJNul+wow4m6DsqxbninhsWHlwfp0JecwQzYpOLmCQ=";
     private static final String OTHER = "b3RoZXI=";
 
-    private final TransitToken vault = TransitToken.on(InMemoryNode.blank());
-    private final KeyService keys = vault.keys();
+    private final KmsFixture fixture = new KmsFixture();
+    private final TransitToken vault = TransitToken.of(fixture);
+    private final KeyService keys = fixture.keys();
 
     @Test
     void encryptsWithEveryCipher() {
@@ -95,7 +97,8 @@ class TransitCryptographyTest {
     @Test
     void createsAMissingKeyOnlyForGoodInputAndWithTheRight() {
         assertRefused(
-                vault.as("use").post("transit/encrypt/typo", "{'plaintext':''}"),
+                vault.as(fixture.application("limited", "slot=0 keys=all allow=use"))
+                        .post("transit/encrypt/typo", "{'plaintext':''}"),
                 "has no key named \"typo\", or the application has no grant");
         for (String bad : List.of(
                 "{'plaintext':'!'}",
@@ -217,7 +220,7 @@ class TransitCryptographyTest {
                         .at("/batch_results/1/error")
                         .asText())
                 .contains("input");
-        assertThat(vault.as("decrypt")
+        assertThat(vault.as(fixture.application("limited", "slot=0 keys=all allow=decrypt"))
                         .post("transit/encrypt/k", batch, HELLO, partial)
                         .status())
                 .isEqualTo(403);
@@ -253,8 +256,9 @@ class TransitCryptographyTest {
 
     @Test
     void servesOnlyApprovedCryptographyInApprovedMode() {
-        TransitToken approved = TransitToken.on(InMemoryNode.inApprovedMode());
-        KeyService token = approved.keys();
+        KmsFixture node = new KmsFixture(InMemoryNode.inApprovedMode());
+        TransitToken approved = TransitToken.of(node);
+        KeyService token = node.keys();
         for (String type : List.of("aes", "ec", "rsa-2048", "generic-secret")) {
             token.generate(type, KeySpec.named(type), KeyProperties.DEFAULT);
         }
