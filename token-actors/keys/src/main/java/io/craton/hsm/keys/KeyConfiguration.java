@@ -5,6 +5,7 @@ import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyProperty;
@@ -14,8 +15,10 @@ import io.craton.hsm.core.key.Rotation;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.MinimumVersion;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.VersionLabels;
@@ -28,7 +31,8 @@ import java.util.stream.Stream;
 
 /**
  * The life of a key that applications manage through its {@link KeySettings}: previous versions stay active until a
- * minimum version passes them. The token then suspends them, which PKCS#11 applications obey too, and which can be undone.
+ * minimum version passes them. They are then suspended, and marked if they must not decrypt either. The token enforces both for PKCS#11 too, and
+ * both can be undone.
  *
  * <p>A method can make several changes. If its outcome is unknown, calling it again completes them. Methods block, and
  * throw a {@link Refusal}. Not thread-safe.
@@ -207,9 +211,26 @@ public record KeyConfiguration(KeyService keys) {
             boolean isBelow = version.number() < settings.oldestActive();
             if (isBelow && version.state() == KeyState.ACTIVE) {
                 keys.states().set(key.selecting(version), KeyState.SUSPENDED, BELOW_MINIMUM);
-            } else if (!isBelow && isRetired(version)) {
+            }
+            if (version.stage() == Key.Stage.PREVIOUS && (isBelow || version.state() != KeyState.ACTIVE)) {
+                mark(version, settings.minDecryptionVersion());
+            }
+            if (!isBelow && isRetired(version)) {
                 keys.states().set(key.selecting(version), KeyState.ACTIVE, "The minimum version was lowered");
             }
+        }
+    }
+
+    /** Gives a previous version the {@link MinimumVersion} if that starts or ends to exclude it. */
+    private void mark(Key.Version version, int minimum) {
+        Attributes key = keys.object(version.handle()).attributes();
+        if (MinimumVersion.excludes(key) != (version.number() < minimum)) {
+            String tags = KeyTags.changed(MinimumVersion.tags(key), MinimumVersion.TAG + "=" + minimum, "");
+            Attributes change = Attributes.builder()
+                    .put(AttributeType.VENDOR_TAGS, KeyProperty.TAGS.encode(tags))
+                    .build();
+            keys.token()
+                    .inSession(session -> new HsmRequest.SetAttributes(session, version.handle(), Template.of(change)));
         }
     }
 

@@ -4,6 +4,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyProperty;
+import io.craton.hsm.core.lifecycle.MinimumVersion;
 import io.craton.hsm.core.object.KeyTags;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -22,7 +23,7 @@ public record KeySettings(
         int minDecryptionVersion, int minEncryptionVersion, boolean isDeletionAllowed, boolean isRotationAllowed) {
     public static final KeySettings DEFAULT = new KeySettings(1, 0, false, true);
 
-    private static final String MIN_DECRYPTION = "kms:min-decryption-version";
+    private static final String MIN_DECRYPTION = MinimumVersion.TAG;
     private static final String MIN_ENCRYPTION = "kms:min-encryption-version";
     private static final String DELETION = "kms:deletion-allowed";
     private static final String ROTATION = "kms:rotation-allowed";
@@ -103,7 +104,7 @@ public record KeySettings(
     }
 
     /** @throws Refusal if the version is below the minimum for decrypting and verifying */
-    public void checkReads(int version) {
+    void checkReads(int version) {
         checkAtLeast(version, minDecryptionVersion, "decryption");
     }
 

@@ -13,6 +13,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.lifecycle.MinimumVersion;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
@@ -64,7 +65,11 @@ public final class KeyStateGate {
                 .flatMap(_ -> validity(call, slot, key))
                 .flatMap(validity -> {
                     long now = time.millis();
-                    call.rules().noteState(validity.stateAt(now));
+                    KeyState state = validity.stateAt(now);
+                    call.rules().noteState(state);
+                    if (state != KeyState.ACTIVE && MinimumVersion.excludes(key.attributes())) {
+                        return call.rules().enforce(Optional.of(KeyRule.KEY_BELOW_MINIMUM_VERSION));
+                    }
                     return call.rules().enforce(validity.checkUse(operation, use.mechanism(), use.parameters(), now));
                 });
     }

@@ -1,15 +1,23 @@
 package io.craton.hsm.ops.kms.vault.transit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.Input;
+import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.keys.TokenAccess;
 import io.craton.hsm.ops.kms.KmsFixture;
 import io.craton.hsm.ops.kms.vault.transit.TransitToken.Answer;
 import java.util.List;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -126,6 +134,31 @@ class TransitKeysTest {
         assertThat(encrypt(1).text("key_version")).isEqualTo("1");
         assertRefused(vault.post("transit/keys/k/config", "{'min_decryption_version':4}"), "latest version");
         assertRefused(vault.post("transit/keys/k/config", "{'exportable':true}"), "exportable");
+    }
+
+    @Test
+    void enforcesTheMinimumVersionsInTheTokenItself() {
+        encrypt(1).data();
+        OperationSpec first = new OperationSpec(
+                Mechanism.AES_ECB,
+                MechanismParameters.None.NONE,
+                key().current().handle());
+        TokenAccess token = fixture.keys().token();
+        ThrowingCallable encrypt =
+                () -> token.inSession(it -> new HsmRequest.Encrypt(it, first, Input.of(new byte[16])));
+        ThrowingCallable decrypt =
+                () -> token.inSession(it -> new HsmRequest.Decrypt(it, first, Input.of(new byte[16])));
+        vault.post("transit/keys/k/rotate", "{}").data();
+
+        configure("{'min_encryption_version':2}");
+        assertThatThrownBy(encrypt).hasMessageContaining("key-suspended");
+        assertThatCode(decrypt).doesNotThrowAnyException();
+
+        configure("{'min_decryption_version':2}");
+        assertThatThrownBy(decrypt).hasMessageContaining("key-below-minimum-version");
+
+        configure("{'min_decryption_version':1}");
+        assertThatCode(decrypt).doesNotThrowAnyException();
     }
 
     @Test
