@@ -183,6 +183,10 @@ public record KeyConfiguration(KeyService keys) {
     public Key change(Key key, KeySettings settings, Duration period) {
         settings.check(key.current().number());
         checkPeriod(period.equals(periodOf(key)) ? Duration.ZERO : period, settings);
+        if (settings.minDecryptionVersion() < KeySettings.of(key).minDecryptionVersion()
+                && !keys.token().permits(Right.LIFECYCLE, key.main().attributes())) {
+            throw TokenRefusals.notGranted(Fault.ACTION_PROHIBITED, "lower a minimum version", Right.LIFECYCLE.text());
+        }
         boolean differs = !settings.equals(KeySettings.of(key));
         String tags = settings.addedTo(KeyProperty.TAGS.of(key));
         // The step that the token will refuse comes first, so that the refusal is recorded and changes nothing.

@@ -297,6 +297,8 @@ public final class KeyOperations {
             throw Refusal.conflict(KeyWords.capitalized(keys.inWords(key))
                     + " is not a current version. Give the name of the key without a version.");
         }
+        // An import that has stopped halfway leaves a current version below the minimum.
+        KeySettings.of(key).checkProtects(key.selectedVersion().number());
         return key.selectedVersion();
     }
 

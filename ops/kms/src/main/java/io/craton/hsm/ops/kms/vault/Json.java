@@ -23,6 +23,9 @@ public final class Json {
     /** Names, values and brackets. The tree of a text with many small values is far larger than the text. */
     public static final int MAX_TOKENS = 50_000;
 
+    /** The backup of an RSA key of 4,096 bits has numbers of 1,234 digits. */
+    private static final int MAX_DIGITS = 1_250;
+
     private static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
                     // Pooled buffers and the table of names would keep secrets after the request.
                     .recyclerPool(JsonRecyclerPools.nonRecyclingPool())
@@ -31,6 +34,7 @@ public final class Json {
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(MAX_DEPTH)
                             .maxTokenCount(MAX_TOKENS)
+                            .maxNumberLength(MAX_DIGITS)
                             .build())
                     .build())
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)

@@ -68,6 +68,10 @@ public record VaultClient(KmsFixture fixture, String token) {
         return send("POST", path, json);
     }
 
+    public Answer post(String path, String format, Object... arguments) {
+        return post(path, format.formatted(arguments));
+    }
+
     public Answer patch(String path, String json) {
         return send("PATCH", path, json);
     }

@@ -11,7 +11,8 @@ import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.SuppliedKey;
 import io.craton.hsm.ops.kms.KmsFixture;
-import io.craton.hsm.ops.kms.vault.transit.TransitToken.Answer;
+import io.craton.hsm.ops.kms.vault.VaultClient;
+import io.craton.hsm.ops.kms.vault.VaultClient.Answer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Keys that were exported from Vault 2.0.1 give the answers that Vault gave. */
 class TransitConformanceTest {
     private final KmsFixture fixture = new KmsFixture();
-    private final TransitToken vault = TransitToken.of(fixture);
+    private final VaultClient vault = VaultClient.of(fixture);
     private final KeyService keys = fixture.keys();
 
     @Test

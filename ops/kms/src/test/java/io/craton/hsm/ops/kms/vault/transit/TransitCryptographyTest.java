@@ -17,7 +17,8 @@ import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.SuppliedKey;
 import io.craton.hsm.ops.kms.KmsFixture;
 import io.craton.hsm.ops.kms.vault.Parameters;
-import io.craton.hsm.ops.kms.vault.transit.TransitToken.Answer;
+import io.craton.hsm.ops.kms.vault.VaultClient;
+import io.craton.hsm.ops.kms.vault.VaultClient.Answer;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Collections;
@@ -35,7 +36,7 @@ class TransitCryptographyTest {
     private static final String OTHER = "b3RoZXI=";
 
     private final KmsFixture fixture = new KmsFixture();
-    private final TransitToken vault = TransitToken.of(fixture);
+    private final VaultClient vault = VaultClient.of(fixture);
     private final KeyService keys = fixture.keys();
 
     @Test
@@ -97,8 +98,7 @@ class TransitCryptographyTest {
     @Test
     void createsAMissingKeyOnlyForGoodInputAndWithTheRight() {
         assertRefused(
-                vault.as(fixture.application("limited", "slot=0 keys=all allow=use"))
-                        .post("transit/encrypt/typo", "{'plaintext':''}"),
+                vault.as("limited", "slot=0 keys=all allow=use").post("transit/encrypt/typo", "{'plaintext':''}"),
                 "has no key named \"typo\", or the application has no grant");
         for (String bad : List.of(
                 "{'plaintext':'!'}",
@@ -220,7 +220,7 @@ class TransitCryptographyTest {
                         .at("/batch_results/1/error")
                         .asText())
                 .contains("input");
-        assertThat(vault.as(fixture.application("limited", "slot=0 keys=all allow=decrypt"))
+        assertThat(vault.as("limited", "slot=0 keys=all allow=decrypt")
                         .post("transit/encrypt/k", batch, HELLO, partial)
                         .status())
                 .isEqualTo(403);
@@ -257,7 +257,7 @@ class TransitCryptographyTest {
     @Test
     void servesOnlyApprovedCryptographyInApprovedMode() {
         KmsFixture node = new KmsFixture(InMemoryNode.inApprovedMode());
-        TransitToken approved = TransitToken.of(node);
+        VaultClient approved = VaultClient.of(node);
         KeyService token = node.keys();
         for (String type : List.of("aes", "ec", "rsa-2048", "generic-secret")) {
             token.generate(type, KeySpec.named(type), KeyProperties.DEFAULT);
@@ -292,7 +292,6 @@ class TransitCryptographyTest {
     }
 
     private static void assertRefused(Answer answer, String words) {
-        assertThat(answer.status()).as("%s", answer.json()).isEqualTo(400);
-        assertThat(answer.error()).contains(words);
+        assertThat(answer.error(400)).contains(words);
     }
 }

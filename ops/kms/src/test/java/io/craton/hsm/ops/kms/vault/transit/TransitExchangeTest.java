@@ -10,7 +10,8 @@ import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.ops.kms.KmsFixture;
 import io.craton.hsm.ops.kms.vault.Json;
 import io.craton.hsm.ops.kms.vault.Reply;
-import io.craton.hsm.ops.kms.vault.transit.TransitToken.Answer;
+import io.craton.hsm.ops.kms.vault.VaultClient;
+import io.craton.hsm.ops.kms.vault.VaultClient.Answer;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Test;
 /** Imports, restores and exports through Transit. VaultMigrationIT does so with a real Vault. */
 class TransitExchangeTest {
     private final KmsFixture fixture = new KmsFixture();
-    private final TransitToken vault = TransitToken.of(fixture);
+    private final VaultClient vault = VaultClient.of(fixture);
 
     @Test
     void restoresAllVersionsUnderTheirNumbers() throws GeneralSecurityException {
@@ -85,7 +86,7 @@ class TransitExchangeTest {
         }
         assertRefused(restore(backup(1, 3), ",'force':true"), "force");
         assertDenied(
-                vault.as(fixture.application("maker", "slot=0 keys=all allow=use,create"))
+                vault.as("maker", "slot=0 keys=all allow=use,create")
                         .post("transit/restore", "{'backup':'%s'}", text(Json.write(backup(1, 3)))),
                 "lifecycle");
 
@@ -109,10 +110,7 @@ class TransitExchangeTest {
         assertRefused(vault.get("transit/export/signing-key/k"), "signing-key");
         assertRefused(vault.get("transit/export/encryption-key/closed"), "not extractable");
         assertRefused(vault.get("transit/export/hmac-key/closed"), "not extractable");
-        assertDenied(
-                vault.as(fixture.application("user", "slot=0 keys=all allow=use"))
-                        .get("transit/export/encryption-key/k"),
-                "export");
+        assertDenied(vault.as("user", "slot=0 keys=all allow=use").get("transit/export/encryption-key/k"), "export");
     }
 
     /** One test, because the wrapping key takes seconds to generate. */
@@ -129,7 +127,7 @@ class TransitExchangeTest {
         assertRefused(imported("k/import", value(2), ""), "already has");
         assertRefused(vault.post("transit/keys/k/rotate", "{}"), "Import the next version");
         assertDenied(
-                vault.as(fixture.application("maker", "slot=0 keys=all allow=use,create"))
+                vault.as("maker", "slot=0 keys=all allow=use,create")
                         .post("transit/keys/k/import_version", "{'ciphertext':'%s'}", wrapped(value(2))),
                 "lifecycle");
         assertThat(imported("k/import_version", value(2), "").status()).isEqualTo(204);

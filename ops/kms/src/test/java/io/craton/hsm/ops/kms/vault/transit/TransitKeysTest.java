@@ -15,7 +15,8 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.keys.TokenAccess;
 import io.craton.hsm.ops.kms.KmsFixture;
-import io.craton.hsm.ops.kms.vault.transit.TransitToken.Answer;
+import io.craton.hsm.ops.kms.vault.VaultClient;
+import io.craton.hsm.ops.kms.vault.VaultClient.Answer;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Tag;
@@ -26,7 +27,7 @@ class TransitKeysTest {
     private static final String HELLO = "aGVsbG8=";
 
     private final KmsFixture fixture = new KmsFixture();
-    private final TransitToken vault = TransitToken.of(fixture);
+    private final VaultClient vault = VaultClient.of(fixture);
 
     @Test
     @Tag("full")
@@ -106,7 +107,7 @@ class TransitKeysTest {
         assertRefused(vault.post("transit/keys/k.v2", "{}"), "name");
         assertRefused(vault.post("transit/keys/" + "k".repeat(241), "{}"), "name");
         assertRefused(vault.post("transit/keys/k/csr", "{}"), "csr");
-        assertThat(vault.get("transit/backup/k").error()).contains("\"backup\" is not supported");
+        assertThat(vault.get("transit/backup/k").error(400)).contains("\"backup\" is not supported");
 
         assertThat(fixture.keys().list("").keys()).isEmpty();
     }
@@ -155,6 +156,8 @@ class TransitKeysTest {
         assertThatCode(decrypt).doesNotThrowAnyException();
 
         configure("{'min_decryption_version':2}");
+        assertDenied(
+                with("use,create,destroy").post("transit/keys/k/config", "{'min_decryption_version':1}"), "lifecycle");
         assertThatThrownBy(decrypt).hasMessageContaining("key-below-minimum-version");
 
         configure("{'min_decryption_version':1}");
@@ -233,8 +236,7 @@ class TransitKeysTest {
     @Test
     void answersAlikeForHiddenAndMissingKeys() {
         encrypt(1).data();
-        TransitToken other =
-                vault.as(fixture.application("other", "slot=0 label=app-* allow=use,create,destroy,lifecycle,export"));
+        VaultClient other = vault.as("other", "slot=0 label=app-* allow=use,create,destroy,lifecycle,export");
 
         for (String path : List.of("keys/%s", "keys/%s/rotate", "keys/%s/config", "keys/%s/trim")) {
             assertThat(other.post("transit/" + path.formatted("k"), "{}").json())
@@ -247,7 +249,7 @@ class TransitKeysTest {
 
     @Test
     void createsNoKeyInAnEncryptionWhileUpsertIsDisabled() {
-        TransitToken narrow = vault.as(fixture.application("narrow", "slot=0 label=k* allow=use,create"));
+        VaultClient narrow = vault.as("narrow", "slot=0 label=k* allow=use,create");
         assertThat(vault.post("transit/config/keys", "{'disable_upsert':true}").text("disable_upsert"))
                 .isEqualTo("true");
 
@@ -260,8 +262,8 @@ class TransitKeysTest {
         assertThat(encrypt(1).status()).isEqualTo(200);
     }
 
-    private TransitToken with(String rights) {
-        return vault.as(fixture.application(rights.replace(',', '-'), "slot=0 keys=all allow=" + rights));
+    private VaultClient with(String rights) {
+        return vault.as(rights.replace(',', '-'), "slot=0 keys=all allow=" + rights);
     }
 
     private JsonNode configure(String json) {
@@ -285,12 +287,10 @@ class TransitKeysTest {
     }
 
     static void assertRefused(Answer answer, String text) {
-        assertThat(answer.status()).as("%s", answer).isEqualTo(400);
-        assertThat(answer.error()).contains(text);
+        assertThat(answer.error(400)).contains(text);
     }
 
     static void assertDenied(Answer answer, String rights) {
-        assertThat(answer.status()).as("%s", answer).isEqualTo(403);
-        assertThat(answer.error()).contains(rights);
+        assertThat(answer.error(403)).contains(rights);
     }
 }
