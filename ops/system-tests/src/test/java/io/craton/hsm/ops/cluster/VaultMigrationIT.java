@@ -250,6 +250,7 @@ class VaultMigrationIT {
                 "token restore " + file + " --slot 0 --share-file " + file + ".share-1 --share-file " + file
                         + ".share-2" + pins);
         admin.doneApproved(cluster, "token unattended on --yes" + token + userPin);
-        admin.doneApproved(cluster, "application grant migration --all-keys --allow use,create,destroy,lifecycle" + token);
+        admin.doneApproved(
+                cluster, "application grant migration --all-keys --allow use,create,destroy,lifecycle" + token);
     }
 }

@@ -38,8 +38,16 @@ public record WrappingKey(KeyService keys) {
     private TokenObject find() {
         return keys.lookUp(KeySelector.name(LABEL))
                 .map(key -> keys.object(key.current().handle()))
-                .filter(key -> TransportKeys.isOwn(key.attributes()))
+                .map(WrappingKey::checked)
                 .orElseThrow(WrappingKey::missing);
+    }
+
+    private static TokenObject checked(TokenObject key) {
+        if (!TransportKeys.isOwn(key.attributes())) {
+            throw Refusal.conflict("The key \"" + LABEL + "\" was not generated as a transport key, or was restored"
+                    + " from a backup. Have an operator destroy it, and request the wrapping key again.");
+        }
+        return key;
     }
 
     private static Refusal missing() {
