@@ -14,17 +14,15 @@
   <p>It has the ID ${created.path("id").asText()} and expires on @template.ui.time(frame = frame, at = created.path("expiresAt").asText()). ${created.path("words").asText()}</p>
 </div>
 @template.ui.text(value = token, what = "the API token", file = name + ".token")
-<div class="columns">
-  <section aria-labelledby="vault">
-    <h2 id="vault">Vault clients</h2>
-    @template.ui.text(value = "export VAULT_ADDR=" + CommandLines.quoted(url) + "\nexport VAULT_TOKEN=" + token + "\nexport VAULT_CACERT=ca.pem\n", what = "the settings for Vault clients", file = name + ".env")
-    <p class="muted small">Each token that ${name} may use is a mount, under its label. If there is only one, it is also at <code>transit/</code> and <code>secret/</code>.</p>
-  </section>
-  <section aria-labelledby="rest">
-    <h2 id="rest">REST and gRPC clients</h2>
-    @template.ui.text(value = "curl --cacert ca.pem -H @- \\\n  " + CommandLines.quoted(url + "/kms/v1/tokens/LABEL/keys") + " <<END\nAuthorization: Bearer " + token + "\nEND\n", what = "the example for REST clients")
-    <p class="muted small">This lists the keys of the token <code>LABEL</code>. gRPC uses the same address and header.</p>
-  </section>
-</div>
+<section aria-labelledby="vault">
+  <h2 id="vault">Vault clients</h2>
+  @template.ui.text(value = "export VAULT_ADDR=" + CommandLines.quoted(url) + "\nexport VAULT_TOKEN=" + token + "\nexport VAULT_CACERT=ca.pem\n", what = "the settings for Vault clients", file = name + ".env")
+  <p class="muted small">Each token that ${name} may use is a mount, under its label. If there is only one, it is also at <code>transit/</code> and <code>secret/</code>.</p>
+</section>
+<section aria-labelledby="rest">
+  <h2 id="rest">REST and gRPC clients</h2>
+  @template.ui.text(value = "curl --cacert ca.pem -H @- \\\n  " + CommandLines.quoted(url + "/kms/v1/tokens/LABEL/keys") + " <<END\nAuthorization: Bearer " + token + "\nEND\n", what = "the example for REST clients")
+  <p class="muted small">This lists the keys of the token <code>LABEL</code>. gRPC uses the same address and header.</p>
+</section>
 <p class="muted small">@if(created.hasNonNull("kmsUrl"))The address is that of node ${frame.node()}; you can use a load balancer instead.@else Node ${frame.node()} has no KMS listener; enter the address of a node that has one.@endif <code>ca.pem</code> is the CA certificate of the nodes. The KMS listener serves only unattended tokens.</p>
 `)

@@ -98,9 +98,12 @@
       </tbody>
     </table>
     @template.ui.pager(list = grants)
-    <p class="muted small">Private keys also need the user PIN, unless the token is unattended.@if(application.path("imported").asBoolean() || wildcard) If a certificate names slots, it gives access only to those.@endif</p>
+    <p class="muted small">Through PKCS#11, private keys also need a PIN.@if(application.path("imported").asBoolean() || wildcard) If a certificate names slots, it gives access only to those.@endif</p>
   @endif
 </section>
+@if(!revoked && !wildcard)
+  @template.application-api-tokens(frame = frame, name = name, tokens = application.path("apiTokens"), editable = editable)
+@endif
 <div class="columns">
 <section aria-labelledby="credentials">
   <h2 id="credentials">Credentials</h2>
@@ -129,9 +132,6 @@
     <div class="row">@template.ui.dialog(frame = frame, label = "Add credential", submit = "Add", action = path + "/credentials", cli = ApplicationLinks.command("set", name) + " --add-credential KIND:NAME", content = @`@template.credentialFields(issuers = issuers)`)</div>
   @endif
 </section>
-@if(!revoked && !wildcard)
-  @template.application-api-tokens(frame = frame, name = name, tokens = application.path("apiTokens"), editable = editable)
-@endif
 @if(!revoked)
   <section aria-labelledby="limits">
     <h2 id="limits">Limits</h2>

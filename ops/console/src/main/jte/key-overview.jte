@@ -75,7 +75,7 @@
       @else
         <p>@for(int i = 0; i < shown.details().permittedUsers().size(); i++)!{String name = shown.details().permittedUsers().get(i);}${i == 0 ? "" : ", "}@if(frame.may(Frame.Section.APPLICATIONS))<a href="/applications/${KeyFormat.segment(name)}">${name}</a>@else${name}@endif@endfor</p>
       @endif
-      <p class="muted small">Applications also need the user PIN for a private key. Operators who manage keys and know the PIN can sign certificate requests.</p>
+      <p class="muted small">Through PKCS#11, applications also need a PIN for a private key. Operators who manage keys and know the PIN can sign certificate requests.</p>
     </section>
     <section aria-labelledby="recent">
       <h2 id="recent">Recent users</h2>

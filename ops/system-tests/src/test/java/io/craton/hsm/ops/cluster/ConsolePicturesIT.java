@@ -177,6 +177,9 @@ class ConsolePicturesIT {
             }
         }
         post(page, "/applications/billing-test/revoke");
+        post(page, "/jwt-issuers", "name", "gitlab", "issuer", "https://gitlab.example.com", "audience", "craton");
+        post(page, "/applications/code-signing/credentials", "kind", "jwt", "jwt", "gitlab", "claims", "ref=main");
+        send(page, "/applications/billing/api-tokens", "days", "90");
         for (String service : List.of("billing", "checkout", "web-shop")) {
             cluster.craton("client-certificate", service);
             Path configuration =
@@ -217,6 +220,9 @@ class ConsolePicturesIT {
         button(page, "Grant access").click();
         pictures(page, "application-grant");
         page.keyboard().press("Escape");
+        button(page, "Create API token").click();
+        submit(page);
+        pictures(page, "api-token");
     }
 
     private static void operateNodes(Page page) {
