@@ -256,14 +256,12 @@ final class RotationDecisions {
 
     private Decision<TokenEvent> replaced(Member current, Member successor, List<StoredObject> created) {
         Part main = current.parts().getFirst();
+        boolean isDestroyable = ObjectRules.destroyable(main.attributes()).isDone();
         List<ObjectHandle> gone = List.of(main.handle());
+        Rotation step = Rotation.replacing(current, successor, clock.millis());
         return access.refusal(gone, Right.DESTROY)
-                .orElseGet(() -> main.is(ObjectClass.DATA)
-                                && ObjectRules.destroyable(main.attributes()).isDone()
-                        ? written(
-                                Rotation.replacing(current, successor, clock.millis()),
-                                created,
-                                Stream.of(new TokenEvent.PartsDestroyed(gone)))
+                .orElseGet(() -> main.is(ObjectClass.DATA) && isDestroyable
+                        ? written(step, created, Stream.of(new TokenEvent.PartsDestroyed(gone)))
                         : KeyDecisions.refused(KeyRefusal.NOT_DESTROYABLE));
     }
 

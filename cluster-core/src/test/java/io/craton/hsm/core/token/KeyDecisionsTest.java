@@ -205,6 +205,25 @@ final class KeyDecisionsTest {
     }
 
     @Test
+    void replacesOnlyDestroyableDataAndKeepsItsNumber() {
+        ObjectHandle first = create(secret("db"));
+        addVersion(first, 1, secret("db"));
+        ObjectHandle second = key(first).current().handle();
+        Attributes fixed = secret("fixed").toBuilder()
+                .put(AttributeType.DESTROYABLE, false)
+                .build();
+
+        addVersion(second, 2, secret("db"), Staging.REPLACE);
+
+        assertThat(key(first).versions()).extracting(Key.Version::number).containsExactly(1, 2);
+        assertThat(key(first).name()).isEqualTo("db");
+        assertThat(token.state().object(second)).isEmpty();
+        assertThat(addVersion(create(fixed), 1, fixed, Staging.REPLACE)).isEqualTo(refused(KeyRefusal.NOT_DESTROYABLE));
+        assertThat(addVersion(create(privateKey("www")), 1, privateKey("next"), Staging.REPLACE))
+                .isEqualTo(refused(KeyRefusal.NOT_DESTROYABLE));
+    }
+
+    @Test
     void stagesASuppliedVersionThatLacksTheCertificate() {
         ObjectHandle first = create(privateKey("www"));
         create(certificate("www"));
@@ -352,7 +371,11 @@ final class KeyDecisionsTest {
     }
 
     private Result addVersion(ObjectHandle key, int ifVersion, Attributes main) {
-        VersionTerms terms = new VersionTerms(ifVersion, DAY, Staging.IF_NEEDED);
+        return addVersion(key, ifVersion, main, Staging.IF_NEEDED);
+    }
+
+    private Result addVersion(ObjectHandle key, int ifVersion, Attributes main, Staging staging) {
+        VersionTerms terms = new VersionTerms(ifVersion, DAY, staging);
         return done(new KeyCommand.AddVersion(inSession(), key, Optional.of(terms), Optional.empty(), sealed(main)));
     }
 

@@ -82,7 +82,8 @@ class VaultSignInIT {
         ECKey key = new ECKeyGenerator(Curve.P_256).generate();
         Path keys = Files.writeString(directory.resolve("jwks.json"), new JWKSet(key).toString());
         AdminProgram admin = AdminProgram.demo(cluster, directory);
-        admin.done("application jwt-issuer set " + NAME + " --issuer " + ISSUER + " --audience craton --jwks-file " + keys);
+        admin.done("application jwt-issuer set " + NAME + " --issuer " + ISSUER + " --audience craton --jwks-file "
+                + keys);
         admin.done("application set " + NAME + " --add-credential jwt:" + NAME + ",sub=web");
         JWTClaimsSet claims = new JWTClaimsSet.Builder()
                 .issuer(ISSUER)
