@@ -41,6 +41,9 @@ public final class Fuzzers {
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-Xmx1g",
+                // The fuzzer has another working directory than the tests.
+                "-Dcraton.backends="
+                        + Path.of("../../crypto-backend/module/target/backends").toAbsolutePath(),
                 "-cp",
                 System.getProperty("java.class.path"),
                 "com.code_intelligence.jazzer.Jazzer",
