@@ -92,7 +92,6 @@ class KvTest {
     }
 
     @Test
-    @Tag("full")
     void givesOneOfSeveralWritersTheNamedVersionAndLosesNoPatch() {
         vault.post("secret/metadata/s", "{}").isEmpty();
         assertThat(atOnce(6, _ -> vault.post("secret/data/s", "{'data':{},'options':{'cas':0}}")))
@@ -106,7 +105,6 @@ class KvTest {
     }
 
     @Test
-    @Tag("full")
     void mergesPatchesAndListsSubkeys() {
         vault.patch("secret/data/s", "{'data':{}}").isNotFound();
         put("s", "{'a':1,'b':{'c':2,'d':3},'e':4}");
@@ -163,7 +161,6 @@ class KvTest {
     }
 
     @Test
-    @Tag("full")
     void appliesMetadataThatWereWrittenBeforeTheFirstVersion() {
         vault.post("secret/metadata/s", "{'max_versions':2,'cas_required':true,'custom_metadata':{'a':'x','b':'y'}}")
                 .isEmpty();
@@ -187,7 +184,6 @@ class KvTest {
     }
 
     @Test
-    @Tag("full")
     void appliesTheSettingsOfTheMountAndHidesTheirObject() {
         vault.post("secret/config", "{'max_versions':1,'delete_version_after':'90m'}")
                 .isEmpty();
@@ -239,7 +235,6 @@ class KvTest {
     }
 
     @Test
-    @Tag("full")
     void showsValuesThatOtherInterfacesStored() {
         fixture.keys().secrets().create("text", Octets.ofHex("6869"));
         fixture.keys().secrets().create("binary", Octets.ofHex("ff00"));
@@ -249,7 +244,6 @@ class KvTest {
     }
 
     @Test
-    @Tag("full")
     void refusesInputBeyondItsLimitsAndStoresNothing() {
         String longest = "x".repeat(VersionedSecrets.MAX_BYTES - "{'a':''}".length());
         vault.post("secret/data/s", "{'data':{'a':'x" + longest + "'}}").error(400);
