@@ -5,7 +5,7 @@ signatures=20000
 # Starts a temporary node that records when a request passes each stage (StageClock), and signs from one thread.
 stages() {
     local home=$work/stages load
-    audited+=("$home")
+    temporary_homes+=("$home")
     CRATON_HOME=$home CRATON_NODE_JAVA_OPTS=-Dcraton.stages=$work/stages.bin "$repo/bin/craton" up --nodes 1 >/dev/null
     eval "$(CRATON_HOME=$home "$repo/bin/craton" env)"
     gcc -O2 -rdynamic -I"$repo/pkcs11-gateway/client/target/generated-native" -o "$work/p11_stages" "$repo/ops/system-tests/src/test/native/p11_stages.c" -ldl
