@@ -14,10 +14,13 @@ record LimitClient(TestCluster cluster, Path directory) {
     /** A call that the library repeats after a timeout counts twice, which a slow machine must not cause. */
     private static final String PATIENT = "\nattempt_timeout_ms = 60000\ncall_timeout_ms = 120000\n";
 
+    /** The text of a client configuration with long timeouts. */
+    static String patient(Path configuration) throws IOException {
+        return Files.readString(configuration).replaceAll("(?m)^(attempt|call)_timeout_ms.*$", "") + PATIENT;
+    }
+
     LoopClient start(Path configuration, Object... arguments) throws IOException {
-        Path patient = Files.writeString(
-                Files.createTempFile(directory, "client", ".conf"),
-                Files.readString(configuration).replaceAll("(?m)^(attempt|call)_timeout_ms.*$", "") + PATIENT);
+        Path patient = Files.writeString(Files.createTempFile(directory, "client", ".conf"), patient(configuration));
         ProcessBuilder program = new ProcessBuilder(Stream.concat(
                         Stream.of(cluster.compile("p11_limits"), cluster.module(), cluster.slot(), cluster.pinFile()),
                         Stream.of(arguments))

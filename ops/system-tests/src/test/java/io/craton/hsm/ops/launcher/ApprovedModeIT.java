@@ -19,6 +19,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -108,6 +109,7 @@ class ApprovedModeIT {
         commands.craton("up").succeeds();
         looksAtTheToken();
         signaturesAreOnRecordAsApproved();
+        appliesToTheKmsListener();
         commands.craton("down").succeeds();
 
         refusesASourceOfRandomBytesThatIsStuck();
@@ -224,6 +226,43 @@ class ApprovedModeIT {
                         .extracting(entry -> entry.path("result").asText() + " "
                                 + entry.at("/operation/Sign/fips_approved").booleanValue())
                         .containsExactlyInAnyOrder("Success true", "KEY_FUNCTION_NOT_PERMITTED false"));
+    }
+
+    private void appliesToTheKmsListener() throws IOException, InterruptedException {
+        String rest = "/kms/v1/tokens/craton-demo/keys";
+        String digest = Base64.getEncoder().encodeToString(new byte[32]);
+        assertThat(kms("/v1/transit/keys/web", "{'type':'ecdsa-p256'}")).endsWith("200");
+        assertThat(kms("/v1/transit/sign/web", "{'input':'aGk='}")).endsWith("200");
+        assertThat(kms(rest + "/web/sign", "{'message':'aGk='}")).endsWith("200");
+        assertThat(kms("/v1/transit/encrypt/orders", "{'plaintext':'aGk='}")).endsWith("200");
+
+        assertThat(List.of(
+                        kms("/v1/transit/sign/before", "{'input':'aGk='}"),
+                        kms(rest + "/before/sign", "{'message':'aGk='}"),
+                        kms("/v1/transit/sign/web", "{'input':'" + digest + "','prehashed':true}"),
+                        kms(rest + "/web/sign", "{'digest':'" + digest + "'}"),
+                        kms("/v1/transit/keys/stream", "{'type':'chacha20-poly1305'}"),
+                        kms(rest, "{'name':'stream','type':'chacha20'}")))
+                .allSatisfy(refusal -> assertThat(refusal).contains("approved mode").matches("(?s).*4\\d\\d"));
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(10))
+                .untilAsserted(() -> assertThat(found("Sign"))
+                        .filteredOn(entry -> entry.at("/operation/Sign/fips_approved").booleanValue())
+                        .filteredOn(entry -> entry.at("/actor/name").asText().equals("demo"))
+                        .hasSize(2));
+    }
+
+    /** Posts JSON with single quotes as the demo application. Returns the body of the response, and then its status. */
+    private String kms(String path, String json) throws IOException, InterruptedException {
+        String script = """
+                eval "$("$0" env --for vault)"
+                curl -sS --cacert "$VAULT_CACERT" -H "Authorization: Bearer $VAULT_TOKEN" -w '%{http_code}' \\
+                    --json "$2" "$VAULT_ADDR$1"
+                """;
+        String launcher = program.resolve("bin/craton").toString();
+        return commands.run(List.of("bash", "-ec", script, launcher, path, json.replace('\'', '"')))
+                .succeeds()
+                .out();
     }
 
     private List<JsonNode> found(String operation) throws IOException {

@@ -1,0 +1,329 @@
+package io.craton.hsm.ops.cluster;
+
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.microsoft.playwright.Page;
+import io.craton.hsm.gateway.wire.Ckr;
+import io.craton.hsm.ops.cluster.Signer.Key;
+import io.craton.hsm.ops.cluster.Signer.RefusedException;
+import io.craton.hsm.ops.cluster.Signer.Signature;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Four applications use the same keys through PKCS#11, gRPC, REST and Transit, on different nodes. */
+@Tag("cluster")
+@Tag("full")
+@Timeout(400)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class OneKeyIT {
+    private static final String P256 = "ec-p-256";
+    private static final int LIMIT = 100;
+
+    private final TestCluster cluster = TestCluster.shared().withOwnToken("one-key");
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private AdminProgram admin;
+    private Signer.Pkcs11 pkcs11;
+    private Signer.Rest rest;
+    private Signer.Transit transit;
+    private final List<Signer> signers = new ArrayList<>();
+
+    @BeforeAll
+    void connect(@TempDir Path directory) throws IOException {
+        admin = AdminProgram.demo(cluster, directory);
+        pkcs11 = Signer.Pkcs11.start(application("pkcs11", "use"));
+        signers.add(pkcs11);
+        signers.add(Signer.Rpc.connect(application("grpc", "use"), "n1"));
+        String rights = "use,create,lifecycle";
+        rest = new Signer.Rest(Signer.Https.connect(application("rest", rights), "n2", HttpClient.Version.HTTP_2));
+        transit = new Signer.Transit(
+                Signer.Https.connect(application("transit", rights), "n3", HttpClient.Version.HTTP_1_1));
+        signers.addAll(List.of(rest, transit));
+    }
+
+    private KmsApplication application(String name, String rights) {
+        return KmsApplication.create(cluster, cluster.token() + "-" + name, rights);
+    }
+
+    @AfterAll
+    void disconnect() throws IOException {
+        threads.shutdownNow();
+        for (Signer signer : signers) {
+            signer.close();
+            admin.doneWhenAvailable("application delete --yes " + name(signer));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {P256, "rsa-2048", "ed25519", "ml-dsa-65"})
+    void everySignatureVerifiesThroughEveryInterface(String type) throws Exception {
+        Key key = create("crosswise-" + type, type);
+
+        for (Signer signer : signers) {
+            Signature signature = signer.sign(key, name(signer));
+
+            assertVerifiesEverywhere(signature);
+            for (Signer verifier : signers) {
+                assertThat(verifier.verify(signature.withMessage("forged")))
+                        .as("a forgery at %s", name(verifier))
+                        .isFalse();
+            }
+        }
+    }
+
+    @Test
+    void theKeysPageAndTheAuditLogShowEachUseOfEachApplicationOnce() throws Exception {
+        Key key = create("watched", P256);
+        Map<String, Long> uses = new HashMap<>();
+        for (Signer signer : signers) {
+            for (int i = 0; i <= signers.indexOf(signer); i++) {
+                signer.sign(key, "message");
+                uses.merge(name(signer), 1L, Long::sum);
+            }
+        }
+
+        eventually().untilAsserted(() -> {
+            Map<String, Long> shown = new HashMap<>();
+            show(key).path("recentUsers")
+                    .forEach(user -> shown.put(user.path("name").asText(), user.path("uses").asLong()));
+            assertThat(shown).isEqualTo(uses);
+        });
+        assertThat(auditedSignatures(key)).isEqualTo(uses);
+        try (ConsoleBrowser browser = new ConsoleBrowser(cluster)) {
+            Page page = browser.signIn(browser.operator("n1"), "n1");
+            ConsoleBrowser.follow(page, "Keys");
+            ConsoleBrowser.button(page, "Open token " + cluster.token()).click();
+            ConsoleBrowser.field(page, "User PIN").fill(Files.readString(cluster.pinFile()).strip());
+            ConsoleBrowser.submit(page);
+            ConsoleBrowser.follow(page, key.name());
+            assertThat(page.locator("section[aria-labelledby=recent] tbody th").allInnerTexts())
+                    .containsExactlyInAnyOrderElementsOf(uses.keySet());
+        }
+    }
+
+    @Test
+    void oneLimitStopsAllInterfacesAtExactlyItsNumber() throws Exception {
+        Key key = create("limited", P256);
+        operator("limit set " + key.name() + " --operation sign --total " + LIMIT + " --yes");
+        Map<String, Long> uses = new ConcurrentHashMap<>();
+        // Each has a share, however slow it is in the race.
+        for (Signer signer : signers) {
+            signer.sign(key, "first");
+            uses.put(name(signer), 1L);
+        }
+
+        List<String> refusals = results(inParallel(signer -> catchThrowableOfType(RefusedException.class, () -> {
+                    for (int i = 0; i < LIMIT; i++) {
+                        signer.sign(key, "next");
+                        uses.merge(name(signer), 1L, Long::sum);
+                    }
+                })
+                .getMessage()));
+
+        assertThat(uses.values().stream().mapToLong(Long::longValue).sum()).isEqualTo(LIMIT);
+        assertThat(refusals.getFirst()).isEqualTo(Long.toHexString(Ckr.KEY_EXHAUSTED));
+        assertThat(refusals.subList(1, 4)).allMatch(text -> text.contains("limit"));
+        eventually().untilAsserted(() -> assertThat(auditedSignatures(key)).isEqualTo(uses));
+        // A key that is used up raises an alert.
+        operator("destroy " + key.name() + " --yes");
+    }
+
+    @Test
+    void rotationsInterruptNoInterfaceAndApplyToAllAtOnce() throws Exception {
+        Key key = create("rotated", P256);
+        AtomicInteger acknowledged = new AtomicInteger();
+        AtomicBoolean isDone = new AtomicBoolean();
+        Map<String, Signature> samples = new ConcurrentHashMap<>();
+        List<Future<Long>> running = inParallel(signer -> {
+            long count = 0;
+            for (; !isDone.get(); count++) {
+                int lowest = acknowledged.get();
+                Signature signature = signer.sign(key, "message-" + count);
+                assertThat(signature.version()).as(name(signer)).isGreaterThanOrEqualTo(lowest);
+                samples.putIfAbsent(name(signer) + signature.version(), signature);
+            }
+            return count;
+        });
+
+        try {
+            for (int version = 1; version <= 4; version++) {
+                if (version > 1) {
+                    rotate(key, version - 1);
+                }
+                int expected = acknowledged.incrementAndGet() * signers.size();
+                eventually().until(() -> samples.size() == expected || running.stream().anyMatch(Future::isDone));
+            }
+        } finally {
+            isDone.set(true);
+        }
+
+        assertThat(results(running)).allMatch(count -> count >= 4);
+        for (Signature signature : samples.values()) {
+            assertVerifiesEverywhere(signature);
+        }
+    }
+
+    private void rotate(Key key, int current) throws Exception {
+        switch (current) {
+            case 1 -> transit.https().post("/v1/TOKEN/keys/" + key.name() + "/rotate", Map.of());
+            case 2 ->
+                rest.https().post("/kms/v1/tokens/TOKEN/keys/" + key.name() + "/rotate", Map.of("currentVersion", 2));
+            default -> operator("rotate " + key.name() + " --yes");
+        }
+    }
+
+    @Test
+    void aSuspendedKeySignsNowhereAndVerifiesEverywhere() throws Exception {
+        Key key = create("paused", P256);
+        List<Signature> earlier = results(inParallel(signer -> signer.sign(key, "earlier")));
+
+        operator("suspend " + key.name() + " --reason test");
+
+        assertThat(refusal(pkcs11, key)).isEqualTo(Long.toHexString(Ckr.KEY_FUNCTION_NOT_PERMITTED));
+        assertThat(signers.subList(1, 4))
+                .allSatisfy(signer -> assertThat(refusal(signer, key)).contains("suspended"));
+        assertVerifiesEverywhere(earlier.getFirst());
+
+        operator("activate " + key.name() + " --reason test");
+
+        assertThat(results(inParallel(signer -> signer.sign(key, "later")))).hasSameSizeAs(signers);
+    }
+
+    @Test
+    void aRemovedGrantStopsOneApplicationAndHidesTheKeyFromIt() throws Exception {
+        Key key = create("granted", P256);
+        Key other = create("still-granted", P256);
+        Key missing = new Key("missing", P256);
+        for (Signer signer : signers) {
+            String grant = name(signer) + " --token " + cluster.token();
+            String rights = signer == rest || signer == transit ? "use,create,lifecycle" : "use";
+            admin.done("application grant " + grant + " --key " + other.name());
+            signer.sign(key, "earlier");
+
+            admin.done("application ungrant " + grant + " --allow " + rights);
+            try {
+                assertThat(refusal(signer, key).replace(key.name(), missing.name()))
+                        .isEqualTo(refusal(signer, missing));
+                for (Signer each : signers) {
+                    each.sign(each == signer ? other : key, "meanwhile");
+                }
+            } finally {
+                admin.done("application grant " + grant + " --allow " + rights);
+            }
+
+            signer.sign(key, "later");
+        }
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void theListenersSessionsNeitherPreventNorSurviveTheDeletionOfTheToken() throws Exception {
+        Key key = create("deleted", P256);
+        List<Signature> earlier = results(inParallel(signer -> signer.sign(key, "earlier")));
+        pkcs11.close();
+
+        admin.doneApproved(cluster, "token delete --yes --slot " + cluster.slot());
+
+        for (Signer signer : signers.subList(1, 4)) {
+            assertThat(refusal(signer, key)).matches("(?s)(404|NOT_FOUND).*");
+            assertThatThrownBy(() -> signer.verify(earlier.getFirst())).isInstanceOf(RefusedException.class);
+        }
+    }
+
+    private Key create(String name, String type) throws Exception {
+        rest.https().post("/kms/v1/tokens/TOKEN/keys", Map.of("name", name, "type", type));
+        return new Key(name, type);
+    }
+
+    private void assertVerifiesEverywhere(Signature signature) throws Exception {
+        for (Signer verifier : signers) {
+            assertThat(verifier.verify(signature))
+                    .as("%s at %s", signature, name(verifier))
+                    .isTrue();
+        }
+    }
+
+    private static String refusal(Signer signer, Key key) {
+        RefusedException refused = catchThrowableOfType(RefusedException.class, () -> signer.sign(key, "refused"));
+        assertThat(refused).as("the refusal of %s", name(signer)).isNotNull();
+        return String.valueOf(refused.getMessage());
+    }
+
+    /** The successful signatures in the logs of all nodes, by application. */
+    private Map<String, Long> auditedSignatures(Key key) {
+        return admin.json("audit search --operation Sign --result success --limit 1000 --slot " + cluster.slot()
+                        + " --key " + key.name())
+                .valueStream()
+                .collect(groupingBy(entry -> entry.at("/actor/name").asText(), counting()));
+    }
+
+    private JsonNode show(Key key) {
+        return admin.json("key show " + key.name() + login());
+    }
+
+    private void operator(String keyCommand) {
+        admin.done("key " + keyCommand + login());
+    }
+
+    private String login() {
+        return " --slot " + cluster.slot() + " --pin-file " + cluster.pinFile();
+    }
+
+    private static String name(Signer signer) {
+        return signer.application().name();
+    }
+
+    private static ConditionFactory eventually() {
+        return await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(300));
+    }
+
+    private interface Work<T> {
+        T with(Signer signer) throws Exception;
+    }
+
+    private <T> List<Future<T>> inParallel(Work<T> work) {
+        return signers.stream()
+                .map(signer -> threads.submit(() -> work.with(signer)))
+                .toList();
+    }
+
+    private static <T> List<T> results(List<Future<T>> running) throws Exception {
+        List<T> results = new ArrayList<>();
+        for (Future<T> each : running) {
+            results.add(each.get());
+        }
+        return results;
+    }
+}
