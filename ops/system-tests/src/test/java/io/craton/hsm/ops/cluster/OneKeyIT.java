@@ -116,8 +116,10 @@ class OneKeyIT {
 
         eventually().untilAsserted(() -> {
             Map<String, Long> shown = new HashMap<>();
-            show(key).path("recentUsers")
-                    .forEach(user -> shown.put(user.path("name").asText(), user.path("uses").asLong()));
+            show(key)
+                    .path("recentUsers")
+                    .forEach(user -> shown.put(
+                            user.path("name").asText(), user.path("uses").asLong()));
             assertThat(shown).isEqualTo(uses);
         });
         assertThat(auditedSignatures(key)).isEqualTo(uses);
@@ -125,7 +127,8 @@ class OneKeyIT {
             Page page = browser.signIn(browser.operator("n1"), "n1");
             ConsoleBrowser.follow(page, "Keys");
             ConsoleBrowser.button(page, "Open token " + cluster.token()).click();
-            ConsoleBrowser.field(page, "User PIN").fill(Files.readString(cluster.pinFile()).strip());
+            ConsoleBrowser.field(page, "User PIN")
+                    .fill(Files.readString(cluster.pinFile()).strip());
             ConsoleBrowser.submit(page);
             ConsoleBrowser.follow(page, key.name());
             assertThat(page.locator("section[aria-labelledby=recent] tbody th").allInnerTexts())
@@ -183,7 +186,9 @@ class OneKeyIT {
                     rotate(key, version - 1);
                 }
                 int expected = acknowledged.incrementAndGet() * signers.size();
-                eventually().until(() -> samples.size() == expected || running.stream().anyMatch(Future::isDone));
+                eventually()
+                        .until(() ->
+                                samples.size() == expected || running.stream().anyMatch(Future::isDone));
             }
         } finally {
             isDone.set(true);

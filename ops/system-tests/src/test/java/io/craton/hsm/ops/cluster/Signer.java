@@ -297,9 +297,12 @@ sealed interface Signer extends AutoCloseable {
                     .withoutPadding()
                     .encodeToString(signature.value().toByteArray());
             Map<String, Object> request = Map.of(
-                    "input", base64(signature.message()),
-                    "marshaling_algorithm", "jws",
-                    "signature", "vault:v" + signature.version() + ":" + value);
+                    "input",
+                    base64(signature.message()),
+                    "marshaling_algorithm",
+                    "jws",
+                    "signature",
+                    "vault:v" + signature.version() + ":" + value);
             return https.post("/v1/TOKEN/verify/" + signature.key().name(), request)
                     .requiredAt("/data/valid")
                     .booleanValue();

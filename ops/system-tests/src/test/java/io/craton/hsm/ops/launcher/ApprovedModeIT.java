@@ -243,11 +243,13 @@ class ApprovedModeIT {
                         kms(rest + "/web/sign", "{'digest':'" + digest + "'}"),
                         kms("/v1/transit/keys/stream", "{'type':'chacha20-poly1305'}"),
                         kms(rest, "{'name':'stream','type':'chacha20'}")))
-                .allSatisfy(refusal -> assertThat(refusal).contains("approved mode").matches("(?s).*4\\d\\d"));
+                .allSatisfy(
+                        refusal -> assertThat(refusal).contains("approved mode").matches("(?s).*4\\d\\d"));
         Awaitility.await()
                 .atMost(Duration.ofSeconds(10))
                 .untilAsserted(() -> assertThat(found("Sign"))
-                        .filteredOn(entry -> entry.at("/operation/Sign/fips_approved").booleanValue())
+                        .filteredOn(entry ->
+                                entry.at("/operation/Sign/fips_approved").booleanValue())
                         .filteredOn(entry -> entry.at("/actor/name").asText().equals("demo"))
                         .hasSize(2));
     }
