@@ -237,7 +237,7 @@ class OneKeyIT {
             admin.done("application grant " + grant + " --key " + other.name());
             signer.sign(key, "earlier");
 
-            admin.done("application ungrant " + grant + " --allow " + rights);
+            admin.done("application ungrant " + grant + " --all-keys --allow " + rights);
             try {
                 assertThat(refusal(signer, key).replace(key.name(), missing.name()))
                         .isEqualTo(refusal(signer, missing));
@@ -245,7 +245,7 @@ class OneKeyIT {
                     each.sign(each == signer ? other : key, "meanwhile");
                 }
             } finally {
-                admin.done("application grant " + grant + " --allow " + rights);
+                admin.done("application grant " + grant + " --all-keys --allow " + rights);
             }
 
             signer.sign(key, "later");
