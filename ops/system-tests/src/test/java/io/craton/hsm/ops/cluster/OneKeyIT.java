@@ -82,6 +82,7 @@ class OneKeyIT {
         threads.shutdownNow();
         for (Signer signer : signers) {
             signer.close();
+            admin.doneWhenAvailable("application revoke --yes " + name(signer));
             admin.doneWhenAvailable("application delete --yes " + name(signer));
         }
     }
@@ -133,6 +134,9 @@ class OneKeyIT {
             ConsoleBrowser.follow(page, key.name());
             assertThat(page.locator("section[aria-labelledby=recent] tbody th").allInnerTexts())
                     .containsExactlyInAnyOrderElementsOf(uses.keySet());
+            // The operator's session would prevent the deletion of the token.
+            page.goBack();
+            ConsoleBrowser.leave(page, ConsoleBrowser.button(page, "Close token"));
         }
     }
 
