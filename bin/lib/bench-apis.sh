@@ -4,6 +4,8 @@
 # The targets apply to encrypt and sign with this many connections.
 api_connections=16
 api_efficiency_ratio_min=3
+# The nodes are warm when less of their processor time is for compiling, four times in a row.
+api_warm_compiling_percent=5
 
 declare -rA api_titles=([encrypt]="AES-256-GCM encrypt" [sign]="P-256 sign" [create]="create a P-256 key")
 # By product: craton or vault.
@@ -56,13 +58,15 @@ measure_api() { # PRODUCT OPERATION CONNECTIONS SECONDS
         awk '{ used = $5 - $2; print $7 / $8, $7 / used, $9 / 1000, $10 / 1000, 100 * ($6 - $3) / used }'
 }
 
-# Vault is compiled ahead of time, so it only needs to fill its caches.
-warm_up_apis() { # SECONDS OPERATION...
-    local operation result deadline=$((SECONDS + $1))
-    while [ $SECONDS -lt $deadline ]; do
+# Loads the nodes until their JIT compilers are almost idle. Vault only needs to fill its caches.
+warm_up_apis() { # SECONDS_MAX OPERATION...
+    local operation result rate compiling calm=0 deadline=$((SECONDS + $1))
+    while [[ $SECONDS -lt $deadline && $calm -lt 4 ]]; do
         for operation in "${@:2}"; do
             result=$(measure_api craton "$operation" $api_connections 5)
-            progress "$(awk -v name="$operation" '{ printf "Warming up %s: %.0f requests/s; %.0f %% of the time is for compiling", name, $1, $5 }' <<<"$result")"
+            read -r rate _ _ _ compiling <<<"$result"
+            calm=$((${compiling%.*} < api_warm_compiling_percent ? calm + 1 : 0))
+            progress "Warming up $operation: ${rate%.*} requests/s; ${compiling%.*} % of the CPU time is for compiling"
         done
     done
     for operation in "${@:2}"; do measure_api vault "$operation" $api_connections 2 >/dev/null; done
@@ -71,7 +75,7 @@ warm_up_apis() { # SECONDS OPERATION...
 # Adds two rows to $work/results, and one to $work/ratios. The products take turns, so that both see the same machine.
 compare_apis() { # OPERATION CONNECTIONS
     local ours theirs
-    progress "Measuring $1 with $2 connections"
+    progress "Measuring $1, connections: $2"
     : >"$work/rows"
     for _ in $(seq "$rounds"); do
         ours=$(measure_api craton "$1" "$2" "$seconds")
@@ -108,15 +112,15 @@ apis() {
         compare_apis $operation 1
     done
     connect_apis leader
-    warm_up_apis $((warm_up / 2)) create
+    warm_up_apis $((warm_up / 3)) create
     compare_apis create $api_connections
     compare_apis create 1
     printf '| operation | connections | server | requests/s | per CPU second | p50 ms | p99 ms | CPU time for compiling |\n'
     printf '|---|---|---|---|---|---|---|---|\n%s\n\n' "$(<"$work/results")"
     printf '| operation | connections | ratio of requests per CPU second | range of the rounds | ratio of p99 | target | reached |\n'
     printf '|---|---|---|---|---|---|---|\n%s\n\n' "$(<"$work/ratios")"
-    printf 'Medians of %s rounds of %s s without errors, after a warm-up of %s s. Ratios are Craton HSM to Vault %s.\n' \
-        "$rounds" "$seconds" "$warm_up" "${conda_versions[vault]}"
+    printf 'Medians of %s rounds of %s s without errors. Ratios are Craton HSM to Vault %s.\n' \
+        "$rounds" "$seconds" "${conda_versions[vault]}"
     printf 'Keys were used through a %s, and created through the leader. Vault was called on its active server.\n' "$via"
     print_load
 }

@@ -83,7 +83,9 @@ record AdminProgram(Path settings) {
                 .atMost(Duration.ofMinutes(2))
                 .pollInSameThread()
                 .until(attempt, result -> result.exitCode() != ExitCode.UNAVAILABLE);
-        assertThat(ended.exitCode()).as("%s: %s%s", command, ended.out(), ended.err()).isZero();
+        assertThat(ended.exitCode())
+                .as("%s: %s%s", command, ended.out(), ended.err())
+                .isZero();
     }
 
     /** Runs a command. If it needs approval, a second security officer gives it, and the command is repeated if necessary. */

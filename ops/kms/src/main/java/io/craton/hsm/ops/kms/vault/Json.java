@@ -4,7 +4,8 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.util.JsonRecyclerPools;
+import com.fasterxml.jackson.core.util.BufferRecycler;
+import com.fasterxml.jackson.core.util.RecyclerPool;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
@@ -28,7 +29,7 @@ public final class Json {
 
     private static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
                     // Pooled buffers and the table of names would keep secrets after the request.
-                    .recyclerPool(JsonRecyclerPools.nonRecyclingPool())
+                    .recyclerPool(new NewBuffers())
                     .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
                     .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                     .streamReadConstraints(StreamReadConstraints.builder()
@@ -42,6 +43,29 @@ public final class Json {
             .build();
     private static final ObjectReader READER = MAPPER.readerFor(JsonNode.class);
     private static final ObjectWriter WRITER = MAPPER.writerFor(JsonNode.class);
+
+    /** Jackson's own sizes are meant for a pool. Without one, they would be most of what a request allocates. */
+    private static final class NewBuffers extends RecyclerPool.NonRecyclingPoolBase<BufferRecycler> {
+        private static final long serialVersionUID = 1L;
+
+        /** The generator copies up to 512 bytes at once. */
+        private static final int LENGTH = 1024;
+
+        @Override
+        public BufferRecycler acquirePooled() {
+            return new BufferRecycler() {
+                @Override
+                protected int byteBufferLength(int kind) {
+                    return LENGTH;
+                }
+
+                @Override
+                protected int charBufferLength(int kind) {
+                    return Math.min(LENGTH, super.charBufferLength(kind));
+                }
+            };
+        }
+    }
 
     private Json() {}
 
