@@ -94,6 +94,7 @@ compare_apis() { # OPERATION CONNECTIONS
             if (target == "") print "| |"
             else printf "≥ %s and < 1 | %s |\n", target, (efficiency >= target && p99 < 1 ? "yes" : "no")
         }' >>"$work/ratios"
+    progress "$(tail -n 2 "$work/results" && tail -n 1 "$work/ratios")"
 }
 
 apis() {
@@ -112,6 +113,8 @@ apis() {
         compare_apis $operation 1
     done
     connect_apis leader
+    # The leader has had no request yet, and its first one can take longer than a round.
+    create_api_key craton bench-first ecdsa-p256
     warm_up_apis $((warm_up / 3)) create
     compare_apis create $api_connections
     compare_apis create 1

@@ -132,7 +132,7 @@ final class VersionInUse {
                         fault,
                         "This node does not serve the mechanism " + scheme.mechanism()
                                 + (subkey == SubkeyUse.NONE
-                                        ? "."
+                                        ? ". In approved mode, sign the message instead of its digest. See 'craton-admin mechanism list'."
                                         : " with " + key()
                                                 + ". In approved mode, keys cannot be derived, and HMAC needs a key of its own type."));
             case DATA_LEN_RANGE -> Refusal.of(fault, "The data is too long for " + key() + ".");
@@ -153,7 +153,8 @@ final class VersionInUse {
                 .keyState()
                 .filter(state -> !state.permits(operation))
                 .map(state -> " is " + state.word() + ", so it cannot " + verb + ".")
-                .orElseGet(() -> " is not permitted to " + verb + " with " + scheme.mechanism() + ".");
+                .orElseGet(() -> " is not permitted to " + verb + " with " + scheme.mechanism()
+                        + ". Check its usages. In approved mode, it must also have been created in that mode.");
     }
 
     /** The same for every cause, so that it tells an attacker nothing. */

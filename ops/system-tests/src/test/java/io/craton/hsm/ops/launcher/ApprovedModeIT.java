@@ -240,11 +240,12 @@ class ApprovedModeIT {
                         kms("/v1/transit/sign/before", "{'input':'aGk='}"),
                         kms(rest + "/before/sign", "{'message':'aGk='}"),
                         kms("/v1/transit/sign/web", "{'input':'" + digest + "','prehashed':true}"),
-                        kms(rest + "/web/sign", "{'digest':'" + digest + "'}"),
+                        kms(rest + "/web/sign", "{'digest':'" + digest + "'}")))
+                .allMatch(refusal -> refusal.matches("(?s).*approved mode.*4\\d\\d"));
+        assertThat(List.of(
                         kms("/v1/transit/keys/stream", "{'type':'chacha20-poly1305'}"),
                         kms(rest, "{'name':'stream','type':'chacha20'}")))
-                .allSatisfy(
-                        refusal -> assertThat(refusal).contains("approved mode").matches("(?s).*4\\d\\d"));
+                .allMatch(refusal -> refusal.matches("(?s).*does not offer this algorithm.*4\\d\\d"));
         Awaitility.await()
                 .atMost(Duration.ofSeconds(10))
                 .untilAsserted(() -> assertThat(found("Sign"))

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.kms.vault;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.keys.FaultText;
 import io.craton.hsm.ops.kms.KmsResponse;
 
 /** Turns refusals into Vault's errors. */
@@ -35,7 +36,7 @@ public final class VaultErrors {
      * several messages without anything between them.
      */
     public static String message(Refusal refusal) {
-        String text = String.valueOf(refusal.getMessage());
+        String text = FaultText.of(refusal);
         return status(refusal) == 403 ? "permission denied: " + text : text;
     }
 
