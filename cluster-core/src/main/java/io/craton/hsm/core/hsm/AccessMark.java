@@ -17,6 +17,7 @@ public final class AccessMark {
     private @Nullable Denial denial;
     private @Nullable Right missingRight;
     private boolean isQueueFull;
+    private boolean readsSecret;
 
     AccessMark(Principal principal) {
         this.principal = principal;
@@ -54,6 +55,15 @@ public final class AccessMark {
 
     public boolean isQueueFull() {
         return isQueueFull;
+    }
+
+    /** Tells the audit log that the value which the call reads is that of a stored secret. */
+    public void markAsReadOfSecret() {
+        readsSecret = true;
+    }
+
+    public boolean readsSecret() {
+        return readsSecret;
     }
 
     public Optional<Denial> denial() {

@@ -7,6 +7,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.hsm.HsmRequest;
@@ -96,6 +97,16 @@ public final class TokenAccess {
     <R> R inSession(Function<SessionHandle, HsmRequest<R>> request, BiFunction<Fault, Call, Refusal> explanation) {
         SessionHandle session = session();
         return caller.call(call -> valueOf(hsm.ask(call, request.apply(session)), call, explanation));
+    }
+
+    /** Reads the value of a data object, which the audit log records. */
+    AttributeAnswer secretValue(ObjectHandle secret) {
+        HsmRequest.GetAttributes request =
+                new HsmRequest.GetAttributes(session(), secret, List.of(AttributeType.VALUE));
+        return caller.call(call -> {
+            call.access().markAsReadOfSecret();
+            return valueOf(hsm.ask(call, request), call, this::explained).getFirst();
+        });
     }
 
     /** Sends a request that creates a key. The token refuses it if another key has the name or the ID. */

@@ -301,14 +301,15 @@ public final class AuditedHsm extends ForwardingHsm {
         return use(call, request, act);
     }
 
-    /** Only reads of key material are recorded, and the material is returned only after the record is written. */
+    /** Only reads of key material and secrets are recorded, and the value is returned only after the record is written. */
     private Outcome<List<AttributeAnswer>> getAttributes(Call call, HsmRequest.GetAttributes request) {
         Supplier<Act> asked = () -> inSession("GetAttributeValue", request.session(), object(request.object()));
         return query(call, request, asked).flatMap(answers -> {
             String read = IntStream.range(0, answers.size())
                     .filter(i -> answers.get(i) instanceof AttributeAnswer.Material
                             // Operators ask for this attribute only to read a secret.
-                            || (call.principal() instanceof Principal.Operator
+                            || ((call.principal() instanceof Principal.Operator
+                                            || call.access().readsSecret())
                                     && request.types().get(i) == AttributeType.VALUE
                                     && answers.get(i) instanceof AttributeAnswer.Value))
                     .mapToObj(i -> request.types().get(i).toString())

@@ -433,6 +433,21 @@ class AuditedHsmTest {
     }
 
     @Test
+    void auditsTheReadOfASecretButNotThatOfACertificate() {
+        HsmRequest.GetAttributes read = new HsmRequest.GetAttributes(SESSION, KEY, List.of(AttributeType.VALUE));
+        next = Outcome.done(List.of(new AttributeAnswer.Value(new AttributeValue.Bytes(Octets.wrap(new byte[1])))));
+        Call call = new Call(WEB, APPLICATION, 5, 5, Long.MAX_VALUE, 0);
+        audited().ask(call, read);
+        assertThat(trail.entries).isEmpty();
+
+        call.access().markAsReadOfSecret();
+        assertThat(audited().ask(call, read)).isEqualTo(next);
+        assertThat(trail.entries)
+                .singleElement()
+                .satisfies(entry -> assertThat(entry.act().name()).isEqualTo("GetAttributeValue"));
+    }
+
+    @Test
     void omitsOnlyKeyUsesWhenConfigured() {
         keyUses = KeyUses.LEFT_OUT;
         OperationSpec use = new OperationSpec(Mechanism.ECDSA, MechanismParameters.None.NONE, KEY);
