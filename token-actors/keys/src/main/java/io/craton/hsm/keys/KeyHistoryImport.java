@@ -95,6 +95,8 @@ public record KeyHistoryImport(
         List<Key.Version> present = found.versions();
         boolean isSame = present.size() <= facts.size()
                 && present.getLast().stage() == Key.Stage.CURRENT
+                // A check value can be forged, which must not get a known version into a generated key.
+                && present.stream().noneMatch(it -> it.main().isGenerated())
                 && KeySettings.of(found).equals(settings)
                 && IntStream.range(0, present.size())
                         .allMatch(i -> present.get(i).number() == first + i

@@ -210,9 +210,7 @@ public final class VersionedSecrets {
             throw Refusal.conflict("Version " + version.number() + " of the secret has no value, or is deleted. An"
                     + " application can bring back a deleted version with \"vault kv undelete\".");
         }
-        AttributeAnswer answer = token.inSession(
-                        session -> new HsmRequest.GetAttributes(session, handle, List.of(AttributeType.VALUE)))
-                .getFirst();
+        AttributeAnswer answer = token.secretValue(handle);
         if (answer instanceof AttributeAnswer.Value(AttributeValue.Bytes(Octets value))) {
             return value;
         }
@@ -281,7 +279,13 @@ public final class VersionedSecrets {
         return settingsOf(stored(DEFAULTS_NAME));
     }
 
+    /** They make other applications destroy versions, so even the first ones need the right to destroy. */
     public void configureDefaults(UnaryOperator<SecretSettings> change) {
+        if (!token.permits(
+                Right.DESTROY, template(DEFAULTS_NAME, Octets.EMPTY, "").attributes())) {
+            throw TokenRefusals.notGranted(
+                    Fault.ACTION_PROHIBITED, "change the object " + DEFAULTS_NAME, "create,destroy");
+        }
         store(DEFAULTS_NAME, change);
     }
 

@@ -220,6 +220,14 @@ class KvTest {
     }
 
     @Test
+    void anApplicationThatCannotDestroyCannotMakeOthersDoIt() {
+        VaultClient maker = vault.as("maker", "slot=0 keys=all allow=create");
+
+        assertThat(maker.post("secret/config", "{'max_versions':1}").error(403)).contains("destroy");
+        assertThat(vault.get("secret/config").text("max_versions")).isEqualTo("0");
+    }
+
+    @Test
     void listsFoldersAndLeavesKeysAlone() {
         List.of("a", "a/b", "a/b", "a/c/d", "A/x", "xa/y").forEach(name -> put(name, "{}"));
         vault.post("transit/encrypt/key", "{'plaintext':''}").data();

@@ -65,6 +65,19 @@ class TransitExchangeTest {
     }
 
     @Test
+    void addsNoVersionToAGeneratedKey() {
+        vault.post("transit/keys/k", "{'exportable':true}").data();
+        ObjectNode backup = backup(1, 2);
+        backup.withObject("/policy")
+                .put("min_decryption_version", 1)
+                .withObject("/keys/1")
+                .set("key", vault.get("transit/export/encryption-key/k").data().at("/keys/1"));
+
+        assertRefused(restore(backup, ",'exportable':true"), "other versions");
+        assertThat(vault.get("transit/keys/k").text("latest_version")).isEqualTo("1");
+    }
+
+    @Test
     void storesNothingOfABackupThatItCannotRestoreWhole() {
         List<Consumer<ObjectNode>> defects = List.of(
                 policy -> policy.withObject("/keys/3").put("key", new byte[16]),
