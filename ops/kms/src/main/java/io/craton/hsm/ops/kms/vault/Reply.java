@@ -70,7 +70,10 @@ public record Reply(int status, Form form, @Nullable ObjectNode content) {
 
     public KmsResponse response(String mountType, List<String> warnings) {
         if (form == Form.BARE && content != null) {
-            return KmsResponse.json(status, Json.write(content));
+            // A client can choose the status of a health check, and these must have no body.
+            return status == 204 || status == 205 || status == 304
+                    ? KmsResponse.empty(status)
+                    : KmsResponse.json(status, Json.write(content));
         }
         if (form == Form.BARE && warnings.isEmpty()) {
             return KmsResponse.empty(status);

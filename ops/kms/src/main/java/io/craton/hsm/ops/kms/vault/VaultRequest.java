@@ -40,6 +40,11 @@ public record VaultRequest(KmsRequest http, Operation operation, List<String> pa
         if (http.header("x-vault-wrap-ttl").filter(ttl -> !ttl.isEmpty()).isPresent()) {
             throw Refusal.malformed("Response wrapping is not supported. Remove -wrap-ttl and VAULT_WRAP_TTL.");
         }
+        // Any web page can make a browser send a write, whatever its Content-Type, with the browser's certificate.
+        if (!http.certificates().isEmpty() && http.headers().containsKey("origin")) {
+            throw new Refusal(
+                    ProblemKind.CROSS_ORIGIN, "A web page cannot use a client certificate. Send no Origin header.");
+        }
         ObjectNode query = query(http.query());
         Operation operation = switch (http.method()) {
             case "GET", "HEAD" ->

@@ -5,15 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.ops.kms.KmsFixture;
 import io.craton.hsm.ops.kms.KmsNode;
 import io.craton.hsm.ops.kms.KmsRequest;
 import io.craton.hsm.ops.kms.vault.VaultClient;
 import io.craton.hsm.ops.kms.vault.VaultClient.Answer;
 import io.craton.hsm.ops.kms.vault.adapter.VaultAdapter;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class SystemPathsTest {
     private final KmsFixture fixture = new KmsFixture();
@@ -35,6 +41,28 @@ class SystemPathsTest {
     }
 
     @Test
+    void aWebPageCannotUseTheCertificateOfABrowser(@TempDir Path directory) {
+        X509Certificate certificate = PemFiles.certificates(
+                        TestAuthority.create(directory, "ca", "owner").certificate())
+                .getFirst();
+        Function<Map<String, List<String>>, KmsRequest> write = headers -> new KmsRequest(
+                "POST",
+                "/v1/transit/keys/k",
+                "",
+                headers,
+                new byte[0],
+                "127.0.0.1",
+                List.of(certificate),
+                get("", Map.of()).deadlineNanos());
+
+        assertThat(vault.send(write.apply(Map.of("origin", List.of("https://example.org"))))
+                        .error(403))
+                .contains("web page");
+        vault.get("transit/keys/k").isNotFound();
+        assertThat(vault.send(write.apply(Map.of())).text("name")).isEqualTo("k");
+    }
+
+    @Test
     void isSealedWhileTheNodeCannotServe() {
         VaultAdapter stopped = new VaultAdapter(fixture.access(), new KmsNode("c", "n1", "1", () -> false));
 
@@ -44,6 +72,8 @@ class SystemPathsTest {
         assertThat(stopped.handle(get("sys/seal-status", Map.of())).body())
                 .asString()
                 .contains("\"sealed\":true");
+        assertThat(stopped.handle(get("sys/health?standbyok=true&sealedcode=204", Map.of())))
+                .matches(it -> it.status() == 204 && it.body().length == 0);
         anonymous.get("sys/health?activecode=99").error(400);
     }
 
