@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * IOException} means that the client is gone or too slow. Not thread-safe.
  */
 final class KmsExchange implements AutoCloseable {
+    /** The request that this thread answers. */
+    static final ScopedValue<KmsExchange> CURRENT = ScopedValue.newInstance();
+
     /** For the arrival of the body, and again for the departure of the response. */
     private static final Duration TRANSFER = Duration.ofSeconds(10);
 
@@ -45,6 +48,9 @@ final class KmsExchange implements AutoCloseable {
 
     /** One short request per connection is not charged, so that a flood cannot lock other clients out. */
     private static final int UNCHARGED_BYTES = BASE_BYTES + HEAP_BYTES_PER_BYTE * (8 << 10);
+
+    /** A response up to this length is sent even if there is no memory for it, because it may report a change. */
+    private static final int SHORT_RESPONSE_BYTES = 64 << 10;
 
     private static final byte[] NOTHING = {};
 
@@ -177,13 +183,33 @@ final class KmsExchange implements AutoCloseable {
         }
     }
 
-    private void reserve(long bodyBytes) {
-        long bytes = BASE_BYTES + HEAP_BYTES_PER_BYTE * bodyBytes - unchargedBytes;
-        if (bytes > 0 && !charge.tryResize(bytes)) {
+    /** @throws Refusal if there is no memory for a body or a result of this length */
+    void reserve(long length) {
+        long bytes = BASE_BYTES + HEAP_BYTES_PER_BYTE * length - unchargedBytes;
+        if (bytes > 0 && bytes > charge.bytes() && !charge.tryResize(bytes)) {
             throw new Refusal(
                     ProblemKind.TOO_MANY_REQUESTS,
                     "This node has no memory for the request at the moment. Send fewer requests at a time.");
         }
+    }
+
+    /**
+     * Reserves the memory that a long response holds until the client has read it.
+     *
+     * @throws Refusal if there is none; the response is then wiped
+     */
+    byte[] admitted(byte[] answer) {
+        long bytes = BASE_BYTES + answer.length - unchargedBytes;
+        if (answer.length > SHORT_RESPONSE_BYTES
+                && bytes > charge.bytes()
+                && !charge.tryResize(bytes, MemoryBudget.Share.EXTENDED)) {
+            Arrays.fill(answer, (byte) 0);
+            throw new Refusal(
+                    ProblemKind.OUTCOME_UNKNOWN,
+                    "This node has no memory for the response at the moment. A change may have been made all the same."
+                            + " Send fewer requests at a time.");
+        }
+        return answer;
     }
 
     /** Sets the status and headers, and announces trailers if the response has any. Too late after {@link #send}. */
@@ -214,7 +240,7 @@ final class KmsExchange implements AutoCloseable {
 
     private void write(boolean isLast, byte[] bytes) throws IOException {
         if (BASE_BYTES + bytes.length - unchargedBytes > charge.bytes()) {
-            // The request was carried out, so its response cannot be refused. Later requests of the client are.
+            // A short response is never refused. Later requests of the client are.
             charge.resize(BASE_BYTES + bytes.length - unchargedBytes);
         }
         Callback.Completable written = new Callback.Completable();

@@ -51,7 +51,9 @@ final class KmsHandler extends Handler.Abstract {
     public boolean handle(Request request, Response response, Callback callback) {
         KmsConnection connection = KmsConnection.of(request.getConnectionMetaData());
         try (KmsExchange exchange = new KmsExchange(request, response, connection, memory)) {
-            exchange.end(ScopedValue.where(KmsConnection.CURRENT, connection).call(() -> answer(exchange)));
+            exchange.end(ScopedValue.where(KmsConnection.CURRENT, connection)
+                    .where(KmsExchange.CURRENT, exchange)
+                    .call(() -> answer(exchange)));
         } catch (IOException e) {
             callback.failed(new Request.Handler.AbortException(e));
             return true;
@@ -95,6 +97,7 @@ final class KmsHandler extends Handler.Abstract {
             answer = conversation.isPresent()
                     ? converse(exchange, conversation.get())
                     : adapter.handle(head.withBody(exchange.body()));
+            exchange.admitted(answer.body());
             protocol.count(answer.status());
         } catch (RuntimeException e) {
             Refusal refusal = e instanceof Refusal expected ? expected : defect(adapter, e);
@@ -109,7 +112,7 @@ final class KmsHandler extends Handler.Abstract {
         KmsResponse opening = conversation.opening();
         exchange.begin(opening);
         for (byte[] part = exchange.next(); part != null; part = exchange.next()) {
-            exchange.send(conversation.received(part));
+            exchange.send(exchange.admitted(conversation.received(part)));
         }
         return opening;
     }

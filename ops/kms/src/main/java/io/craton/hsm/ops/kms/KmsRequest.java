@@ -30,6 +30,21 @@ public record KmsRequest(
     /** Room for the longest plaintext and its associated data in Base64. */
     public static final int MAX_BODY_BYTES = 2 << 20;
 
+    /** What a list reserves, because its length is not known in advance. */
+    public static final int LIST_BYTES = 256 << 10;
+
+    /**
+     * Reserves memory for a result that can be far longer than its request, before that result is made. A further call
+     * gives the new total. Does nothing outside the listener.
+     *
+     * @throws Refusal TOO_MANY_REQUESTS if there is none
+     */
+    public static void reserveResult(long bytes) {
+        if (KmsExchange.CURRENT.isBound()) {
+            KmsExchange.CURRENT.get().reserve(bytes);
+        }
+    }
+
     /**
      * @param name in lower case
      * @throws Refusal if the header is repeated, because a proxy could read another value than this node

@@ -75,6 +75,12 @@ class KmsListenerTest {
             if (request.query().equals("defect")) {
                 throw new IllegalStateException("quoted secret");
             }
+            if (request.query().equals("reserve")) {
+                KmsRequest.reserveResult(1 << 20);
+            }
+            if (request.query().equals("long")) {
+                return KmsResponse.json(200, new byte[1 << 20]);
+            }
             request.header("token").ifPresent(token -> access.authenticate(request, Optional.of(token)));
             return KmsResponse.json(200, request.body().clone());
         }
@@ -171,6 +177,16 @@ class KmsListenerTest {
         }
         assertThat(send(to("/echo").POST(streamed(new byte[1_000]))).statusCode())
                 .isEqualTo(200);
+    }
+
+    @Test
+    void aShortRequestGetsALongResponseOnlyIfThereIsMemory() throws Exception {
+        assertThat(send(to("/echo?reserve")).statusCode()).isEqualTo(200);
+        assertThat(send(to("/echo?long")).body()).hasSize(1 << 20);
+
+        MEMORY_BYTES.set(512 << 10);
+        assertThat(send(to("/echo?reserve")).statusCode()).isEqualTo(429);
+        assertThat(send(to("/echo?long")).body()).contains("no memory for the response");
     }
 
     @Test

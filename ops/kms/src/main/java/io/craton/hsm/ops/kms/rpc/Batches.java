@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.kms.KmsRequest;
 import io.craton.hsm.ops.kms.rpc.v1.BatchItem;
 import io.craton.hsm.ops.kms.rpc.v1.BatchRequest;
 import io.craton.hsm.ops.kms.rpc.v1.BatchResponse;
@@ -62,6 +63,7 @@ final class Batches {
         if (call.deadlineNanos() - System.nanoTime() <= 0) {
             throw new Refusal(ProblemKind.UNAVAILABLE, "The deadline has passed" + skipped);
         }
+        KmsRequest.reserveResult(bytes);
     }
 
     private BatchResult run(RpcCall call, String token, BatchItem item) {

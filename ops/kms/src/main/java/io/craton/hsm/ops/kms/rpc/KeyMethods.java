@@ -15,6 +15,7 @@ import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.PublishedKey;
 import io.craton.hsm.keys.SuppliedKey;
+import io.craton.hsm.ops.kms.KmsRequest;
 import io.craton.hsm.ops.kms.rpc.v1.CreateKeyRequest;
 import io.craton.hsm.ops.kms.rpc.v1.DestroyKeyRequest;
 import io.craton.hsm.ops.kms.rpc.v1.DestroyKeyResponse;
@@ -92,6 +93,7 @@ final class KeyMethods {
     }
 
     private static Message list(RpcCall call, ListKeysRequest request) {
+        KmsRequest.reserveResult(KmsRequest.LIST_BYTES);
         int size = request.getPageSize() == 0 ? DEFAULT_PAGE : Math.min(request.getPageSize(), MAX_PAGE);
         KeyPage page = call.keys().page(request.getSearch(), after(request.getPageToken()), size);
         ListKeysResponse.Builder response =

@@ -6,6 +6,7 @@ import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.keys.KeyOperations;
 import io.craton.hsm.keys.MechanismChoice;
+import io.craton.hsm.ops.kms.KmsRequest;
 import io.craton.hsm.ops.kms.rpc.v1.DecryptRequest;
 import io.craton.hsm.ops.kms.rpc.v1.DecryptResponse;
 import io.craton.hsm.ops.kms.rpc.v1.DigestRequest;
@@ -141,6 +142,7 @@ final class OperationMethods {
     }
 
     private static Message random(RpcCall call, GenerateRandomRequest request) {
+        KmsRequest.reserveResult(Math.min(request.getLength(), KeyOperations.MAX_RANDOM_BYTES));
         return GenerateRandomResponse.newBuilder()
                 .setRandom(call.arrays().field(call.operations().random(request.getLength())))
                 .build();

@@ -8,6 +8,7 @@ import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.keys.SecretSettings;
 import io.craton.hsm.keys.SecretVersion;
 import io.craton.hsm.keys.StoredSecret;
+import io.craton.hsm.ops.kms.KmsRequest;
 import io.craton.hsm.ops.kms.vault.Parameters;
 import io.craton.hsm.ops.kms.vault.Reply;
 import io.craton.hsm.ops.kms.vault.Routes;
@@ -42,6 +43,7 @@ public final class KvMetadata {
     /** A folder ends with a slash. */
     private static Reply list(VaultCall call, String folder) {
         call.parameters().refuse("exclude_deleted", "The list has every secret.");
+        KmsRequest.reserveResult(KmsRequest.LIST_BYTES);
         return Reply.keys(call.keys().secrets().names(folder).stream()
                 .map(name -> name.substring(folder.length()))
                 .map(rest -> rest.contains("/") ? rest.substring(0, rest.indexOf('/') + 1) : rest)

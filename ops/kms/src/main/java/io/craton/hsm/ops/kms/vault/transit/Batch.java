@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.kms.KmsRequest;
 import io.craton.hsm.ops.kms.vault.Parameters;
 import io.craton.hsm.ops.kms.vault.Reply;
 import io.craton.hsm.ops.kms.vault.VaultCall;
@@ -83,9 +84,11 @@ record Batch(int failedStatus, UnaryOperator<ObjectNode> failed) {
 
         private ObjectNode attempt(Parameters item, Function<Parameters, ObjectNode> operation) {
             try {
+                KmsRequest.reserveResult(chars);
                 ObjectNode result = operation.apply(item);
                 succeeded++;
-                chars += result.path("signature").asText().length();
+                chars += result.path("signature").asText().length()
+                        + result.path("ciphertext").asText().length();
                 if (chars > MAX_RESULT_CHARS) {
                     stop = new Refusal(ProblemKind.TOO_LARGE, "The results are too long. Send smaller batches.");
                 }

@@ -4,6 +4,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.keys.KeyOperations;
+import io.craton.hsm.ops.kms.KmsRequest;
 import io.craton.hsm.ops.kms.vault.Parameters;
 import io.craton.hsm.ops.kms.vault.Reply;
 import io.craton.hsm.ops.kms.vault.Routes;
@@ -64,6 +65,7 @@ public final class TransitCryptography {
             bytes = request.number("urlbytes", bytes);
         }
         Function<byte[], String> format = format(request, "base64");
+        KmsRequest.reserveResult(Math.min(bytes, KeyOperations.MAX_RANDOM_BYTES));
         return Reply.of(Reply.object()
                 .put("random_bytes", format.apply(call.keys().operations().random(bytes))));
     }

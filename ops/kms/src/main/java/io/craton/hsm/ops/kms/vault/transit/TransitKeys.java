@@ -11,6 +11,7 @@ import io.craton.hsm.keys.KeyEstablishment.NewKey;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.KeySettings;
 import io.craton.hsm.keys.transfer.WrappingKey;
+import io.craton.hsm.ops.kms.KmsRequest;
 import io.craton.hsm.ops.kms.vault.Parameters;
 import io.craton.hsm.ops.kms.vault.Reply;
 import io.craton.hsm.ops.kms.vault.Routes;
@@ -75,6 +76,7 @@ public final class TransitKeys {
     }
 
     private static Reply list(VaultCall call) {
+        KmsRequest.reserveResult(KmsRequest.LIST_BYTES);
         KeyService.Listing listing = call.keys().list("");
         if (!listing.isComplete()) {
             call.warn("The token has more keys than one list can show.");
