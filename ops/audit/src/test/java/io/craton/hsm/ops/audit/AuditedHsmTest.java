@@ -201,6 +201,8 @@ class AuditedHsmTest {
                 Map.entry(KeySelector.class, new KeySelector.Named("web")),
                 Map.entry(KeyChange.class, new KeyChange.Destroy(true)),
                 Map.entry(ObjectQuery.class, new ObjectQuery(Attributes.NONE, "", KEY, 1)),
+                Map.entry(Octets.class, Octets.EMPTY),
+                Map.entry(Attributes.class, Attributes.NONE),
                 Map.entry(Staging.class, Staging.NEVER),
                 Map.entry(Optional.class, Optional.of(true)),
                 Map.entry(Mechanism.class, Mechanism.ECDSA),
@@ -228,7 +230,12 @@ class AuditedHsmTest {
 
     private HsmRequest<?> request(Class<?> type) throws ReflectiveOperationException {
         Constructor<?> constructor = type.getConstructors()[0];
-        return (HsmRequest<?>) constructor.newInstance(arguments(constructor));
+        Object[] arguments = arguments(constructor);
+        if (type == KeyRequest.Unwrap.class) {
+            // Its predecessor is the only option that is not a Boolean.
+            arguments[arguments.length - 1] = Optional.empty();
+        }
+        return (HsmRequest<?>) constructor.newInstance(arguments);
     }
 
     /** A successful result, of the right type wherever the audit log reads it. */
@@ -237,7 +244,7 @@ class AuditedHsmTest {
             case HsmRequest.GenerateKeyPair _ -> Outcome.done(new KeyPairHandles(object, object));
             case HsmRequest.DeriveTlsKeys _ -> Outcome.done(new TlsKeys(List.of(object), new byte[0]));
             case HsmRequest.EncapsulateKey _ -> Outcome.done(new EncapsulatedKey(object, new byte[1]));
-            case HsmRequest.CreateObjects _ -> Outcome.done(List.of(object));
+            case HsmRequest.CreateObjects _, KeyRequest.Unwrap _ -> Outcome.done(List.of(object));
             case HsmRequest.DestroyObject _ -> Outcome.OK;
             case KeyRequest.Changing _ -> Outcome.done(new KeyChangeResult(Optional.empty(), List.of(object)));
             case HsmRequest.GetAttributes _ -> Outcome.done(List.of());

@@ -191,11 +191,12 @@ class KmsListenerTest {
 
     @Test
     void aDefectIsCountedAndItsMessageIsNotSent() throws Exception {
+        long before = listener.counts().getLast().requests();
         HttpResponse<String> response = send(to("/echo?defect"));
 
         assertThat(response.statusCode()).isEqualTo(500);
         assertThat(response.body()).doesNotContain("secret");
-        assertThat(listener.counts()).contains(new KmsListener.Count("echo", "failed", 1));
+        assertThat(listener.counts()).contains(new KmsListener.Count("echo", "failed", before + 1));
     }
 
     @Test
