@@ -58,12 +58,22 @@ public final class VaultCall {
         warnings.add(warning);
     }
 
-    /** Called once, after the handler. */
-    List<String> warnings() {
-        List<String> unknown = parameters.unknown();
+    /** Warns of the members of a nested object that the handler has not asked for, unless there is a warning already. */
+    public void warnOfUnknown(Parameters nested) {
+        if (warnings.isEmpty()) {
+            warnOf(nested.unknown());
+        }
+    }
+
+    private void warnOf(List<String> unknown) {
         if (!unknown.isEmpty()) {
             warn("Endpoint ignored these unrecognized parameters: [" + String.join(" ", unknown) + "]");
         }
+    }
+
+    /** Called once, after the handler. */
+    List<String> warnings() {
+        warnOf(parameters.unknown());
         if (request.hasBody() && !request.query().isEmpty()) {
             warn("Endpoint ignored the query. Send the parameters in the body.");
         }

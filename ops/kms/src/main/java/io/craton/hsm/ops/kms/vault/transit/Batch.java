@@ -51,7 +51,12 @@ record Batch(int failedStatus, UnaryOperator<ObjectNode> failed) {
                 .toList();
         Results results = new Results();
         for (int i = 0; i < references.size(); i++) {
-            results.add(items.get().get(i), operation).put("reference", references.get(i));
+            Parameters item = items.get().get(i);
+            if (!results.add(item, operation)
+                    .put("reference", references.get(i))
+                    .has("error")) {
+                call.warnOfUnknown(item);
+            }
         }
         return results.reply(partialStatus);
     }

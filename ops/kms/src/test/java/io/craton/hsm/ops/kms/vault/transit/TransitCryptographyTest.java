@@ -40,6 +40,22 @@ class TransitCryptographyTest {
     private final KeyService keys = fixture.keys();
 
     @Test
+    void warnsOfAMisspeltOptionInABatch() {
+        String batch = "{'batch_input':[{'plaintext':'','reference':'a'},{'plaintext':'','%s':'AA=='}]}";
+
+        assertThat(vault.post("transit/encrypt/misspelt", batch, "associatedData")
+                        .json()
+                        .at("/warnings/0")
+                        .asText())
+                .contains("[associatedData]");
+        assertThat(vault.post("transit/encrypt/misspelt", batch, "associated_data")
+                        .json()
+                        .get("warnings")
+                        .isNull())
+                .isTrue();
+    }
+
+    @Test
     void encryptsWithEveryCipher() {
         for (String type : List.of("aes-128", "aes-256", "chacha20", "rsa-2048")) {
             generate(type, type);
