@@ -33,7 +33,7 @@
     <module>ops/cli</module>
     <module>ops/cluster</module>
     <module>ops/listener</module>
-    <module>ops/kms</module>
+    <module>pkcs11-gateway/kms</module>
     <module>ops/admin</module>
     <module>ops/console</module>
     <module>ops/certification</module>
@@ -168,7 +168,7 @@
       </dependency>
       <dependency>
         <groupId>io.craton.hsm</groupId>
-        <artifactId>ops-kms</artifactId>
+        <artifactId>gateway-kms</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -37,7 +37,7 @@
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>
-      <artifactId>ops-kms</artifactId>
+      <artifactId>gateway-kms</artifactId>
     </dependency>
     <dependency>
       <groupId>io.craton.hsm</groupId>

@@ -47,7 +47,7 @@ class ArchitectureTest {
 
     /** What turns the requests of applications and operators into calls. */
     private static final String[] ADAPTERS = Stream.of(
-                    "ops.route", "ops.rest", "ops.grpc", "ops.jmx", "ops.console", "ops.kms", "gateway", "keys")
+                    "ops.route", "ops.rest", "ops.grpc", "ops.jmx", "ops.console", "kms", "gateway", "keys")
             .map(each -> ROOT + each + "..")
             .toArray(String[]::new);
 
@@ -98,7 +98,7 @@ class ArchitectureTest {
     private static final Module ACTORS = new Module("token-actors/cluster", "actors..", CRYPTO);
     private static final Module KEYS = new Module("token-actors/keys", "keys..", CRYPTO, FORMATS);
     private static final Module GATEWAY = new Module("pkcs11-gateway/server", "gateway..", AUTH);
-    private static final Module KMS = new Module("ops/kms", "ops.kms..", AUTH, KEYS, LISTENER);
+    private static final Module KMS = new Module("pkcs11-gateway/kms", "kms..", AUTH, KEYS, LISTENER);
     private static final Module AUDIT = new Module("ops/audit", "ops.audit..", ACTORS, AUTH, FORMATS);
     private static final Module CLI = new Module("ops/cli", "ops.cli.. ops.program..", CRYPTOKI, FORMATS, API);
     private static final Module CLUSTER = new Module(
@@ -159,7 +159,7 @@ class ArchitectureTest {
     void letsTheKeyRoutesAndTheKmsAdaptersReachTokensOnlyThroughTheKeyService() {
         noClasses()
                 .that()
-                .resideInAnyPackage(ROOT + "ops.route.key..", ROOT + "ops.kms..")
+                .resideInAnyPackage(ROOT + "ops.route.key..", ROOT + "kms..")
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching(".*\\.(HsmRequest|KeyRequest|Template|AttributeType)(\\$.*)?")
@@ -374,7 +374,7 @@ class ArchitectureTest {
     @Test
     void comparesBytesInConstantTimeWhereSecretsAre() {
         noClasses()
-                .that(resideInAnyPackage(ROOT + "crypto..", ROOT + "keys.file..", ROOT + "auth..", ROOT + "ops.kms.."))
+                .that(resideInAnyPackage(ROOT + "crypto..", ROOT + "keys.file..", ROOT + "auth..", ROOT + "kms.."))
                 .and()
                 .haveSimpleNameNotEndingWith("Answers")
                 .should()
@@ -452,8 +452,7 @@ class ArchitectureTest {
                                                 + "|AccessPolicy\\.unrestricted\\(.*|Grant\\.everything\\(.*)")))
                 .check(classes);
         noClasses()
-                .that(resideInAnyPackage(
-                        ROOT + "gateway..", ROOT + "auth..", ROOT + "ops.console..", ROOT + "ops.kms.."))
+                .that(resideInAnyPackage(ROOT + "gateway..", ROOT + "auth..", ROOT + "ops.console..", ROOT + "kms.."))
                 .should()
                 .accessField(Principal.class, "NODE")
                 .orShould()

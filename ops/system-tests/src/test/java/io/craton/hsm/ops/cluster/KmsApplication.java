@@ -22,7 +22,8 @@ record KmsApplication(TestCluster cluster, String name, String apiToken) {
                     "token unattended on --yes --token " + cluster.token() + " --user-pin-file " + cluster.pinFile());
         }
         admin.done("application create " + name);
-        admin.doneWhenAvailable("application grant " + name + " --token " + cluster.token() + " --all-keys --allow " + rights);
+        admin.doneWhenAvailable(
+                "application grant " + name + " --token " + cluster.token() + " --all-keys --allow " + rights);
         return new KmsApplication(
                 cluster,
                 name,

@@ -3,8 +3,8 @@ package io.craton.hsm.ops.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.craton.hsm.kms.rpc.v1.SignRequest;
 import io.craton.hsm.ops.cluster.ProgramLoad.Request;
-import io.craton.hsm.ops.kms.rpc.v1.SignRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -1,5 +1,0 @@
-/** The KMS listener: what all key management protocols for applications share. Each protocol has a subpackage. */
-@NullMarked
-package io.craton.hsm.ops.kms;
-
-import org.jspecify.annotations.NullMarked;

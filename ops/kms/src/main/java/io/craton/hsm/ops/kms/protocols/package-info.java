@@ -1,5 +1,0 @@
-/** The list of the protocols that the KMS listener serves. */
-@NullMarked
-package io.craton.hsm.ops.kms.protocols;
-
-import org.jspecify.annotations.NullMarked;

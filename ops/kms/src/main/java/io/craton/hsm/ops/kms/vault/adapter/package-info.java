@@ -1,5 +1,0 @@
-/** Assembles the engines of the Vault API, and passes each request to one of them. */
-@NullMarked
-package io.craton.hsm.ops.kms.vault.adapter;
-
-import org.jspecify.annotations.NullMarked;

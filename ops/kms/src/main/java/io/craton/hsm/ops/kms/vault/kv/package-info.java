@@ -1,5 +1,0 @@
-/** Version 2 of Vault's key/value engine. */
-@NullMarked
-package io.craton.hsm.ops.kms.vault.kv;
-
-import org.jspecify.annotations.NullMarked;

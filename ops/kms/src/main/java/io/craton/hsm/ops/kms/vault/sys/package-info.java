@@ -1,5 +1,0 @@
-/** The paths {@code sys/} and {@code auth/} of the Vault API: health, mounts and sign-in. */
-@NullMarked
-package io.craton.hsm.ops.kms.vault.sys;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Transit, the secrets engine of Vault for cryptography with named keys. */
-@NullMarked
-package io.craton.hsm.ops.kms.vault.transit;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,83 @@
+package io.craton.hsm.kms;
+
+import io.craton.hsm.auth.application.ApplicationAuthenticator;
+import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
+import io.craton.hsm.auth.application.ApplicationAuthenticator.Proof;
+import io.craton.hsm.auth.application.ApplicationAuthenticator.SignInToken;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.time.ClusterTime;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.ResidentSessions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The only way from an adapter to the keys: a request's credential gives an application, and the application gets a
+ * {@link KeyService} for a token. Thread-safe.
+ */
+public final class KmsAccess {
+    /** For all applications and tokens of a node together. */
+    private static final int MAX_SESSIONS = 4_096;
+
+    private final ApplicationAuthenticator authenticator;
+    private final HsmService hsm;
+    private final ClusterTime time;
+    private final ResidentSessions sessions;
+
+    /** @param hsm the audited service of the node */
+    public KmsAccess(ApplicationAuthenticator authenticator, HsmService hsm, ClusterTime time) {
+        this.authenticator = authenticator;
+        this.hsm = hsm;
+        this.time = time;
+        this.sessions = new ResidentSessions(hsm, MAX_SESSIONS);
+    }
+
+    /**
+     * Authenticates a request by its token, or by its client certificate if it has no token.
+     *
+     * @throws Refusal as {@link ApplicationAuthenticator#authenticate}
+     */
+    public Authenticated authenticate(KmsRequest request, Optional<String> token) {
+        if (token.isEmpty() && request.certificates().isEmpty()) {
+            throw new Refusal(ProblemKind.NOT_SIGNED_IN, "The request has neither a token nor a client certificate.");
+        }
+        Proof proof =
+                token.<Proof>map(Proof.Bearer::new).orElseGet(() -> new Proof.Certificate(request.certificates()));
+        Authenticated application = authenticator.authenticate(proof, request.address());
+        KmsConnection.authenticatedAs(application.peer().name());
+        return application;
+    }
+
+    /** @throws Refusal as {@link ApplicationAuthenticator#signIn} */
+    public SignInToken signIn(KmsRequest request, Proof proof) {
+        return authenticator.signIn(proof, request.address());
+    }
+
+    /**
+     * The keys of one token, for one request.
+     *
+     * @param token the label of the token
+     * @throws Refusal as {@link ResidentSessions#caller}
+     */
+    public KeyService keys(KmsRequest request, Authenticated application, String token) {
+        return new KeyService(
+                hsm, time, sessions.caller(application.peer(), application.policy(), token, request.deadlineNanos()));
+    }
+
+    /** The labels of the granted tokens, sorted. This asks the cluster. */
+    public List<String> tokens(KmsRequest request, Authenticated application) {
+        return sessions.tokens(application.peer(), application.policy(), request.deadlineNanos());
+    }
+
+    /** The label of the application's only granted token. It is cached; see {@link ResidentSessions#defaultToken}. */
+    public Optional<String> defaultToken(KmsRequest request, Authenticated application) {
+        return sessions.defaultToken(application.peer(), application.policy(), request.deadlineNanos());
+    }
+
+    void closeIdle(Duration idle) {
+        sessions.closeIdle(idle);
+    }
+}

@@ -1,0 +1,82 @@
+package io.craton.hsm.kms;
+
+import io.craton.hsm.ops.listener.HttpsConnector;
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.eclipse.jetty.server.ConnectionMetaData;
+
+/** What the requests of one connection share. Thread-safe. */
+final class KmsConnection {
+    /** The connection of the request that this thread answers. */
+    static final ScopedValue<KmsConnection> CURRENT = ScopedValue.newInstance();
+
+    private static final String ATTRIBUTE = KmsConnection.class.getName();
+
+    /** All anonymous clients share one account, so that many addresses get no more memory than one. */
+    private static final Account ANONYMOUS = new Account("");
+
+    private record Account(String application) {}
+
+    private final ConnectionMetaData connection;
+    private final String address;
+    private final List<X509Certificate> certificates;
+    private final AtomicInteger requests = new AtomicInteger();
+    private volatile Account account = ANONYMOUS;
+
+    private KmsConnection(ConnectionMetaData connection) {
+        this.connection = connection;
+        this.address = connection.getRemoteSocketAddress() instanceof InetSocketAddress peer
+                ? peer.getAddress().getHostAddress()
+                : "";
+        this.certificates = HttpsConnector.certificates(connection);
+    }
+
+    static KmsConnection of(ConnectionMetaData connection) {
+        synchronized (connection) {
+            if (connection.getAttribute(ATTRIBUTE) instanceof KmsConnection known) {
+                return known;
+            }
+            KmsConnection opened = new KmsConnection(connection);
+            connection.setAttribute(ATTRIBUTE, opened);
+            return opened;
+        }
+    }
+
+    /** Attributes the current connection to an application. Does nothing outside the listener. */
+    static void authenticatedAs(String application) {
+        if (CURRENT.isBound()) {
+            CURRENT.get().identify(application);
+        }
+    }
+
+    private void identify(String application) {
+        if (!account.application().equals(application)) {
+            account = new Account(application);
+            ((HttpsConnector) connection.getConnector()).identified(connection);
+        }
+    }
+
+    String address() {
+        return address;
+    }
+
+    List<X509Certificate> certificates() {
+        return certificates;
+    }
+
+    /** Whom the memory of a new request is charged to, before its own credential is known. */
+    Object account() {
+        return account;
+    }
+
+    /** Counts a request until {@link #ended}, and returns whether it is the only one. */
+    boolean began() {
+        return requests.incrementAndGet() == 1;
+    }
+
+    void ended() {
+        requests.decrementAndGet();
+    }
+}

@@ -1,0 +1,151 @@
+package io.craton.hsm.kms;
+
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.memory.MemoryBudget;
+import io.craton.hsm.kms.KmsAdapter.Conversation;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Passes each request to the first adapter that serves it, and counts the outcomes. Thread-safe. */
+final class KmsHandler extends Handler.Abstract {
+    private static final Logger LOG = LoggerFactory.getLogger(KmsHandler.class);
+
+    /** Named like the classes of HTTP statuses 2xx, 4xx and 5xx, but also true of gRPC. */
+    private static final List<String> OUTCOMES = List.of("ok", "refused", "failed");
+
+    private record Protocol(KmsAdapter adapter, List<LongAdder> outcomes) {
+        void count(int status) {
+            outcomes.get(Math.clamp(status / 100 - 3, 0, 2)).increment();
+        }
+    }
+
+    private final KmsNode node;
+    private final List<Protocol> protocols;
+    private final MemoryBudget memory;
+
+    KmsHandler(KmsNode node, List<KmsAdapter> adapters, MemoryBudget memory) {
+        this.node = node;
+        this.protocols = adapters.stream()
+                .map(adapter -> new Protocol(
+                        adapter,
+                        Stream.generate(LongAdder::new).limit(OUTCOMES.size()).toList()))
+                .toList();
+        this.memory = memory;
+    }
+
+    @Override
+    public boolean handle(Request request, Response response, Callback callback) {
+        KmsConnection connection = KmsConnection.of(request.getConnectionMetaData());
+        try (KmsExchange exchange = new KmsExchange(request, response, connection, memory)) {
+            exchange.end(ScopedValue.where(KmsConnection.CURRENT, connection)
+                    .where(KmsExchange.CURRENT, exchange)
+                    .call(() -> answer(exchange)));
+        } catch (IOException e) {
+            callback.failed(new Request.Handler.AbortException(e));
+            return true;
+        }
+        callback.succeeded();
+        return true;
+    }
+
+    /** Begins the response, and returns its end. */
+    private KmsResponse answer(KmsExchange exchange) throws IOException {
+        KmsRequest head = exchange.head();
+        for (Protocol protocol : protocols) {
+            if (protocol.adapter().serves(head)) {
+                return answer(exchange, head, protocol);
+            }
+        }
+        KmsResponse own = own(head);
+        exchange.begin(own);
+        return own;
+    }
+
+    private KmsResponse own(KmsRequest head) {
+        if (!head.path().equals("/healthz")) {
+            return json(
+                    404,
+                    "errors",
+                    "[\"There is no such path. The native API is at /kms/v1/, the Vault API at /v1/.\"]");
+        }
+        return node.isServing().getAsBoolean() ? json(200, "serving", "true") : json(503, "serving", "false");
+    }
+
+    private static KmsResponse json(int status, String name, String value) {
+        return KmsResponse.json(status, ("{\"" + name + "\":" + value + "}\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static KmsResponse answer(KmsExchange exchange, KmsRequest head, Protocol protocol) throws IOException {
+        KmsAdapter adapter = protocol.adapter();
+        KmsResponse answer;
+        try {
+            Optional<Conversation> conversation = adapter.conversation(head);
+            answer = conversation.isPresent()
+                    ? converse(exchange, conversation.get())
+                    : adapter.handle(head.withBody(exchange.body()));
+            exchange.admitted(answer.body());
+            protocol.count(answer.status());
+        } catch (RuntimeException e) {
+            Refusal refusal = e instanceof Refusal expected ? expected : defect(adapter, e);
+            protocol.count(refusal.kind().httpStatus());
+            answer = adapter.refused(head, refusal);
+        }
+        exchange.begin(answer);
+        return answer;
+    }
+
+    private static KmsResponse converse(KmsExchange exchange, Conversation conversation) throws IOException {
+        KmsResponse opening = conversation.opening();
+        exchange.begin(opening);
+        for (byte[] part = exchange.next(); part != null; part = exchange.next()) {
+            exchange.send(exchange.admitted(conversation.received(part)));
+        }
+        return opening;
+    }
+
+    private static Refusal defect(KmsAdapter adapter, RuntimeException cause) {
+        // A parser's message can quote the request, so only the type and the place are logged.
+        LOG.error(
+                "a request of the protocol {} failed with {} at {}",
+                adapter.protocol(),
+                cause.getClass().getName(),
+                Stream.of(cause.getStackTrace()).limit(12).toList());
+        return new Refusal(ProblemKind.DEFECT, "The request failed because of a defect. See the log of the node.");
+    }
+
+    /** Answers what is not valid HTTP. Unlike Jetty's own page, it repeats nothing of the request. */
+    static boolean malformed(Request request, Response response, Callback callback) {
+        KmsResponse answer =
+                json(response.getStatus(), "errors", "[\"" + HttpStatus.getMessage(response.getStatus()) + "\"]");
+        answer.headers().forEach(response.getHeaders()::put);
+        response.write(true, ByteBuffer.wrap(answer.body()), callback);
+        return true;
+    }
+
+    List<KmsListener.Count> counts() {
+        List<KmsListener.Count> counts = new ArrayList<>();
+        for (Protocol protocol : protocols) {
+            for (int i = 0; i < OUTCOMES.size(); i++) {
+                counts.add(new KmsListener.Count(
+                        protocol.adapter().protocol(),
+                        OUTCOMES.get(i),
+                        protocol.outcomes().get(i).sum()));
+            }
+        }
+        return counts;
+    }
+}

@@ -1,0 +1,128 @@
+package io.craton.hsm.kms;
+
+import io.craton.hsm.core.memory.MemoryBudget;
+import io.craton.hsm.core.tls.OpenConnections;
+import io.craton.hsm.ops.listener.HttpsConnector;
+import io.craton.hsm.ops.listener.ListenerSettings;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.eclipse.jetty.http.UriCompliance;
+import org.eclipse.jetty.http.UriCompliance.Violation;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.SecureRequestCustomizer;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The HTTPS listener for applications (docs/operate/kms.md). Each request runs on a virtual thread. {@code /healthz}
+ * answers 200 while the node can carry out requests, and 503 otherwise. Thread-safe.
+ */
+public final class KmsListener implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(KmsListener.class);
+
+    /** Further connections work, but count as anonymous. */
+    private static final int MAX_IDENTIFIED_CONNECTIONS = 1_024;
+
+    /** These accept connections and wait for bytes. */
+    private static final int MAX_PLATFORM_THREADS = 8;
+
+    private static final Duration IDLE_SESSION = Duration.ofMinutes(1);
+    private static final Duration STOP = Duration.ofSeconds(2);
+
+    /** Adapters split the path before they decode it, so that names can contain any character. */
+    private static final UriCompliance RAW_PATHS = UriCompliance.DEFAULT.with(
+            "raw",
+            Violation.AMBIGUOUS_PATH_SEPARATOR,
+            Violation.AMBIGUOUS_PATH_ENCODING,
+            Violation.AMBIGUOUS_EMPTY_SEGMENT);
+
+    /** @param outcome {@code ok}, {@code refused} (the client's fault) or {@code failed} (the cluster's) */
+    public record Count(String protocol, String outcome, long requests) {}
+
+    private final Server server;
+    private final HttpsConnector connector;
+    private final KmsHandler handler;
+    private final ScheduledExecutorService sweeper = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofVirtual().name("kms-sessions").factory());
+
+    private KmsListener(ListenerSettings settings, KmsHandler handler) {
+        QueuedThreadPool threads = new QueuedThreadPool(MAX_PLATFORM_THREADS, 2);
+        threads.setName("kms");
+        threads.setDaemon(true);
+        threads.setReservedThreads(0);
+        threads.setVirtualThreadsExecutor(Executors.newThreadPerTaskExecutor(
+                Thread.ofVirtual().name("kms-request").factory()));
+        HttpConfiguration http = new HttpConfiguration();
+        http.setUriCompliance(RAW_PATHS);
+        // Any host name is accepted: a load balancer passes its own on.
+        http.addCustomizer(new SecureRequestCustomizer(false));
+        // All clients can come from one address, that of a load balancer.
+        OpenConnections open =
+                new OpenConnections(OpenConnections.MAX, OpenConnections.MAX, MAX_IDENTIFIED_CONNECTIONS);
+        this.server = new Server(threads);
+        this.connector = new HttpsConnector(server, http, settings, open);
+        this.handler = handler;
+        server.addConnector(connector);
+        server.setHandler(handler);
+        server.setErrorHandler(KmsHandler::malformed);
+        server.setStopTimeout(STOP.toMillis());
+    }
+
+    /**
+     * Starts listening.
+     *
+     * @param adapters a request goes to the first that serves it
+     * @param memory bounds the requests in progress
+     * @throws IOException with a one-line message if the address cannot be bound
+     */
+    public static KmsListener start(
+            ListenerSettings settings, KmsNode node, KmsAccess access, List<KmsAdapter> adapters, MemoryBudget memory)
+            throws IOException {
+        KmsListener listener = new KmsListener(settings, new KmsHandler(node, adapters, memory));
+        try {
+            listener.server.start();
+        } catch (Exception e) { // Jetty declares nothing narrower.
+            listener.close();
+            throw HttpsConnector.notStarted("KMS", settings, e);
+        }
+        long period = IDLE_SESSION.toMillis() / 4;
+        var _ = listener.sweeper.scheduleWithFixedDelay(() -> closeIdle(access), period, period, TimeUnit.MILLISECONDS);
+        return listener;
+    }
+
+    private static void closeIdle(KmsAccess access) {
+        try {
+            access.closeIdle(IDLE_SESSION);
+        } catch (RuntimeException e) {
+            // It would end the schedule.
+            LOG.warn("the idle sessions of the KMS listener could not be closed", e);
+        }
+    }
+
+    /** The port that this listener is bound to. */
+    public int port() {
+        return connector.getLocalPort();
+    }
+
+    /** The requests since the start, for every protocol and outcome. */
+    public List<Count> counts() {
+        return handler.counts();
+    }
+
+    /** Stops listening and waits up to two seconds for requests in progress. */
+    @Override
+    public void close() {
+        sweeper.shutdownNow();
+        try {
+            server.stop();
+        } catch (Exception e) { // Jetty has stopped anyway.
+            LOG.warn("the KMS listener did not stop gracefully: {}", e.toString());
+        }
+    }
+}

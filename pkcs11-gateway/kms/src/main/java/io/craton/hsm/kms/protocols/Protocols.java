@@ -1,0 +1,19 @@
+package io.craton.hsm.kms.protocols;
+
+import io.craton.hsm.kms.KmsAccess;
+import io.craton.hsm.kms.KmsAdapter;
+import io.craton.hsm.kms.KmsNode;
+import io.craton.hsm.kms.rpc.GrpcAdapter;
+import io.craton.hsm.kms.rpc.RestAdapter;
+import io.craton.hsm.kms.vault.adapter.VaultAdapter;
+import java.util.List;
+
+/** The protocols of the KMS listener. */
+public final class Protocols {
+    private Protocols() {}
+
+    /** In the order in which they are asked whether they serve a request. */
+    public static List<KmsAdapter> all(KmsAccess access, KmsNode node) {
+        return List.of(new GrpcAdapter(access, node), new RestAdapter(access), new VaultAdapter(access, node));
+    }
+}

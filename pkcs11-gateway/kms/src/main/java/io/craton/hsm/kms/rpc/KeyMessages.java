@@ -1,0 +1,102 @@
+package io.craton.hsm.kms.rpc;
+
+import com.google.protobuf.Message;
+import com.google.protobuf.util.Timestamps;
+import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeyProperty;
+import io.craton.hsm.core.key.KeyPurpose;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.Rotation;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.keys.KeyDescription;
+import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.kms.rpc.v1.KeyOptions;
+import io.craton.hsm.kms.rpc.v1.KeyVersion;
+import io.craton.hsm.kms.rpc.v1.Purpose;
+import java.time.LocalDate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Translates between keys and the messages that describe them. */
+final class KeyMessages {
+    private KeyMessages() {}
+
+    static Message of(Key key) {
+        io.craton.hsm.kms.rpc.v1.Key.Builder message = summary(key);
+        key.versions().forEach(version -> message.addVersions(of(version)));
+        return message.build();
+    }
+
+    /** Without the versions, of which a page of keys can have too many. */
+    static io.craton.hsm.kms.rpc.v1.Key.Builder summary(Key key) {
+        KeyDescription current = new KeyDescription(key.current());
+        return io.craton.hsm.kms.rpc.v1.Key.newBuilder()
+                .setName(key.name())
+                .setUid(uid(key))
+                .setType(type(current))
+                .setCurrentVersion(key.current().number())
+                .setState(key.state().word())
+                .addAllUsages(current.usages())
+                .setWrappable(current.main().isExtractable())
+                .setTags(KeyProperty.TAGS.of(key));
+    }
+
+    static String uid(Key key) {
+        return KeyWords.handle(key.id());
+    }
+
+    private static String type(KeyDescription version) {
+        if (version.type().isPresent()) {
+            return KeySpec.nameOf(version.main().attributes());
+        }
+        return version.main().is(ObjectClass.DATA) ? "secret" : version.kind();
+    }
+
+    private static KeyVersion of(Key.Version version) {
+        KeyVersion.Builder message = KeyVersion.newBuilder()
+                .setVersion(version.number())
+                .setStage(KeyWords.word(version.stage()))
+                .setState(version.state().word())
+                .setId(version.id().toHex());
+        version.totals().created().ifPresent(it -> message.setCreateTime(Timestamps.fromMillis(it.atMillis())));
+        return message.build();
+    }
+
+    /** A key with a longer name could not be rotated. */
+    static String newName(String name) {
+        if (name.isEmpty()
+                || KeyWords.utf8(name).length() > Rotation.MAX_LABEL_BYTES
+                || name.chars().anyMatch(it -> Printable.isHidden((char) it))) {
+            throw Refusal.malformed(
+                    "A name must have 1 to " + Rotation.MAX_LABEL_BYTES + " bytes, and no control characters.");
+        }
+        return name;
+    }
+
+    static KeyProperties properties(RpcCall call, KeyOptions options) {
+        if (options.getPurposesList().contains(Purpose.PURPOSE_UNSPECIFIED)) {
+            throw Refusal.malformed("The field purposes must not contain PURPOSE_UNSPECIFIED.");
+        }
+        KeyProperties properties = KeyProperties.DEFAULT
+                .withPurposes(options.getPurposesList().stream()
+                        .map(it -> KeyPurpose.valueOf(it.name()))
+                        .collect(Collectors.toSet()))
+                .withExposure(options.getWrappable() ? KeyProperties.Exposure.WRAPPED : KeyProperties.Exposure.NONE)
+                .with(KeyProperty.TAGS, given(options.getTags()))
+                .with(KeyProperty.VALID_FROM, given(options.getValidFrom()))
+                .with(KeyProperty.VALID_UNTIL, given(options.getValidUntil()));
+        if (!options.getValidUntil().isEmpty()
+                && LocalDate.parse(options.getValidUntil())
+                        .isBefore(call.keys().time().today())) {
+            throw Refusal.malformed("The field valid_until must not be in the past.");
+        }
+        return properties;
+    }
+
+    private static @Nullable String given(String text) {
+        return text.isEmpty() ? null : text;
+    }
+}

@@ -1,0 +1,165 @@
+package io.craton.hsm.kms.rpc;
+
+import com.google.protobuf.Message;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.FoundObjects;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyPage;
+import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.secret.SecretStore;
+import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.PublishedKey;
+import io.craton.hsm.keys.SuppliedKey;
+import io.craton.hsm.kms.KmsRequest;
+import io.craton.hsm.kms.rpc.v1.CreateKeyRequest;
+import io.craton.hsm.kms.rpc.v1.DestroyKeyRequest;
+import io.craton.hsm.kms.rpc.v1.DestroyKeyResponse;
+import io.craton.hsm.kms.rpc.v1.GetJwksRequest;
+import io.craton.hsm.kms.rpc.v1.GetKeyRequest;
+import io.craton.hsm.kms.rpc.v1.GetPublicKeyRequest;
+import io.craton.hsm.kms.rpc.v1.ImportKeyRequest;
+import io.craton.hsm.kms.rpc.v1.Jwk;
+import io.craton.hsm.kms.rpc.v1.Jwks;
+import io.craton.hsm.kms.rpc.v1.ListKeysRequest;
+import io.craton.hsm.kms.rpc.v1.ListKeysResponse;
+import io.craton.hsm.kms.rpc.v1.PublicKey;
+import io.craton.hsm.kms.rpc.v1.RotateKeyRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** The methods that manage keys and publish their public keys. */
+final class KeyMethods {
+    private static final int DEFAULT_PAGE = 100;
+    private static final int MAX_PAGE = 250;
+
+    private KeyMethods() {}
+
+    static List<RpcMethod> all() {
+        return List.of(
+                RpcMethod.of(CreateKeyRequest.getDefaultInstance(), KeyMethods::create),
+                RpcMethod.of(ImportKeyRequest.getDefaultInstance(), KeyMethods::importKey),
+                RpcMethod.of(GetKeyRequest.getDefaultInstance(), KeyMethods::describe),
+                RpcMethod.of(ListKeysRequest.getDefaultInstance(), KeyMethods::list),
+                RpcMethod.of(RotateKeyRequest.getDefaultInstance(), KeyMethods::rotate),
+                RpcMethod.of(DestroyKeyRequest.getDefaultInstance(), KeyMethods::destroy),
+                RpcMethod.of(GetPublicKeyRequest.getDefaultInstance(), KeyMethods::publicKey),
+                RpcMethod.of(GetJwksRequest.getDefaultInstance(), KeyMethods::jwks));
+    }
+
+    private static Message create(RpcCall call, CreateKeyRequest request) {
+        return KeyMessages.of(call.keys()
+                .generate(
+                        KeyMessages.newName(request.getName()),
+                        KeySpec.named(request.getType()),
+                        KeyMessages.properties(call, request.getOptions())));
+    }
+
+    private static Message importKey(RpcCall call, ImportKeyRequest request) {
+        String name = KeyMessages.newName(request.getName());
+        KeyProperties properties = KeyMessages.properties(call, request.getOptions());
+        try (SuppliedKey material = material(call, request)) {
+            return KeyMessages.of(call.keys().importKey(name, material, properties));
+        }
+    }
+
+    private static SuppliedKey material(RpcCall call, ImportKeyRequest request) {
+        Fields.require("secret_key or private_key", request.hasSecretKey() || request.hasPrivateKey());
+        SecretStore store = call.keys().token().secrets();
+        if (request.hasPrivateKey()) {
+            if (!request.getType().isEmpty()) {
+                throw Refusal.malformed("Leave out the field type, which follows from a private key.");
+            }
+            return SuppliedKey.ofPkcs8(call.bytes(request.getPrivateKey()), store);
+        }
+        KeySpec spec = KeySpec.named(request.getType());
+        String bits = Integer.toString(request.getSecretKey().size() * Byte.SIZE);
+        boolean hasSize = !spec.family().name().equalsIgnoreCase(request.getType());
+        if (!spec.type().isSecret()
+                || request.getSecretKey().isEmpty()
+                || (hasSize && !spec.size().equals(bits))) {
+            throw Refusal.malformed("A secret key of " + bits + " bits cannot have the type " + spec.name() + ".");
+        }
+        return SuppliedKey.ofSecretKey(spec.type(), store.take(call.bytes(request.getSecretKey())));
+    }
+
+    private static Message describe(RpcCall call, GetKeyRequest request) {
+        return KeyMessages.of(call.find(request.getName()));
+    }
+
+    private static Message list(RpcCall call, ListKeysRequest request) {
+        KmsRequest.reserveResult(KmsRequest.LIST_BYTES);
+        int size = request.getPageSize() == 0 ? DEFAULT_PAGE : Math.min(request.getPageSize(), MAX_PAGE);
+        KeyPage page = call.keys().page(request.getSearch(), after(request.getPageToken()), size);
+        ListKeysResponse.Builder response =
+                ListKeysResponse.newBuilder().setNextPageToken(page.isLast() ? "" : KeyWords.handle(page.reached()));
+        page.keys().forEach(key -> response.addKeys(KeyMessages.summary(key)));
+        return response.build();
+    }
+
+    private static ObjectHandle after(String pageToken) {
+        try {
+            return pageToken.isEmpty() ? FoundObjects.START : new ObjectHandle(Long.parseUnsignedLong(pageToken));
+        } catch (IllegalArgumentException e) {
+            throw Refusal.malformed("The field page_token must be the next_page_token of the previous page.");
+        }
+    }
+
+    private static Message rotate(RpcCall call, RotateKeyRequest request) {
+        Fields.require("current_version", request.getCurrentVersion() != 0);
+        Key key = call.find(request.getName());
+        if (key.current().number() != request.getCurrentVersion()) {
+            throw Refusal.conflict("The current version of " + call.keys().inWords(key) + " is "
+                    + key.current().number() + ". If you are repeating a request, it may have taken effect.");
+        }
+        Duration overlap =
+                request.hasOverlapSeconds() ? Duration.ofSeconds(request.getOverlapSeconds()) : key.defaultOverlap();
+        return KeyMessages.of(call.keys().rotate(key, overlap, Staging.IF_NEEDED));
+    }
+
+    private static Message destroy(RpcCall call, DestroyKeyRequest request) {
+        Fields.require("uid", !request.getUid().isEmpty());
+        Key key = call.find(request.getName());
+        if (!KeyMessages.uid(key).equals(request.getUid())) {
+            throw Refusal.conflict(KeyWords.capitalized(call.keys().inWords(key))
+                    + " has another uid, so it is not the one that you have seen. Nothing was destroyed.");
+        }
+        Key selected = request.hasVersion() ? key.selecting(call.version(key, request.getVersion())) : key;
+        if (request.hasVersion() && key.main().is(ObjectClass.DATA)) {
+            // This keeps the number of the current version, on which a repeated PutSecret relies.
+            call.keys().secrets().destroy(key.name(), List.of(request.getVersion()));
+        } else {
+            call.keys().destroy(selected, !request.hasVersion());
+        }
+        return DestroyKeyResponse.getDefaultInstance();
+    }
+
+    private static Message publicKey(RpcCall call, GetPublicKeyRequest request) {
+        PublishedKey key = call.keys().publicKey(call.find(request.getName()), request.getVersion());
+        PublicKey.Builder response =
+                PublicKey.newBuilder().setVersion(key.version()).setPem(key.pem());
+        key.jwk().map(KeyMethods::jwk).ifPresent(response::setJwk);
+        return response.build();
+    }
+
+    /** Verifiers trust every key in the set, and cannot see its state. */
+    private static Message jwks(RpcCall call, GetJwksRequest request) {
+        Jwks.Builder response = Jwks.newBuilder();
+        call.keys().publicKeys(call.find(request.getName())).reversed().stream()
+                .filter(key -> key.state() != KeyState.COMPROMISED && key.state() != KeyState.SUSPENDED)
+                .flatMap(key -> key.jwk().stream())
+                .forEach(members -> response.addKeys(jwk(members)));
+        return response.build();
+    }
+
+    private static Jwk jwk(Map<String, String> members) {
+        Jwk.Builder jwk = Jwk.newBuilder();
+        members.forEach((name, value) -> jwk.setField(Jwk.getDescriptor().findFieldByName(name), value));
+        return jwk.build();
+    }
+}

@@ -1,0 +1,46 @@
+package io.craton.hsm.kms.rpc;
+
+import com.google.protobuf.ByteString;
+import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.keys.KeyOperations;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.KeyWords;
+
+/**
+ * What a handler works with.
+ *
+ * @param keys of the token that the request names, for the authenticated application
+ * @param deadlineNanos in terms of {@link System#nanoTime}
+ */
+record RpcCall(KeyService keys, SecretArrays arrays, long deadlineNanos) {
+    KeyOperations operations() {
+        return keys.operations();
+    }
+
+    /** A copy that is wiped after the response is encoded. */
+    byte[] bytes(ByteString field) {
+        return arrays.copy(field);
+    }
+
+    /** Asks the token's leader. The label of an old version is refused, so that it never stands for the whole key. */
+    Key find(String name) {
+        Key key = keys.find(KeySelector.name(name));
+        if (!key.name().equals(name)) {
+            throw Refusal.conflict(Wording.quote(Printable.shortened(name))
+                    + " is the label of one version. Give the name of the key, and the version separately.");
+        }
+        return key;
+    }
+
+    Key.Version version(Key key, int number) {
+        return key.version(number)
+                .orElseThrow(() -> new Refusal(
+                        ProblemKind.NOT_FOUND,
+                        KeyWords.capitalized(keys.inWords(key)) + " has no version " + number + "."));
+    }
+}

@@ -1,0 +1,49 @@
+package io.craton.hsm.kms.rpc;
+
+import com.google.protobuf.Message;
+import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.kms.KmsAccess;
+import io.craton.hsm.kms.KmsRequest;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/** The way of a request that gRPC and REST share. Thread-safe. */
+final class RpcService {
+    private static final String BEARER = "Bearer ";
+
+    private final KmsAccess access;
+
+    RpcService(KmsAccess access) {
+        this.access = access;
+    }
+
+    /**
+     * Authenticates, decodes, calls and encodes, in this order: no parser sees the body of an unauthenticated client.
+     *
+     * @throws Refusal if the request is not carried out
+     */
+    byte[] call(
+            KmsRequest http,
+            RpcMethod method,
+            Function<SecretArrays, Message> decoder,
+            BiFunction<Message, SecretArrays, byte[]> encoder) {
+        Authenticated application =
+                access.authenticate(http, http.header("authorization").map(RpcService::bearerToken));
+        try (SecretArrays arrays = new SecretArrays()) {
+            Message request = decoder.apply(arrays);
+            String token = Fields.text(request, "token");
+            Fields.require("token", !token.isEmpty());
+            RpcCall call = new RpcCall(access.keys(http, application, token), arrays, http.deadlineNanos());
+            return encoder.apply(method.call(call, request), arrays);
+        }
+    }
+
+    private static String bearerToken(String header) {
+        if (!header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
+            throw new Refusal(ProblemKind.NOT_SIGNED_IN, "The Authorization header must have the form 'Bearer TOKEN'.");
+        }
+        return header.substring(BEARER.length()).strip();
+    }
+}

@@ -1,0 +1,110 @@
+package io.craton.hsm.kms.vault;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
+import io.craton.hsm.kms.KmsResponse;
+import io.craton.hsm.kms.vault.VaultRequest.Operation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The paths of one engine. In a pattern, {@code {name}} stands for one segment, and {@code {path...}} for all remaining
+ * ones. Their values become parameters that override the body, as in Vault. The route that was added first wins.
+ * Thread-safe once all routes are added.
+ */
+public final class Routes {
+    private static final String REST = "...}";
+
+    public interface Handler {
+        Reply handle(VaultCall call);
+    }
+
+    private record Route(Operation operation, List<String> pattern, Handler handler) {}
+
+    private final String type;
+    private final List<Route> routes = new ArrayList<>();
+
+    /** @param type the {@code mount_type} in responses */
+    public Routes(String type) {
+        this.type = type;
+    }
+
+    public Routes read(String pattern, Handler handler) {
+        return add(Operation.READ, pattern, handler);
+    }
+
+    public Routes list(String pattern, Handler handler) {
+        return add(Operation.LIST, pattern, handler);
+    }
+
+    public Routes write(String pattern, Handler handler) {
+        return add(Operation.WRITE, pattern, handler);
+    }
+
+    public Routes patch(String pattern, Handler handler) {
+        return add(Operation.PATCH, pattern, handler);
+    }
+
+    public Routes delete(String pattern, Handler handler) {
+        return add(Operation.DELETE, pattern, handler);
+    }
+
+    private Routes add(Operation operation, String pattern, Handler handler) {
+        routes.add(new Route(operation, List.of(pattern.split("/", -1)), handler));
+        return this;
+    }
+
+    /**
+     * Carries out a request. Empty if no route has its path.
+     *
+     * @param application null for paths that need no credential
+     * @param mount null if the patterns start at the root, and not after the mount
+     */
+    public Optional<KmsResponse> answer(
+            VaultRequest request, @Nullable Authenticated application, @Nullable Mount mount) {
+        List<String> path =
+                request.path().subList(mount == null ? 0 : 1, request.path().size());
+        boolean hasPath = false;
+        for (Route route : routes) {
+            if (matches(route.pattern(), path)) {
+                if (route.operation() == request.operation()) {
+                    VaultCall call = new VaultCall(request, parameters(request, route, path), application, mount);
+                    return Optional.of(route.handler().handle(call).response(type, call.warnings()));
+                }
+                hasPath = true;
+            }
+        }
+        return hasPath ? Optional.of(VaultErrors.response(405, "unsupported operation")) : Optional.empty();
+    }
+
+    private static boolean matches(List<String> pattern, List<String> path) {
+        if (path.size() != pattern.size()
+                && (path.size() < pattern.size() || !pattern.getLast().endsWith(REST))) {
+            return false;
+        }
+        for (int i = 0; i < pattern.size(); i++) {
+            if (!pattern.get(i).startsWith("{") && !pattern.get(i).equals(path.get(i))) {
+                return false;
+            }
+        }
+        // Only the rest of a path may end with a slash.
+        return !path.get(pattern.size() - 1).isEmpty();
+    }
+
+    private static Parameters parameters(VaultRequest request, Route route, List<String> path) {
+        ObjectNode members = request.members();
+        Parameters parameters = new Parameters(members);
+        for (int i = 0; i < route.pattern().size(); i++) {
+            String segment = route.pattern().get(i);
+            if (segment.startsWith("{")) {
+                boolean isRest = segment.endsWith(REST);
+                String name = segment.substring(1, segment.length() - (isRest ? REST.length() : 1));
+                members.put(name, isRest ? String.join("/", path.subList(i, path.size())) : path.get(i));
+                parameters.ignore(name);
+            }
+        }
+        return parameters;
+    }
+}

@@ -1,0 +1,82 @@
+package io.craton.hsm.kms.vault;
+
+import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.kms.KmsRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What a handler knows about its request. Not thread-safe. */
+public final class VaultCall {
+    private final VaultRequest request;
+    private final Parameters parameters;
+    private final @Nullable Authenticated application;
+    private final @Nullable Mount mount;
+    private final List<String> warnings = new ArrayList<>();
+
+    VaultCall(VaultRequest request, Parameters parameters, @Nullable Authenticated application, @Nullable Mount mount) {
+        this.request = request;
+        this.parameters = parameters;
+        this.application = application;
+        this.mount = mount;
+    }
+
+    public KmsRequest request() {
+        return request.http();
+    }
+
+    /** Empty if the client sent only its certificate. */
+    public Optional<String> token() {
+        return request.token();
+    }
+
+    public Parameters parameters() {
+        return parameters;
+    }
+
+    public String name() {
+        return parameters.requiredText("name");
+    }
+
+    public Authenticated application() {
+        return Objects.requireNonNull(application, "the route needs no credential");
+    }
+
+    public KeyService keys() {
+        return Objects.requireNonNull(mount, "the route has no mount").keys();
+    }
+
+    /** As the client wrote it, without a slash. */
+    public String mount() {
+        return request.path().getFirst();
+    }
+
+    public void warn(String warning) {
+        warnings.add(warning);
+    }
+
+    /** Warns of the members of a nested object that the handler has not asked for, unless there is a warning already. */
+    public void warnOfUnknown(Parameters nested) {
+        if (warnings.isEmpty()) {
+            warnOf(nested.unknown());
+        }
+    }
+
+    private void warnOf(List<String> unknown) {
+        if (!unknown.isEmpty()) {
+            warn("Endpoint ignored these unrecognized parameters: [" + String.join(" ", unknown) + "]");
+        }
+    }
+
+    /** Called once, after the handler. */
+    List<String> warnings() {
+        warnOf(parameters.unknown());
+        if (request.hasBody() && !request.query().isEmpty()) {
+            warn("Endpoint ignored the query. Send the parameters in the body.");
+        }
+        return warnings;
+    }
+}

@@ -1,0 +1,143 @@
+package io.craton.hsm.kms.vault;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.kms.KmsRequest;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * An HTTP request in Vault's terms.
+ *
+ * @param path the decoded segments after {@code /v1/}; only the last one can be empty
+ */
+public record VaultRequest(KmsRequest http, Operation operation, List<String> path, ObjectNode query) {
+    public static final String PREFIX = "/v1/";
+
+    private static final String BEARER = "Bearer ";
+    private static final String MERGE_PATCH = "application/merge-patch+json";
+    private static final Set<String> ROOT_NAMESPACE = Set.of("", "/", "root", "root/");
+
+    public enum Operation {
+        READ,
+        LIST,
+        WRITE,
+        PATCH,
+        DELETE
+    }
+
+    /** @throws Refusal if the method, path, query or a header is not acceptable. The body is not read yet. */
+    public static VaultRequest of(KmsRequest http) {
+        if (!ROOT_NAMESPACE.contains(http.header("x-vault-namespace").orElse(""))) {
+            throw Refusal.malformed(
+                    "Namespaces are not supported. Unset VAULT_NAMESPACE, and use the label of a token as the mount.");
+        }
+        if (http.header("x-vault-wrap-ttl").filter(ttl -> !ttl.isEmpty()).isPresent()) {
+            throw Refusal.malformed("Response wrapping is not supported. Remove -wrap-ttl and VAULT_WRAP_TTL.");
+        }
+        // Any web page can make a browser send a write, whatever its Content-Type, with the browser's certificate.
+        if (!http.certificates().isEmpty() && http.headers().containsKey("origin")) {
+            throw new Refusal(
+                    ProblemKind.CROSS_ORIGIN, "A web page cannot use a client certificate. Send no Origin header.");
+        }
+        ObjectNode query = query(http.query());
+        Operation operation = switch (http.method()) {
+            case "GET", "HEAD" ->
+                !query.isEmpty() && new Parameters(query).isSet("list") ? Operation.LIST : Operation.READ;
+            case "LIST" -> Operation.LIST;
+            case "POST", "PUT" -> Operation.WRITE;
+            case "PATCH" -> Operation.PATCH;
+            case "DELETE" -> Operation.DELETE;
+            default -> throw new Refusal(ProblemKind.METHOD_NOT_ALLOWED, "unsupported operation");
+        };
+        query.remove("list");
+        List<String> path = path(http.path().substring(PREFIX.length()));
+        boolean isFolder = path.size() > 1 && path.getLast().isEmpty();
+        return new VaultRequest(
+                http,
+                operation,
+                isFolder && (operation == Operation.LIST || path.getFirst().equals("sys"))
+                        ? path.subList(0, path.size() - 1)
+                        : path,
+                query);
+    }
+
+    /** The value of X-Vault-Token, or else the bearer token. */
+    public Optional<String> token() {
+        return http.header("x-vault-token")
+                .filter(token -> !token.isEmpty())
+                .or(() -> http.header("authorization")
+                        .filter(value -> value.regionMatches(true, 0, BEARER, 0, BEARER.length()))
+                        .map(value -> value.substring(BEARER.length()).strip()));
+    }
+
+    boolean hasBody() {
+        return operation == Operation.WRITE || operation == Operation.PATCH;
+    }
+
+    /** The body of a write or patch, whatever its Content-Type says, and otherwise the query. */
+    ObjectNode members() {
+        if (operation == Operation.PATCH
+                && !http.header("content-type").orElse("").startsWith(MERGE_PATCH)) {
+            throw new Refusal(ProblemKind.WRONG_CONTENT_TYPE, "PATCH requires the Content-Type " + MERGE_PATCH + ".");
+        }
+        if (!hasBody()) {
+            return query;
+        }
+        JsonNode body = Json.read(http.body()).orElse(null);
+        if (body instanceof ObjectNode object) {
+            return object;
+        }
+        if (body != null && (body.isMissingNode() || body.isNull())) {
+            return Reply.object();
+        }
+        throw Refusal.malformed("The body must be one JSON object without duplicate members, with at most "
+                + Json.MAX_DEPTH + " levels and " + Json.MAX_TOKENS + " names and values.");
+    }
+
+    private static List<String> path(String encoded) {
+        List<String> path = List.of(decoded(encoded.replace("+", "%2B")).split("/", -1));
+        if (path.contains(".")
+                || path.contains("..")
+                || path.subList(0, path.size() - 1).contains("")) {
+            throw Refusal.malformed("The path must not contain \"//\", or the segments \".\" and \"..\".");
+        }
+        return path;
+    }
+
+    private static ObjectNode query(String encoded) {
+        ObjectNode query = Reply.object();
+        for (String pair : encoded.split("&", -1)) {
+            String[] parts = pair.split("=", 2);
+            if (!pair.isEmpty()
+                    && query.replace(decoded(parts[0]), query.textNode(parts.length == 2 ? decoded(parts[1]) : ""))
+                            != null) {
+                throw Refusal.malformed("A query parameter must not be repeated.");
+            }
+        }
+        return query;
+    }
+
+    private static String decoded(String encoded) {
+        try {
+            String text = URLDecoder.decode(encoded, StandardCharsets.UTF_8);
+            // The decoder replaces invalid bytes, so that different names would become the same.
+            if (text.chars().noneMatch(it -> it == 0xFFFD || Character.isISOControl(it))) {
+                return text;
+            }
+        } catch (IllegalArgumentException _) {
+            // Refused below.
+        }
+        throw Refusal.malformed("The path and query must be percent-encoded UTF-8 without control characters.");
+    }
+
+    @Override
+    public String toString() {
+        return http.toString();
+    }
+}

@@ -1,0 +1,123 @@
+package io.craton.hsm.kms.vault.adapter;
+
+import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.kms.KmsAccess;
+import io.craton.hsm.kms.KmsAdapter;
+import io.craton.hsm.kms.KmsNode;
+import io.craton.hsm.kms.KmsRequest;
+import io.craton.hsm.kms.KmsResponse;
+import io.craton.hsm.kms.vault.Mount;
+import io.craton.hsm.kms.vault.Reply;
+import io.craton.hsm.kms.vault.Routes;
+import io.craton.hsm.kms.vault.VaultErrors;
+import io.craton.hsm.kms.vault.VaultRequest;
+import io.craton.hsm.kms.vault.kv.KvData;
+import io.craton.hsm.kms.vault.kv.KvMetadata;
+import io.craton.hsm.kms.vault.sys.MountTable;
+import io.craton.hsm.kms.vault.sys.ServerStatus;
+import io.craton.hsm.kms.vault.sys.SignIn;
+import io.craton.hsm.kms.vault.transit.TransitCryptography;
+import io.craton.hsm.kms.vault.transit.TransitKeys;
+import java.util.List;
+import java.util.Optional;
+
+/** The HTTP API of Vault and OpenBao (docs/reference/vault-api.md). */
+public final class VaultAdapter implements KmsAdapter {
+    private static final String TRANSIT_PATHS = "The paths of Transit are in docs/reference/vault-api.md.";
+    private static final String KV_PATHS = "Invalid path for a versioned K/V secrets engine. Put data/ or metadata/"
+            + " before the name of a secret, or use \"vault kv\".";
+
+    private final KmsAccess access;
+    private final Routes transit = transit();
+    private final Routes kv = kv();
+
+    /** The only paths that need no credential. */
+    private final Routes open = new Routes("");
+
+    private final List<Routes> system;
+
+    public VaultAdapter(KmsAccess access, KmsNode node) {
+        this.access = access;
+        Routes mounts = new Routes("system");
+        Routes internal = new Routes("");
+        Routes token = new Routes("token");
+        new ServerStatus(node).addTo(open);
+        new SignIn(access).addTo(open, token);
+        new MountTable(access).addTo(mounts, internal);
+        this.system = List.of(internal, token, mounts);
+    }
+
+    private static Routes transit() {
+        Routes routes = new Routes("transit");
+        TransitCryptography.addTo(routes);
+        TransitKeys.addTo(routes);
+        return routes;
+    }
+
+    private static Routes kv() {
+        Routes routes = new Routes("kv");
+        KvData.addTo(routes);
+        KvMetadata.addTo(routes);
+        return routes;
+    }
+
+    @Override
+    public String protocol() {
+        return "vault";
+    }
+
+    @Override
+    public boolean serves(KmsRequest request) {
+        return request.path().startsWith(VaultRequest.PREFIX);
+    }
+
+    @Override
+    public KmsResponse handle(KmsRequest http) {
+        VaultRequest request = VaultRequest.of(http);
+        String first = request.path().getFirst();
+        if (Mount.isReserved(first)) {
+            return open.answer(request, null, null).orElseGet(() -> system(request));
+        }
+        Authenticated application = access.authenticate(http, request.token());
+        return Mount.find(access, http, application, first)
+                .map(mount -> mounted(request, application, mount))
+                .orElseGet(() -> VaultErrors.response(404, "no handler for route. " + Mount.missing(first)));
+    }
+
+    private KmsResponse system(VaultRequest request) {
+        Authenticated application = access.authenticate(request.http(), request.token());
+        for (Routes routes : system) {
+            Optional<KmsResponse> response = routes.answer(request, application, null);
+            if (response.isPresent()) {
+                return response.get();
+            }
+        }
+        return VaultErrors.response(
+                404, "unsupported path. Operators manage tokens, applications and grants with craton-admin.");
+    }
+
+    private KmsResponse mounted(VaultRequest request, Authenticated application, Mount mount) {
+        Optional<KmsResponse> response = switch (mount.engines()) {
+            case TRANSIT -> transit.answer(request, application, mount);
+            case KV -> kv.answer(request, application, mount);
+            case BOTH -> transit.answer(request, application, mount).or(() -> kv.answer(request, application, mount));
+        };
+        return response.orElseGet(() -> switch (mount.engines()) {
+            case TRANSIT -> VaultErrors.response(404, "unsupported path. " + TRANSIT_PATHS);
+            // Vault sends a warning here, which the CLI shows in place of "No value found".
+            case KV -> new Reply(404, Reply.Form.DATA, null).response("", List.of(KV_PATHS));
+            case BOTH -> VaultErrors.response(404, "unsupported path. " + TRANSIT_PATHS + " " + KV_PATHS);
+        });
+    }
+
+    @Override
+    public KmsResponse refused(KmsRequest request, Refusal refusal) {
+        // As in Vault, a missing key is 404 only for a read. Anything that needs the key is a bad request.
+        return refusal.kind() == ProblemKind.NOT_FOUND
+                        && List.of("GET", "HEAD", "LIST").contains(request.method())
+                ? Reply.notFound().response("", List.of())
+                : VaultErrors.response(VaultErrors.status(refusal), VaultErrors.message(refusal));
+    }
+}

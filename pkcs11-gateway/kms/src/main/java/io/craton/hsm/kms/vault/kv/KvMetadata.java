@@ -1,0 +1,168 @@
+package io.craton.hsm.kms.vault.kv;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.usage.UserAndTime;
+import io.craton.hsm.keys.SecretSettings;
+import io.craton.hsm.keys.SecretVersion;
+import io.craton.hsm.keys.StoredSecret;
+import io.craton.hsm.kms.KmsRequest;
+import io.craton.hsm.kms.vault.Parameters;
+import io.craton.hsm.kms.vault.Reply;
+import io.craton.hsm.kms.vault.Routes;
+import io.craton.hsm.kms.vault.VaultCall;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The paths of KV version 2 that list, describe, configure and remove whole secrets. */
+public final class KvMetadata {
+    /** Go's zero time, for a version of which the token has no record. */
+    private static final String UNKNOWN_TIME = "0001-01-01T00:00:00Z";
+
+    private KvMetadata() {}
+
+    public static void addTo(Routes routes) {
+        routes.list("metadata", call -> list(call, ""))
+                .list("metadata/{path...}", call -> list(call, KvData.path(call) + "/"))
+                .read("metadata/{path...}", KvMetadata::read)
+                .write("metadata/{path...}", call -> configure(call, false))
+                .patch("metadata/{path...}", KvMetadata::patch)
+                .delete("metadata/{path...}", KvMetadata::remove)
+                .read("config", call -> Reply.of(describe(call.keys().secrets().defaults())))
+                .write("config", KvMetadata::configureDefaults);
+    }
+
+    /** A folder ends with a slash. */
+    private static Reply list(VaultCall call, String folder) {
+        call.parameters().refuse("exclude_deleted", "The list has every secret.");
+        KmsRequest.reserveResult(KmsRequest.LIST_BYTES);
+        return Reply.keys(call.keys().secrets().names(folder).stream()
+                .map(name -> name.substring(folder.length()))
+                .map(rest -> rest.contains("/") ? rest.substring(0, rest.indexOf('/') + 1) : rest)
+                .toList());
+    }
+
+    private static Reply read(VaultCall call) {
+        StoredSecret secret = KvData.secret(call).orElse(null);
+        if (secret == null) {
+            return Reply.notFound();
+        }
+        List<SecretVersion> versions = secret.versions(call.keys().secrets().defaults());
+        List<Key.Version> objects = secret.key().versions();
+        int oldest = versions.isEmpty() ? 1 : versions.getFirst().number();
+        ObjectNode data = describe(secret.settings())
+                .put("current_version", secret.currentVersion())
+                .put("oldest_version", oldest == 1 ? 0 : oldest)
+                .put("created_time", time(objects.getFirst().totals().created()))
+                .put("updated_time", time(objects.getLast().totals().created()));
+        data.set("custom_metadata", tags(secret));
+        data.set("last_updated_by", versions.isEmpty() ? null : author(versions.getLast()));
+        ObjectNode byNumber = data.putObject("versions");
+        for (SecretVersion version : versions) {
+            byNumber.set(
+                    Integer.toString(version.number()),
+                    state(version).putNull("deleted_by").set("created_by", author(version)));
+        }
+        return Reply.of(data);
+    }
+
+    /** What a read or a write says about its version. */
+    static ObjectNode of(StoredSecret secret, SecretVersion version) {
+        return state(version).put("version", version.number()).set("custom_metadata", tags(secret));
+    }
+
+    private static ObjectNode state(SecretVersion version) {
+        return Reply.object()
+                .put("created_time", time(version.creation()))
+                .put("deletion_time", version.deletion().map(Reply::time).orElse(""))
+                .put("destroyed", version.isDestroyed());
+    }
+
+    private static String time(Optional<UserAndTime> event) {
+        return event.map(it -> Reply.time(Instant.ofEpochMilli(it.atMillis()))).orElse(UNKNOWN_TIME);
+    }
+
+    private static @Nullable ObjectNode author(SecretVersion version) {
+        return version.creation()
+                .map(it -> Reply.object()
+                        .put("actor", it.user().name())
+                        .put("client_id", it.user().name())
+                        .put(
+                                "operation",
+                                version.isDestroyed() ? "destroy" : version.number() == 1 ? "create" : "update"))
+                .orElse(null);
+    }
+
+    private static @Nullable ObjectNode tags(StoredSecret secret) {
+        ObjectNode tags = Reply.object();
+        secret.settings().tags().forEach(tags::put);
+        return tags.isEmpty() ? null : tags;
+    }
+
+    private static ObjectNode describe(SecretSettings settings) {
+        return Reply.object()
+                .put("max_versions", settings.maxVersions())
+                .put("cas_required", settings.needsVersion())
+                .put("delete_version_after", goNotation(settings.lifetime()));
+    }
+
+    private static String goNotation(Duration duration) {
+        return (duration.toHours() > 0 ? duration.toHours() + "h" : "")
+                + (duration.toMinutes() > 0 ? duration.toMinutesPart() + "m" : "")
+                + BigDecimal.valueOf(duration.toMillis() % 60_000, 3)
+                        .stripTrailingZeros()
+                        .toPlainString() + "s";
+    }
+
+    private static Reply patch(VaultCall call) {
+        return KvData.secret(call).isPresent() ? configure(call, true) : Reply.notFound();
+    }
+
+    private static Reply configure(VaultCall call, boolean isPatch) {
+        Parameters given = call.parameters();
+        given.refuse("metadata_cas", "Only writes of data have check-and-set.");
+        call.keys().secrets().configure(KvData.path(call), old -> {
+            Map<String, String> tags = given.json("custom_metadata")
+                    .map(it -> changed(isPatch ? old.tags() : Map.of(), it))
+                    .orElse(old.tags());
+            return changed(old, given, tags);
+        });
+        return Reply.noContent();
+    }
+
+    private static Reply configureDefaults(VaultCall call) {
+        call.parameters().refuse("metadata_cas_required", "Only writes of data have check-and-set.");
+        call.keys().secrets().configureDefaults(old -> changed(old, call.parameters(), Map.of()));
+        return Reply.noContent();
+    }
+
+    private static SecretSettings changed(SecretSettings old, Parameters given, Map<String, String> tags) {
+        return new SecretSettings(
+                given.number("max_versions", old.maxVersions()),
+                given.flag("cas_required").orElse(old.needsVersion()),
+                given.duration("delete_version_after").orElse(old.lifetime()),
+                tags);
+    }
+
+    private static Map<String, String> changed(Map<String, String> old, JsonNode given) {
+        if (!given.isObject() || given.valueStream().anyMatch(JsonNode::isContainerNode)) {
+            throw Refusal.malformed("The parameter \"custom_metadata\" must be an object whose values are text.");
+        }
+        Map<String, String> tags = new TreeMap<>(old);
+        given.forEachEntry((name, value) -> tags.compute(name, (_, _) -> value.isNull() ? null : value.asText()));
+        return tags;
+    }
+
+    private static Reply remove(VaultCall call) {
+        KvData.secret(call).ifPresent(it -> call.keys().destroy(it.key(), true));
+        return Reply.noContent();
+    }
+}

@@ -1,0 +1,110 @@
+package io.craton.hsm.kms.vault.sys;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.kms.KmsAccess;
+import io.craton.hsm.kms.vault.Mount;
+import io.craton.hsm.kms.vault.Mount.Engines;
+import io.craton.hsm.kms.vault.Reply;
+import io.craton.hsm.kms.vault.Routes;
+import io.craton.hsm.kms.vault.VaultCall;
+import java.util.List;
+
+/**
+ * Describes the mounts of the calling application. The label of a token has the type {@code kv}, because only the
+ * clients of that engine check the type.
+ */
+public final class MountTable {
+    private final KmsAccess access;
+
+    public MountTable(KmsAccess access) {
+        this.access = access;
+    }
+
+    /** @param system the routes whose responses have the mount type {@code system} */
+    public void addTo(Routes system, Routes internal) {
+        system.read("sys/mounts", call -> Reply.repeatedAtTop(all(call)))
+                .read("sys/mounts/{path}/tune", this::tuning)
+                .read("sys/mounts/{path}", call -> Reply.repeatedAtTop(entry(find(call, ProblemKind.REFUSED))))
+                .write("sys/mounts/{path}", this::enable);
+        internal.read("sys/internal/ui/mounts", this::visible)
+                .read("sys/internal/ui/mounts/{path...}", this::preflight);
+    }
+
+    private ObjectNode all(VaultCall call) {
+        ObjectNode table = Reply.object();
+        List<String> labels = access.tokens(call.request(), call.application());
+        access.defaultToken(call.request(), call.application()).ifPresent(label -> {
+            table.set(Mount.KV_ALIAS + "/", entry(Mount.KV_ALIAS, label));
+            table.set(Mount.TRANSIT_ALIAS + "/", entry(Mount.TRANSIT_ALIAS, label));
+        });
+        labels.stream().filter(Mount::isPossible).forEach(label -> table.set(label + "/", entry(label, label)));
+        return table;
+    }
+
+    private Reply visible(VaultCall call) {
+        ObjectNode data = Reply.object();
+        data.putObject("auth");
+        return Reply.of(data.set("secret", all(call)));
+    }
+
+    /** The CLI asks this before every {@code kv} command. It would take 404 for a server that has only KV version 1. */
+    private Reply preflight(VaultCall call) {
+        Mount mount = find(call, ProblemKind.NOT_ALLOWED);
+        return Reply.of(entry(mount).put("path", mount.name() + "/"));
+    }
+
+    private Reply tuning(VaultCall call) {
+        ObjectNode entry = entry(find(call, ProblemKind.REFUSED));
+        return Reply.repeatedAtTop(entry.withObjectProperty("config").setAll(entry.retain("description", "options")));
+    }
+
+    /** Scripts that enable an engine look for Vault's words to see that it is already there. */
+    private Reply enable(VaultCall call) {
+        throw Refusal.conflict("path is already in use at "
+                + find(call, ProblemKind.REFUSED).name() + "/. The engines of a token are always enabled.");
+    }
+
+    private Mount find(VaultCall call, ProblemKind ifMissing) {
+        String name = call.parameters().requiredText("path").split("/", 2)[0];
+        return Mount.find(access, call.request(), call.application(), name)
+                .orElseThrow(() -> new Refusal(ifMissing, Mount.missing(name)));
+    }
+
+    private static ObjectNode entry(Mount mount) {
+        return entry(mount.name(), mount.keys().tokenLabel());
+    }
+
+    private static ObjectNode entry(String name, String label) {
+        Engines engines = Mount.engines(name, label);
+        String type = engines == Engines.TRANSIT ? "transit" : "kv";
+        String id = ServerStatus.idOf(name + "/" + label);
+        String content = switch (engines) {
+            case TRANSIT -> "Keys";
+            case KV -> "Secrets";
+            case BOTH -> "Keys (Transit) and secrets (KV)";
+        };
+        ObjectNode entry = Reply.object()
+                .put("type", type)
+                .put("description", content + " of the token " + label)
+                .put("accessor", type + "_" + id.substring(0, 8))
+                .put("uuid", id)
+                .put("local", false)
+                .put("seal_wrap", false)
+                .put("external_entropy_access", false)
+                .put("deprecation_status", "supported")
+                .put("plugin_version", "")
+                .put("running_plugin_version", "v2.0.1+builtin.craton")
+                .put("running_sha256", "");
+        entry.putObject("config")
+                .put("default_lease_ttl", 0)
+                .put("max_lease_ttl", 0)
+                .put("force_no_cache", false);
+        ObjectNode options = entry.putObject("options");
+        if (engines != Engines.TRANSIT) {
+            options.put("version", "2");
+        }
+        return entry;
+    }
+}

@@ -1,0 +1,153 @@
+package io.craton.hsm.kms.vault.transit;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.mechanism.Hash;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.object.KeyDerivation;
+import io.craton.hsm.keys.KeySettings;
+import io.craton.hsm.keys.PublishedKey;
+import io.craton.hsm.keys.WrappedImport;
+import io.craton.hsm.keys.exchange.ReadableKey;
+import io.craton.hsm.keys.transfer.WrappingKey;
+import io.craton.hsm.kms.vault.Parameters;
+import io.craton.hsm.kms.vault.Reply;
+import io.craton.hsm.kms.vault.Routes;
+import io.craton.hsm.kms.vault.VaultCall;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+
+/** The routes of Transit that import and export keys. */
+final class TransitExchange {
+    private TransitExchange() {}
+
+    static void addTo(Routes routes) {
+        routes.read("wrapping_key", TransitExchange::wrappingKey)
+                .write("keys/{name}/import", TransitExchange::importKey)
+                .write("keys/{name}/import_version", TransitExchange::importVersion)
+                .read("export/{type}/{name}", TransitExchange::export)
+                .read("export/{type}/{name}/{version}", TransitExchange::export)
+                .write("restore", VaultBackup::restore)
+                .write("restore/{name}", VaultBackup::restore);
+    }
+
+    private static Reply wrappingKey(VaultCall call) {
+        Octets info = new WrappingKey(call.keys()).publicKey();
+        return Reply.of(Reply.object().put("public_key", new PublishedKey(1, KeyState.ACTIVE, info).pem()));
+    }
+
+    private static Reply importKey(VaultCall call) {
+        Parameters request = call.parameters();
+        request.refuse("exportable", "Everyone who has seen the wrapped key could then import and read it.");
+        KeySettings settings = new KeySettings(1, 0, false, request.isSet("allow_rotation"));
+        new WrappingKey(call.keys())
+                .imports()
+                .importKey(
+                        TransitKeys.newKey(call), settings, TransitKeys.period(call, Duration.ZERO), wrapped(request));
+        return Reply.noContent();
+    }
+
+    private static Reply importVersion(VaultCall call) {
+        call.parameters().refuse("version", "The new version follows the latest one.");
+        WrappedImport.Wrapped wrapped = wrapped(call.parameters());
+        Key key = TransitKeys.find(call);
+        if (key.main().isGenerated()) {
+            throw Refusal.conflict("The latest version of the key was generated, so it takes no imported versions.");
+        }
+        new WrappingKey(call.keys()).imports().addVersion(key, wrapped);
+        return Reply.noContent();
+    }
+
+    private static WrappedImport.Wrapped wrapped(Parameters request) {
+        request.refuse("public_key", "An operator imports public keys with \"craton-admin key import\".");
+        Hash hash = switch (TransitCryptography.word(request, "hash_function", "SHA256")
+                .toUpperCase(Locale.ROOT)) {
+            case "SHA1" -> Hash.SHA_1;
+            case "SHA224" -> Hash.SHA_224;
+            case "SHA256" -> Hash.SHA_256;
+            case "SHA384" -> Hash.SHA_384;
+            case "SHA512" -> Hash.SHA_512;
+            default -> throw Refusal.malformed("The \"hash_function\" must be SHA1, SHA224, SHA256, SHA384 or SHA512.");
+        };
+        return new WrappedImport.Wrapped(hash, Octets.wrap(request.requiredBase64("ciphertext")));
+    }
+
+    private static Reply export(VaultCall call) {
+        Key key = TransitKeys.find(call);
+        Function<Key.Version, String> form = form(call, key);
+        ObjectNode data = Reply.object().put("name", key.name()).put("type", TransitKeyType.wordOf(key));
+        ObjectNode values = data.putObject("keys");
+        versions(call.parameters(), key).forEach(it -> values.put(Integer.toString(it.number()), form.apply(it)));
+        return Reply.of(data);
+    }
+
+    private static List<Key.Version> versions(Parameters request, Key key) {
+        String wanted = TransitCryptography.word(request, "version", "");
+        if (wanted.equals("latest")) {
+            return List.of(key.current());
+        }
+        List<Key.Version> versions = TransitKeyView.usableVersions(key).stream()
+                .filter(it -> List.of("", "" + it.number(), "v" + it.number()).contains(wanted))
+                .toList();
+        if (versions.isEmpty()) {
+            throw Refusal.malformed("The version does not exist, or is below the minimum decryption version.");
+        }
+        return versions;
+    }
+
+    private static Function<Key.Version, String> form(VaultCall call, Key key) {
+        boolean isSecret = TransitKeyView.type(key).isSecret();
+        boolean signs = key.main().signs();
+        String type = call.parameters().requiredText("type");
+        boolean fits = switch (type) {
+            case "encryption-key" -> key.main().decrypts();
+            case "signing-key" -> signs && !isSecret;
+            case "cmac-key" -> signs && TransitKeyView.type(key) == KeyType.AES;
+            case "hmac-key" -> true;
+            case "public-key" -> !isSecret && KeyDerivation.of(key.main().attributes()) == KeyDerivation.NONE;
+            default ->
+                throw Refusal.malformed("The type of export is not supported. It must be encryption-key,"
+                        + " signing-key, hmac-key, cmac-key or public-key.");
+        };
+        if (!fits) {
+            throw Refusal.malformed("This key (" + TransitKeyType.wordOf(key) + ") has no " + type + ".");
+        }
+        return switch (type) {
+            case "public-key" -> version -> TransitKeyView.publicKey(call, key, version);
+            case "hmac-key" -> version -> wiped(ReadableKey.hmacKey(call.keys(), version));
+            default -> version -> value(call, key, version);
+        };
+    }
+
+    private static String value(VaultCall call, Key key, Key.Version version) {
+        try (ReadableKey readable = ReadableKey.read(call.keys(), version)) {
+            if (TransitKeyView.type(key).isSecret()) {
+                return wiped(readable.value());
+            }
+            if (!TransitKeyType.wordOf(key).equals("ed25519")) {
+                return readable.pem();
+            }
+            // Go's format is the seed, followed by the public key.
+            byte[] publicKey =
+                    call.keys().publicKey(key, version.number()).raw().toByteArray();
+            byte[] seed = readable.value();
+            byte[] both = Arrays.copyOf(seed, seed.length + publicKey.length);
+            System.arraycopy(publicKey, 0, both, seed.length, publicKey.length);
+            Arrays.fill(seed, (byte) 0);
+            return wiped(both);
+        }
+    }
+
+    private static String wiped(byte[] value) {
+        String text = Base64.getEncoder().encodeToString(value);
+        Arrays.fill(value, (byte) 0);
+        return text;
+    }
+}

@@ -1,0 +1,117 @@
+package io.craton.hsm.kms.vault.transit;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.object.KeyDerivation;
+import io.craton.hsm.core.usage.UserAndTime;
+import io.craton.hsm.keys.KeyConfiguration;
+import io.craton.hsm.keys.KeySettings;
+import io.craton.hsm.keys.PublishedKey;
+import io.craton.hsm.kms.vault.Reply;
+import io.craton.hsm.kms.vault.VaultCall;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+
+/** Describes a key as Vault does. */
+final class TransitKeyView {
+    private TransitKeyView() {}
+
+    static Reply of(VaultCall call, Key key) {
+        Key.Part main = key.main();
+        KeySettings settings = KeySettings.of(key);
+        int oldest = key.versions().getFirst().number();
+        boolean isSecret = type(key).isSecret();
+        boolean encrypts = main.decrypts() || main.encrypts();
+        ObjectNode data = Reply.object()
+                .put("name", key.name())
+                .put("type", TransitKeyType.wordOf(key))
+                .put("latest_version", key.current().number())
+                .put("min_available_version", oldest == 1 ? 0 : oldest)
+                .put("min_decryption_version", Math.max(oldest, settings.minDecryptionVersion()))
+                .put("min_encryption_version", settings.minEncryptionVersion())
+                .put("deletion_allowed", settings.isDeletionAllowed())
+                .put("exportable", isExportable(key))
+                .put("allow_plaintext_backup", false)
+                .put("auto_rotate_period", KeyConfiguration.periodOf(key).toSeconds())
+                .put("imported_key", !main.isGenerated())
+                .put("supports_encryption", encrypts)
+                .put("supports_decryption", main.decrypts())
+                .put("supports_signing", !isSecret && main.signs())
+                .put("supports_derivation", KeyDerivation.CONTEXT.suits(type(key)) && (encrypts || !isSecret));
+        if (!main.isGenerated()) {
+            data.put("imported_key_allow_rotation", settings.isRotationAllowed());
+        }
+        addDerivation(data, KeyDerivation.of(main.attributes()));
+        if (type(key) == KeyType.ML_DSA || type(key) == KeyType.SLH_DSA) {
+            data.put("parameter_set", KeySpec.nameOf(main.attributes()).replace("ml-dsa-", ""));
+        }
+        if (type(key) == KeyType.GENERIC_SECRET) {
+            data.put("key_size", main.secretBytes());
+        } else {
+            addVersions(call, key, data.putObject("keys"));
+        }
+        key.inStage(Key.Stage.STAGED)
+                .ifPresent(
+                        it -> call.warn("Version " + it.number() + " is staged. An operator completes the rotation."));
+        return Reply.of(data);
+    }
+
+    private static void addDerivation(ObjectNode data, KeyDerivation derivation) {
+        data.put("derived", derivation != KeyDerivation.NONE);
+        if (derivation != KeyDerivation.NONE) {
+            data.put("kdf", "hkdf_sha256").put("convergent_encryption", derivation == KeyDerivation.CONVERGENT);
+        }
+        if (derivation == KeyDerivation.CONVERGENT) {
+            // Vault's value for keys whose versions each name their scheme.
+            data.put("convergent_encryption_version", -1);
+        }
+    }
+
+    private static void addVersions(VaultCall call, Key key, ObjectNode versions) {
+        boolean isDerived = KeyDerivation.of(key.main().attributes()) != KeyDerivation.NONE;
+        String name = type(key) == KeyType.EC
+                ? KeySpec.describe(key.main().attributes()).replace("EC ", "")
+                : TransitKeyType.wordOf(key);
+        for (Key.Version version : usableVersions(key)) {
+            String number = Integer.toString(version.number());
+            Instant created = Instant.ofEpochMilli(
+                    version.totals().created().map(UserAndTime::atMillis).orElse(0L));
+            if (type(key).isSecret()) {
+                versions.put(number, created.getEpochSecond());
+            } else {
+                versions.putObject(number)
+                        .put("name", name)
+                        .put("creation_time", Reply.time(created))
+                        .put("public_key", isDerived ? "" : publicKey(call, key, version))
+                        .put("certificate_chain", "")
+                        .put("hybrid_public_key", "");
+            }
+        }
+    }
+
+    /** From the minimum decryption version to the latest one. */
+    static List<Key.Version> usableVersions(Key key) {
+        int first = KeySettings.of(key).minDecryptionVersion();
+        return key.versions().stream()
+                .filter(it -> it.number() >= first && it.stage() != Key.Stage.STAGED)
+                .toList();
+    }
+
+    static String publicKey(VaultCall call, Key key, Key.Version version) {
+        PublishedKey published = call.keys().publicKey(key, version.number());
+        return type(key) == KeyType.RSA || type(key) == KeyType.EC
+                ? published.pem()
+                : Base64.getEncoder().encodeToString(published.raw().toByteArray());
+    }
+
+    static boolean isExportable(Key key) {
+        return key.main().isReadable();
+    }
+
+    static KeyType type(Key key) {
+        return key.main().attributes().keyType().orElseThrow();
+    }
+}

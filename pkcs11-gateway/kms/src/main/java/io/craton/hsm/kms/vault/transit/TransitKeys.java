@@ -1,0 +1,198 @@
+package io.craton.hsm.kms.vault.transit;
+
+import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.object.KeyDerivation;
+import io.craton.hsm.keys.KeyConfiguration;
+import io.craton.hsm.keys.KeyEstablishment.NewKey;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.KeySettings;
+import io.craton.hsm.keys.transfer.WrappingKey;
+import io.craton.hsm.kms.KmsRequest;
+import io.craton.hsm.kms.vault.Parameters;
+import io.craton.hsm.kms.vault.Reply;
+import io.craton.hsm.kms.vault.Routes;
+import io.craton.hsm.kms.vault.VaultCall;
+import java.time.Duration;
+import java.util.regex.Pattern;
+
+/** The routes of Transit that manage keys. */
+public final class TransitKeys {
+    private static final Pattern NAME = Pattern.compile("\\w([\\w.-]{0,238}\\w)?");
+
+    private static final String BACKUPS =
+            "Keys do not leave in a plaintext backup. An operator backs up the token with \"craton-admin token backup\".";
+    private static final String CERTIFICATES = "An operator manages the certificates of a key with craton-admin.";
+
+    private TransitKeys() {}
+
+    public static void addTo(Routes routes) {
+        routes.list("keys", TransitKeys::list)
+                .write("keys/{name}", TransitKeys::create)
+                .read("keys/{name}", TransitKeys::read)
+                .delete("keys/{name}", TransitKeys::delete)
+                .write("keys/{name}/config", TransitKeys::configure)
+                .write("keys/{name}/rotate", TransitKeys::rotate)
+                .write("keys/{name}/trim", TransitKeys::trim)
+                .read("config/keys", TransitKeys::upserts)
+                .write("config/keys", TransitKeys::configureUpserts)
+                .read("cache-config", _ -> Reply.of(Reply.object().put("size", 0)))
+                .write("cache-config", refused("cache-config", "The nodes size their caches themselves."))
+                .read("backup/{name}", refused("backup", BACKUPS))
+                .read(
+                        "byok-export/{keys...}",
+                        refused("byok-export", "An operator moves keys with \"craton-admin transfer\"."))
+                .write("keys/{name}/csr", refused("csr", CERTIFICATES))
+                .write("keys/{name}/set-certificate", refused("set-certificate", CERTIFICATES));
+        TransitExchange.addTo(routes);
+    }
+
+    private static Routes.Handler refused(String path, String reason) {
+        return _ -> {
+            throw Refusal.malformed("The path \"" + path + "\" is not supported. " + reason);
+        };
+    }
+
+    /** The same refusal for a missing and a hidden key. */
+    static Key find(VaultCall call) {
+        return call.keys()
+                .configuration()
+                .lookUp(call.name())
+                .orElseThrow(() -> new Refusal(
+                        ProblemKind.NOT_FOUND,
+                        "Token " + Wording.quote(call.keys().tokenLabel())
+                                + " has no such key, or the application has no grant for it."));
+    }
+
+    static String newName(String name) {
+        if (!NAME.matcher(name).matches()) {
+            throw Refusal.malformed("The name of a key has up to 240 letters, digits and underscores, and may have"
+                    + " dots and hyphens between them.");
+        }
+        return name;
+    }
+
+    private static Reply list(VaultCall call) {
+        KmsRequest.reserveResult(KmsRequest.LIST_BYTES);
+        KeyService.Listing listing = call.keys().list("");
+        if (!listing.isComplete()) {
+            call.warn("The token has more keys than one list can show.");
+        }
+        return Reply.keys(listing.keys().stream()
+                .filter(key -> key.main().isKey())
+                .map(Key::name)
+                .filter(name -> !name.isEmpty() && !name.equals(WrappingKey.LABEL))
+                .toList());
+    }
+
+    private static Reply create(VaultCall call) {
+        NewKey key = newKey(call);
+        return TransitKeyView.of(
+                call,
+                call.keys()
+                        .configuration()
+                        .generate(key.name(), key.spec(), key.properties(), period(call, Duration.ZERO)));
+    }
+
+    static NewKey newKey(VaultCall call) {
+        Parameters request = call.parameters();
+        refuseUnsupported(request);
+        TransitKeyType type = TransitKeyType.named(request);
+        KeyDerivation derivation = derivation(request);
+        if (derivation == KeyDerivation.NONE) {
+            request.refuse("context", "The key is not derived.");
+        }
+        request.ignore("context");
+        if (derivation != KeyDerivation.NONE && type.spec().type().isSecret() && !type.isCipher()) {
+            throw Refusal.malformed("Keys of the type " + type.word() + " cannot be derived.");
+        }
+        return new NewKey(
+                newName(call.name()),
+                type.spec(),
+                exposed(type.properties(), request).withDerivation(derivation));
+    }
+
+    static KeyProperties exposed(KeyProperties properties, Parameters request) {
+        return properties.withExposure(
+                request.isSet("exportable") ? KeyProperties.Exposure.READABLE : KeyProperties.Exposure.NONE);
+    }
+
+    /** A request and a backup have the same two members. */
+    static KeyDerivation derivation(Parameters key) {
+        boolean isDerived = key.isSet("derived");
+        if (!key.isSet("convergent_encryption")) {
+            return isDerived ? KeyDerivation.CONTEXT : KeyDerivation.NONE;
+        }
+        if (!isDerived) {
+            throw Refusal.malformed("The option \"convergent_encryption\" needs \"derived\".");
+        }
+        return KeyDerivation.CONVERGENT;
+    }
+
+    static Duration period(VaultCall call, Duration usual) {
+        return call.parameters().duration("auto_rotate_period").orElse(usual);
+    }
+
+    private static void refuseUnsupported(Parameters request) {
+        request.refuse("allow_plaintext_backup", BACKUPS);
+        request.refuse("managed_key_name", "Every key is in the token.");
+        request.refuse("managed_key_id", "Every key is in the token.");
+        request.refuse("hybrid_key_type_ec", "There are no hybrid keys.");
+        request.refuse("hybrid_key_type_pqc", "There are no hybrid keys.");
+    }
+
+    private static Reply read(VaultCall call) {
+        call.parameters().refuse("context", "A signature comes with the public key of its context.");
+        return TransitKeyView.of(call, find(call));
+    }
+
+    private static Reply delete(VaultCall call) {
+        call.keys().configuration().delete(find(call));
+        return Reply.noContent();
+    }
+
+    private static Reply configure(VaultCall call) {
+        Parameters request = call.parameters();
+        refuseUnsupported(request);
+        Key key = find(call);
+        if (request.flag("exportable")
+                .filter(it -> it != TransitKeyView.isExportable(key))
+                .isPresent()) {
+            throw Refusal.malformed("The option \"exportable\" cannot change after the key was created.");
+        }
+        KeySettings before = KeySettings.of(key);
+        int minDecryption = request.number("min_decryption_version", before.minDecryptionVersion());
+        KeySettings settings = new KeySettings(
+                minDecryption == 0 ? key.versions().getFirst().number() : minDecryption,
+                request.number("min_encryption_version", before.minEncryptionVersion()),
+                request.flag("deletion_allowed").orElse(before.isDeletionAllowed()),
+                before.isRotationAllowed());
+        Duration period = period(call, KeyConfiguration.periodOf(key));
+        return TransitKeyView.of(call, call.keys().configuration().change(key, settings, period));
+    }
+
+    private static Reply rotate(VaultCall call) {
+        refuseUnsupported(call.parameters());
+        return TransitKeyView.of(call, call.keys().configuration().rotate(find(call)));
+    }
+
+    private static Reply trim(VaultCall call) {
+        int oldest = call.parameters().number("min_available_version", 0);
+        return TransitKeyView.of(call, call.keys().configuration().trim(find(call), oldest));
+    }
+
+    private static Reply upserts(VaultCall call) {
+        return Reply.of(Reply.object()
+                .put("disable_upsert", !call.keys().configuration().allowsUpsert()));
+    }
+
+    private static Reply configureUpserts(VaultCall call) {
+        call.parameters()
+                .flag("disable_upsert")
+                .ifPresent(it -> call.keys().configuration().allowUpsert(!it));
+        return upserts(call);
+    }
+}

@@ -1,0 +1,145 @@
+package io.craton.hsm.kms;
+
+import io.craton.hsm.actors.admin.TokenManager;
+import io.craton.hsm.actors.edge.InMemoryNode;
+import io.craton.hsm.auth.application.ApplicationAuthenticator;
+import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
+import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.access.Rates;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.Peer;
+import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.kms.protocols.Protocols;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/** All adapters on a node in memory, with the unattended token "demo" in slot 0. Credentials are entries of a map. */
+public final class KmsFixture {
+    public static final String TOKEN = "demo";
+
+    /** The bearer token of the application "owner", which has all rights on {@link #TOKEN}. */
+    public static final String OWNER = "owner-token";
+
+    public static final KmsNode NODE = new KmsNode("test", "n1", "1.0.0", () -> true);
+
+    private final InMemoryNode node;
+    private final Map<String, Authenticated> applications = new ConcurrentHashMap<>();
+    private final KmsAccess access;
+    private final List<KmsAdapter> adapters;
+
+    public KmsFixture() {
+        this(InMemoryNode.blank());
+    }
+
+    public KmsFixture(InMemoryNode node) {
+        this.node = node;
+        this.access =
+                new KmsAccess(new Credentials(), node.service(), node.admin().time());
+        this.adapters = Protocols.all(access, NODE);
+        addUnattendedToken(0, TOKEN);
+        application("owner", "slot=0 keys=all allow=use,export,create,destroy,lifecycle");
+    }
+
+    public void addUnattendedToken(int slotNumber, String label) {
+        SlotId slot = new SlotId(slotNumber);
+        node.initialize(slot, label);
+        RequestId request =
+                new RequestId(node.service().admit(new Peer.Operator("anne")).application(), 1);
+        try (Secret pin = node.service().secrets().take("1234".getBytes(StandardCharsets.UTF_8))) {
+            var proof = new TokenManager.UserPinProof(
+                    request, node.token(slot).view().serial(), pin);
+            Refusal.valueOf(node.admin().tokenManager().setUnattended(slot, proof, true, deadline()));
+        }
+    }
+
+    /** Registers or changes an application, and returns its bearer token. A certificate with its name also works. */
+    public String application(String name, String... grants) {
+        AccessPolicy policy =
+                new AccessPolicy(Stream.of(grants).map(Grant::parse).toList(), Rates.UNLIMITED);
+        applications.put(name + "-token", new Authenticated(new Peer.Named(name, "test"), policy, null));
+        return name + "-token";
+    }
+
+    public InMemoryNode node() {
+        return node;
+    }
+
+    public KmsAccess access() {
+        return access;
+    }
+
+    public List<KmsAdapter> adapters() {
+        return adapters;
+    }
+
+    /** The owner's view of {@link #TOKEN}. */
+    public KeyService keys() {
+        return access.keys(request("GET", "/", Map.of(), new byte[0]), applications.get(OWNER), TOKEN);
+    }
+
+    /** @param target the path, and perhaps a query */
+    public static KmsRequest request(String method, String target, Map<String, String> headers, byte[] body) {
+        Map<String, List<String>> lists = new HashMap<>();
+        headers.forEach((name, value) -> lists.put(name, List.of(value)));
+        String[] parts = target.split("\\?", 2);
+        return new KmsRequest(
+                method, parts[0], parts.length > 1 ? parts[1] : "", lists, body, "127.0.0.1", List.of(), deadline());
+    }
+
+    /** Answers as the listener does, except that a defect is thrown. */
+    public KmsResponse send(KmsRequest request) {
+        KmsAdapter adapter =
+                adapters.stream().filter(it -> it.serves(request)).findFirst().orElseThrow();
+        try {
+            return adapter.handle(request);
+        } catch (Refusal refusal) {
+            return adapter.refused(request, refusal);
+        }
+    }
+
+    private static long deadline() {
+        return System.nanoTime() + Duration.ofMinutes(1).toNanos();
+    }
+
+    private final class Credentials implements ApplicationAuthenticator {
+        @Override
+        public Authenticated authenticate(Proof proof, String address) {
+            Authenticated application = applications.get(token(proof));
+            if (application == null) {
+                throw new Refusal(ProblemKind.NOT_SIGNED_IN, "The credential is not valid.");
+            }
+            return application;
+        }
+
+        @Override
+        public SignInToken signIn(Proof proof, String address) {
+            return new SignInToken(
+                    token(proof), authenticate(proof, address), Instant.now().plusSeconds(3_600));
+        }
+
+        private static String token(Proof proof) {
+            return switch (proof) {
+                case Proof.Bearer bearer -> bearer.token();
+                case Proof.Certificate certificate ->
+                    certificate
+                                    .chain()
+                                    .getFirst()
+                                    .getSubjectX500Principal()
+                                    .getName()
+                                    .replaceAll(".*CN=([^,]*).*", "$1")
+                            + "-token";
+            };
+        }
+    }
+}

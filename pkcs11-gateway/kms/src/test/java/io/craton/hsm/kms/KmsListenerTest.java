@@ -1,0 +1,278 @@
+package io.craton.hsm.kms;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.memory.MemoryBudget;
+import io.craton.hsm.core.tls.OpenConnections;
+import io.craton.hsm.core.tls.RenewableTls;
+import io.craton.hsm.core.tls.TestAuthority;
+import io.craton.hsm.ops.listener.ListenerSettings;
+import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class KmsListenerTest {
+    private static final long PLENTY = 64 << 20;
+
+    private static final AtomicBoolean IS_SERVING = new AtomicBoolean(true);
+    private static final AtomicLong MEMORY_BYTES = new AtomicLong(PLENTY);
+    private static final MemoryBudget MEMORY = new MemoryBudget(MEMORY_BYTES::get);
+    private static final AtomicReference<KmsRequest> LATEST = new AtomicReference<>();
+
+    private static KmsAccess access;
+    private static RenewableTls tls;
+    private static SSLContext withoutCertificate;
+    private static KmsListener listener;
+    private static HttpClient client;
+
+    /** Returns the body, and authenticates requests that have a token. */
+    private static final class Echo implements KmsAdapter {
+        @Override
+        public String protocol() {
+            return "echo";
+        }
+
+        @Override
+        public boolean serves(KmsRequest request) {
+            return request.path().startsWith("/echo");
+        }
+
+        @Override
+        public KmsResponse handle(KmsRequest request) {
+            LATEST.set(request);
+            if (request.query().equals("defect")) {
+                throw new IllegalStateException("quoted secret");
+            }
+            if (request.query().equals("reserve")) {
+                KmsRequest.reserveResult(1 << 20);
+            }
+            if (request.query().equals("long")) {
+                return KmsResponse.json(200, new byte[1 << 20]);
+            }
+            request.header("token").ifPresent(token -> access.authenticate(request, Optional.of(token)));
+            return KmsResponse.json(200, request.body().clone());
+        }
+
+        @Override
+        public KmsResponse refused(KmsRequest request, Refusal refusal) {
+            return KmsResponse.json(
+                    refusal.kind().httpStatus(), refusal.getMessage().getBytes(US_ASCII));
+        }
+    }
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws Exception {
+        access = new KmsFixture().access();
+        tls = TestAuthority.foreign(TestAuthority.create(directory, "ca").issue("n1", "IP:127.0.0.1"));
+        withoutCertificate = SSLContext.getInstance("TLS");
+        withoutCertificate.init(null, new TrustManager[] {tls.trustManager()}, null);
+        listener = listen(0);
+        client = HttpClient.newBuilder().sslContext(withoutCertificate).build();
+    }
+
+    private static KmsListener listen(int port) throws IOException {
+        KmsNode node = new KmsNode("test", "n1", "1", IS_SERVING::get);
+        return KmsListener.start(
+                new ListenerSettings("127.0.0.1", port, tls), node, access, List.of(new Echo()), MEMORY);
+    }
+
+    @AfterEach
+    void allMemoryIsGivenBack() {
+        MEMORY_BYTES.set(PLENTY);
+        await().until(() -> MEMORY.use().usedBytes() == 0);
+    }
+
+    @AfterAll
+    static void stop() {
+        client.shutdownNow();
+        listener.close();
+    }
+
+    @Test
+    void healthFollowsTheNode() throws Exception {
+        IS_SERVING.set(false);
+        assertThat(send(to("/healthz")).statusCode()).isEqualTo(503);
+        IS_SERVING.set(true);
+        assertThat(send(to("/healthz")).statusCode()).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
+    void theLongestBodyArrivesAndIsWipedAfterwards(HttpClient.Version version) throws Exception {
+        byte[] body = new byte[KmsRequest.MAX_BODY_BYTES];
+        new Random(1).nextBytes(body);
+
+        HttpResponse<byte[]> response;
+        try (HttpClient own = HttpClient.newBuilder()
+                .sslContext(tls.context())
+                .version(version)
+                .build()) {
+            response = own.send(to("/echo/a%2Fb?c=%20").POST(streamed(body)).build(), BodyHandlers.ofByteArray());
+        }
+
+        assertThat(response.version()).isEqualTo(version);
+        assertThat(response.body()).isEqualTo(body);
+        assertThat(response.headers().firstValue("cache-control")).contains("no-store");
+        KmsRequest seen = LATEST.get();
+        assertThat(List.of(seen.path(), seen.query(), seen.address()))
+                .containsExactly("/echo/a%2Fb", "c=%20", "127.0.0.1");
+        assertThat(seen.certificates()).isNotEmpty();
+        await().untilAsserted(() -> assertThat(seen.body()).isEqualTo(new byte[body.length]));
+    }
+
+    @Test
+    void aLongerBodyIsRefusedWhetherOrNotItsLengthIsAnnounced() throws Exception {
+        int length = KmsRequest.MAX_BODY_BYTES + 1;
+        try (Socket announced = connect();
+                Socket chunked = connect()) {
+            write(announced, "POST /echo HTTP/1.1\r\nhost: x\r\ncontent-length: " + length + "\r\n\r\n");
+            write(announced, "a".repeat(length));
+            write(chunked, "POST /echo HTTP/1.1\r\nhost: x\r\ntransfer-encoding: chunked\r\n\r\n");
+            write(chunked, Integer.toHexString(length) + "\r\n" + "a".repeat(length));
+
+            assertThat(statusLine(announced)).contains("413");
+            assertThat(statusLine(chunked)).contains("413");
+        }
+    }
+
+    @Test
+    void withoutMemoryOnlyOneShortRequestOfEachConnectionIsServed() throws Exception {
+        MEMORY_BYTES.set(0);
+        try (Socket longer = connect()) {
+            write(longer, "POST /echo HTTP/1.1\r\nhost: x\r\ncontent-length: 10000\r\n\r\n" + "a".repeat(10_000));
+
+            assertThat(statusLine(longer)).contains("429");
+        }
+        assertThat(send(to("/echo").POST(streamed(new byte[1_000]))).statusCode())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void aShortRequestGetsALongResponseOnlyIfThereIsMemory() throws Exception {
+        assertThat(send(to("/echo?reserve")).statusCode()).isEqualTo(200);
+        assertThat(send(to("/echo?long")).body()).hasSize(1 << 20);
+
+        MEMORY_BYTES.set(512 << 10);
+        assertThat(send(to("/echo?reserve")).statusCode()).isEqualTo(429);
+        assertThat(send(to("/echo?long")).body()).contains("no memory for the response");
+    }
+
+    @Test
+    void aDefectIsCountedAndItsMessageIsNotSent() throws Exception {
+        long before = listener.counts().getLast().requests();
+        HttpResponse<String> response = send(to("/echo?defect"));
+
+        assertThat(response.statusCode()).isEqualTo(500);
+        assertThat(response.body()).doesNotContain("secret");
+        assertThat(listener.counts()).contains(new KmsListener.Count("echo", "failed", before + 1));
+    }
+
+    @Test
+    void anUnknownPathNamesTheApis() throws Exception {
+        HttpResponse<String> response = send(to("/"));
+
+        assertThat(response.statusCode()).isEqualTo(404);
+        assertThat(response.body()).contains("/kms/v1/");
+    }
+
+    @Test
+    void silentConnectionsDoNotDisplaceAnAuthenticatedOne() throws Exception {
+        List<Socket> silent = new ArrayList<>();
+        try (Socket known = connect();
+                Socket anonymous = connect()) {
+            write(known, "GET /echo HTTP/1.1\r\nhost: x\r\ntoken: " + KmsFixture.OWNER + "\r\n\r\n");
+            write(anonymous, "GET /echo HTTP/1.1\r\nhost: x\r\n\r\n");
+            assertThat(List.of(statusLine(known), statusLine(anonymous))).allMatch(line -> line.contains("200"));
+            for (int i = 0; i <= OpenConnections.MAX; i++) {
+                silent.add(new Socket("127.0.0.1", listener.port()));
+            }
+
+            assertThat(anonymous.getInputStream().read()).isEqualTo(-1);
+            write(known, "GET /echo HTTP/1.1\r\nhost: x\r\n\r\n");
+            assertThat(statusLine(known)).contains("200");
+        } finally {
+            for (Socket socket : silent) {
+                socket.close();
+            }
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void aBodyThatNeverEndsLosesItsConnection() throws Exception {
+        try (Socket slow = connect()) {
+            write(slow, "POST /echo HTTP/1.1\r\nhost: x\r\ncontent-length: 90000\r\n\r\n" + "a".repeat(50_000));
+            await().until(() -> MEMORY.use().usedBytes() > 0);
+
+            assertThat(slow.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void anOccupiedPortIsNamed() {
+        assertThatThrownBy(() -> listen(listener.port()))
+                .isInstanceOf(IOException.class)
+                .hasMessageStartingWith("the KMS listener cannot listen on 127.0.0.1:" + listener.port());
+    }
+
+    private static HttpRequest.Builder to(String target) {
+        return HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + listener.port() + target))
+                .timeout(Duration.ofSeconds(30));
+    }
+
+    private static HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
+        return client.send(request.build(), BodyHandlers.ofString());
+    }
+
+    private static BodyPublisher streamed(byte[] body) {
+        return BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(body));
+    }
+
+    /** Reads wait for less than the listener's idle timeout. */
+    private static Socket connect() throws IOException {
+        Socket socket = withoutCertificate.getSocketFactory().createSocket("127.0.0.1", listener.port());
+        socket.setSoTimeout(25_000);
+        return socket;
+    }
+
+    private static void write(Socket socket, String text) throws IOException {
+        socket.getOutputStream().write(text.getBytes(US_ASCII));
+    }
+
+    /** Also consumes the rest of a short response. */
+    private static String statusLine(Socket socket) throws IOException {
+        return new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII)).readLine();
+    }
+}

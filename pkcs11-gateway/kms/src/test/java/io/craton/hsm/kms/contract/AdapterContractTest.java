@@ -1,0 +1,391 @@
+package io.craton.hsm.kms.contract;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.limit.LimitChange;
+import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.keys.KeyOperations;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.MechanismChoice;
+import io.craton.hsm.kms.KmsFixture;
+import io.craton.hsm.kms.contract.ProtocolClient.Answer;
+import io.craton.hsm.kms.contract.ProtocolClient.KeyKind;
+import io.craton.hsm.kms.contract.ProtocolClient.Protocol;
+import io.craton.hsm.kms.contract.ProtocolClient.Status;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What every adapter of the KMS listener must do. A new adapter needs a {@link ProtocolClient}, and no new test here. */
+class AdapterContractTest {
+    private static final byte[] MESSAGE = "attack at dawn".getBytes(UTF_8);
+    private static final String MESSAGE_TEXT = Base64.getEncoder().encodeToString(MESSAGE);
+    private static final byte[] ROW = "row 7".getBytes(UTF_8);
+    private static final byte[] NONE = {};
+    private static final String ALL_RIGHTS = " allow=use,export,create,destroy,lifecycle";
+
+    private static KmsFixture fixture;
+    private static int tests;
+
+    /** Differs for each test, because they share the token. */
+    private String name;
+
+    @BeforeAll
+    static void start() {
+        fixture = new KmsFixture();
+    }
+
+    @BeforeEach
+    void chooseName() {
+        name = "key-" + ++tests;
+    }
+
+    @Test
+    void coversEveryAdapter() {
+        assertThat(fixture.adapters())
+                .map(it -> Protocol.valueOf(it.protocol().toUpperCase(Locale.ROOT)))
+                .containsExactlyInAnyOrder(Protocol.values());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void decryptsAfterARotationWithoutBeingToldTheVersion(Protocol protocol) {
+        ProtocolClient client = ownerOf(KeyKind.AES, protocol);
+        String first = client.encrypt(name, MESSAGE, ROW).value();
+        String dataKey = client.dataKey(name).value();
+        client.rotate(name, 1).value();
+
+        assertThat(client.describe(name).value()).isEqualTo("2");
+        assertThat(client.decrypt(name, first, ROW).value()).isEqualTo(MESSAGE_TEXT);
+        assertThat(client.decrypt(name, client.encrypt(name, MESSAGE, ROW).value(), ROW)
+                        .value())
+                .isEqualTo(MESSAGE_TEXT);
+        assertThat(Base64.getDecoder()
+                        .decode(client.decrypt(name, dataKey, NONE).value()))
+                .hasSize(32);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void verifiesSignaturesOfEarlierVersions(Protocol protocol) {
+        ProtocolClient client = ownerOf(KeyKind.P256, protocol);
+        String signature = client.sign(name, MESSAGE).value();
+        client.rotate(name, 1).value();
+        Octets current = operations()
+                .using(MechanismChoice.DEFAULT.withDer(true))
+                .sign(name, MESSAGE)
+                .value();
+
+        assertThat(client.verify(name, MESSAGE, signature).value()).isEqualTo("true");
+        assertThat(client.verify(name, ROW, signature).value()).isEqualTo("false");
+        assertThat(client.verify(name, MESSAGE, client.signature(2, current.toByteArray()))
+                        .value())
+                .isEqualTo("true");
+        assertThat(client.verify(name, MESSAGE, client.signature(1, current.toByteArray()))
+                        .value())
+                .isEqualTo("false");
+        assertThat(client.publicKey(name).value().strip())
+                .isEqualTo(fixture.keys().publicKey(key(), 2).pem().strip());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void computesTheMacOfTheKeyService(Protocol protocol) {
+        ProtocolClient client = ownerOf(KeyKind.HMAC, protocol);
+        byte[] expected = operations().mac(name, MESSAGE).value().toByteArray();
+        String mac = client.mac(name, MESSAGE).value();
+
+        assertThat(mac).isEqualTo(client.signature(1, expected));
+        assertThat(client.verifyMac(name, MESSAGE, mac).value()).isEqualTo("true");
+        assertThat(client.verifyMac(name, MESSAGE, client.signature(1, Arrays.copyOf(expected, 16)))
+                        .value())
+                .isEqualTo("false");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void givesOneAnswerToAllWrongCiphertexts(Protocol protocol) {
+        ProtocolClient client = ownerOf(KeyKind.AES, protocol);
+        byte[] valid = operations().encrypt(name, MESSAGE, ROW).value().toByteArray();
+        byte[] changed = valid.clone();
+        changed[12] ^= 1;
+        assertThat(client.decrypt(name, client.ciphertext(1, valid), ROW).value())
+                .isEqualTo(MESSAGE_TEXT);
+
+        Answer otherRow = client.decrypt(name, client.ciphertext(1, valid), NONE);
+        assertRefused(otherRow);
+        assertThat(List.of(changed, Arrays.copyOf(valid, valid.length - 1), Arrays.copyOf(valid, 13), new byte[1]))
+                .map(it -> client.decrypt(name, client.ciphertext(1, it), ROW).wire())
+                .containsOnly(otherRow.wire());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void refusesBadInputAndChangesNothing(Protocol protocol) {
+        ProtocolClient client = ownerOf(KeyKind.AES, protocol);
+        String free = name + "-free";
+        List<String> before = contents();
+
+        assertThat(client.createMalformed(free)).isNotEmpty().allSatisfy(AdapterContractTest::assertRefused);
+        assertRefused(client.create(free, KeyKind.UNKNOWN));
+        assertRefused(client.create("x".repeat(300), KeyKind.AES));
+        assertRefused(client.encrypt(free, new byte[KeyOperations.MAX_DATA_BYTES + 1], NONE));
+        assertRefused(client.encrypt(free, MESSAGE, new byte[KeyOperations.MAX_ASSOCIATED_BYTES + 1]));
+        assertRefused(client.decrypt(name, MESSAGE_TEXT, NONE));
+        assertRefused(client.decrypt(name, client.ciphertext(9, new byte[40]), NONE));
+        assertRefused(client.sign(name, MESSAGE));
+        assertRefused(client.rotate(free, 1));
+        assertRefused(client.putSecret(free, "x".repeat(40_000), 0));
+        assertRefused(client.putSecret(free, "value", 3));
+        assertRefused(client.putSecret(name, "in place of a key", 1));
+        assertRefused(client.getSecret(name));
+
+        assertThat(contents()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void refusesAnUnsupportedOptionByName(Protocol protocol) {
+        ProtocolClient.Unsupported nonce = ownerOf(KeyKind.AES, protocol).encryptWithNonce(name);
+
+        assertRefused(nonce.answer());
+        assertThat(nonce.answer().wire()).contains(nonce.option());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void keepsTheFirstKeyIfACreationIsRepeated(Protocol protocol) {
+        ProtocolClient client = ownerOf(KeyKind.AES, protocol);
+        String ciphertext = client.encrypt(name, MESSAGE, NONE).value();
+        List<String> before = contents();
+
+        client.create(name, KeyKind.AES);
+
+        assertThat(contents()).isEqualTo(before);
+        assertThat(client.decrypt(name, ciphertext, NONE).value()).isEqualTo(MESSAGE_TEXT);
+    }
+
+    /** Whether the repetition adds a version depends on the protocol. */
+    @ParameterizedTest
+    @EnumSource
+    void losesNoCiphertextIfARotationIsRepeated(Protocol protocol) {
+        ProtocolClient client = ownerOf(KeyKind.AES, protocol);
+        String first = client.encrypt(name, MESSAGE, NONE).value();
+        client.rotate(name, 1).value();
+        String second = client.encrypt(name, MESSAGE, NONE).value();
+
+        client.rotate(name, 1);
+
+        assertThat(List.of(first, second))
+                .map(it -> client.decrypt(name, it, NONE).value())
+                .containsOnly(MESSAGE_TEXT);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void changesNothingIfADestructionIsRepeated(Protocol protocol) {
+        List<String> before = contents();
+        ProtocolClient client = ownerOf(KeyKind.P256, protocol);
+        client.rotate(name, 1).value();
+        assertThat(client.list().value().split(",")).contains(name);
+
+        client.destroy(name).value();
+        assertThat(contents()).isEqualTo(before);
+        assertRefused(client.destroy(name));
+        assertThat(contents()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void doesNotOverwriteANewerSecretIfAWriteIsRepeated(Protocol protocol) {
+        ProtocolClient client = client(protocol, KmsFixture.OWNER);
+        client.putSecret(name, "first", 0).value();
+        client.putSecret(name, "second", 1).value();
+        client.putSecret(name, "third", 2).value();
+
+        assertRefused(client.putSecret(name, "first", 0));
+        assertRefused(client.putSecret(name, "second", 1));
+        assertThat(client.getSecret(name).value()).isEqualTo("third");
+        assertThat(key().versions()).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void deniesEverythingWithoutAValidCredential(Protocol protocol) {
+        ownerOf(KeyKind.AES, protocol);
+        ProtocolClient client = client(protocol, "guessed");
+
+        assertThat(tryEverything(client)).allSatisfy(it -> {
+            assertThat(it.status()).isEqualTo(Status.DENIED);
+            assertThat(it.wire()).doesNotContain("guessed");
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void namesTheMissingRight(Protocol protocol) {
+        ownerOf(KeyKind.AES, protocol).putSecret(name + "-secret", "value", 0).value();
+        ProtocolClient client = client(protocol, fixture.application("sender", "slot=0 keys=all allow=encrypt"));
+        String ciphertext = client.encrypt(name, MESSAGE, NONE).value();
+        List<String> before = contents();
+
+        assertLacks("decrypt", client.decrypt(name, ciphertext, NONE));
+        assertLacks("create", client.create(name + "-new", KeyKind.AES));
+        assertLacks("lifecycle", client.rotate(name, 1));
+        assertLacks("destroy", client.destroy(name));
+        assertLacks("export", client.getSecret(name + "-secret"));
+        assertThat(contents()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void answersAlikeWhetherOrNotAnUngrantedNameExists(Protocol protocol) {
+        ProtocolClient client = client(protocol, fixture.application("shop", "slot=0 label=\"shop-*\"" + ALL_RIGHTS));
+        client.create("shop-" + name, KeyKind.AES).value();
+        String listed = client.list().value();
+        List<Answer> whileMissing = tryEverything(client);
+        assertThat(whileMissing).extracting(Answer::status).doesNotContain(Status.DONE);
+
+        List<Runnable> creations = List.of(
+                () -> fixture.keys().generate(name, KeySpec.named("aes"), KeyProperties.DEFAULT),
+                () -> fixture.keys().generate(name, KeySpec.named("ec"), KeyProperties.DEFAULT),
+                () -> client(protocol, KmsFixture.OWNER)
+                        .putSecret(name, "value", 0)
+                        .value());
+        for (Runnable creation : creations) {
+            creation.run();
+            assertThat(wires(tryEverything(client))).containsExactlyElementsOf(wires(whileMissing));
+            assertThat(client.list().value()).isEqualTo(listed);
+            fixture.keys().destroy(key(), true);
+        }
+    }
+
+    @Test
+    void answersAlikeWhetherOrNotAnUngrantedTokenExists() {
+        List<ProtocolClient> clients = Stream.of(KmsFixture.OWNER, fixture.application("nobody"))
+                .flatMap(
+                        credential -> Stream.of(Protocol.values()).map(it -> it.client(fixture, credential, "payroll")))
+                .toList();
+        List<Answer> whileMissing =
+                clients.stream().flatMap(it -> tryEverything(it).stream()).toList();
+        assertThat(whileMissing).extracting(Answer::status).doesNotContain(Status.DONE);
+
+        fixture.addUnattendedToken(1, "payroll");
+        Protocol.REST
+                .client(fixture, fixture.application("payroll", "slot=1 keys=all" + ALL_RIGHTS), "payroll")
+                .create(name, KeyKind.AES)
+                .value();
+
+        assertThat(clients.stream().flatMap(it -> wires(tryEverything(it)).stream()))
+                .containsExactlyElementsOf(wires(whileMissing));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void obeysTheStateOfAKeyAtOnce(Protocol protocol) {
+        ProtocolClient client = ownerOf(KeyKind.P256, protocol);
+        client.sign(name, MESSAGE).value();
+
+        fixture.keys().states().set(key(), KeyState.SUSPENDED, "test");
+
+        assertRefused(client.sign(name, MESSAGE));
+    }
+
+    @Test
+    void countsAllProtocolsAgainstOneLimit() {
+        ownerOf(KeyKind.AES, Protocol.REST);
+        Optional<Long> none = Optional.empty();
+        Optional<Long> oneEach = Optional.of((long) Protocol.values().length);
+        KeyService keys = fixture.keys();
+        keys.limits()
+                .apply(
+                        keys.object(key().selected()),
+                        new LimitChange.SetLimits(LimitedOperation.ENCRYPT, oneEach, none, none, none));
+
+        for (Status expected : List.of(Status.DONE, Status.REFUSED)) {
+            assertThat(Protocol.values())
+                    .extracting(it -> client(it, KmsFixture.OWNER)
+                            .encrypt(name, MESSAGE, NONE)
+                            .status())
+                    .containsOnly(expected);
+        }
+    }
+
+    private List<Answer> tryEverything(ProtocolClient client) {
+        return List.of(
+                client.describe(name),
+                client.publicKey(name),
+                client.encrypt(name, MESSAGE, NONE),
+                client.encrypt(name, MESSAGE, ROW),
+                client.decrypt(name, client.ciphertext(1, new byte[40]), NONE),
+                client.decrypt(name, client.ciphertext(9, new byte[1]), ROW),
+                client.dataKey(name),
+                client.sign(name, MESSAGE),
+                client.verify(name, MESSAGE, client.signature(1, new byte[64])),
+                client.mac(name, MESSAGE),
+                client.verifyMac(name, MESSAGE, client.signature(1, new byte[32])),
+                client.getSecret(name),
+                client.putSecret(name, "value", 0),
+                client.putSecret(name, "value", 1),
+                client.create(name, KeyKind.AES),
+                client.create(name, KeyKind.P256),
+                client.rotate(name, 1),
+                client.destroy(name));
+    }
+
+    private static List<String> wires(List<Answer> answers) {
+        return answers.stream().map(Answer::wire).toList();
+    }
+
+    /** Creates the key of this test. */
+    private ProtocolClient ownerOf(KeyKind kind, Protocol protocol) {
+        ProtocolClient client = client(protocol, KmsFixture.OWNER);
+        client.create(name, kind).value();
+        return client;
+    }
+
+    private static ProtocolClient client(Protocol protocol, String credential) {
+        return protocol.client(fixture, credential, KmsFixture.TOKEN);
+    }
+
+    private Key key() {
+        return fixture.keys().find(KeySelector.name(name));
+    }
+
+    private static KeyOperations operations() {
+        return fixture.keys().operations();
+    }
+
+    /** Every object of the token with its attributes. */
+    private static List<String> contents() {
+        return fixture.keys().list("").keys().stream()
+                .flatMap(key -> key.versions().stream())
+                .flatMap(version -> version.parts().stream())
+                .map(part -> part.handle() + " " + part.attributes().asMap())
+                .toList();
+    }
+
+    private static void assertRefused(Answer answer) {
+        assertThat(answer.status()).as(answer::wire).isEqualTo(Status.REFUSED);
+    }
+
+    private static void assertLacks(String right, Answer answer) {
+        assertThat(answer.status()).as(answer::wire).isEqualTo(Status.DENIED);
+        assertThat(answer.wire()).contains(right);
+    }
+}

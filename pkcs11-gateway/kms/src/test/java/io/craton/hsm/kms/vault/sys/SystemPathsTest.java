@@ -1,0 +1,169 @@
+package io.craton.hsm.kms.vault.sys;
+
+import static io.craton.hsm.kms.vault.VaultClient.parse;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.core.tls.TestAuthority;
+import io.craton.hsm.kms.KmsFixture;
+import io.craton.hsm.kms.KmsNode;
+import io.craton.hsm.kms.KmsRequest;
+import io.craton.hsm.kms.vault.VaultClient;
+import io.craton.hsm.kms.vault.VaultClient.Answer;
+import io.craton.hsm.kms.vault.adapter.VaultAdapter;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SystemPathsTest {
+    private final KmsFixture fixture = new KmsFixture();
+    private final VaultClient vault = VaultClient.of(fixture);
+    private final VaultClient anonymous = new VaultClient(fixture, "");
+
+    private static KmsRequest get(String path, Map<String, String> headers) {
+        return KmsFixture.request("GET", "/v1/" + path, headers, new byte[0]);
+    }
+
+    @Test
+    void tellsOnlyItsStatusWithoutACredential() {
+        for (String path : List.of("health", "seal-status", "leader", "init")) {
+            assertThat(anonymous.get("sys/" + path).status()).isEqualTo(200);
+        }
+        for (String path : List.of("sys/mounts", "sys/unknown", "auth/token/lookup-self", "demo/data/s", "none/x")) {
+            assertThat(anonymous.get(path).error(403)).startsWith("permission denied");
+        }
+    }
+
+    @Test
+    void aWebPageCannotUseTheCertificateOfABrowser(@TempDir Path directory) {
+        X509Certificate certificate = PemFiles.certificates(
+                        TestAuthority.create(directory, "ca", "owner").certificate())
+                .getFirst();
+        Function<Map<String, List<String>>, KmsRequest> write = headers -> new KmsRequest(
+                "POST",
+                "/v1/transit/keys/k",
+                "",
+                headers,
+                new byte[0],
+                "127.0.0.1",
+                List.of(certificate),
+                get("", Map.of()).deadlineNanos());
+
+        assertThat(vault.send(write.apply(Map.of("origin", List.of("https://example.org"))))
+                        .error(403))
+                .contains("web page");
+        vault.get("transit/keys/k").isNotFound();
+        assertThat(vault.send(write.apply(Map.of())).text("name")).isEqualTo("k");
+    }
+
+    @Test
+    void isSealedWhileTheNodeCannotServe() {
+        VaultAdapter stopped = new VaultAdapter(fixture.access(), new KmsNode("c", "n1", "1", () -> false));
+
+        assertThat(stopped.handle(get("sys/health", Map.of())).status()).isEqualTo(503);
+        assertThat(stopped.handle(get("sys/health?sealedcode=299", Map.of())).status())
+                .isEqualTo(299);
+        assertThat(stopped.handle(get("sys/seal-status", Map.of())).body())
+                .asString()
+                .contains("\"sealed\":true");
+        assertThat(stopped.handle(get("sys/health?standbyok=true&sealedcode=204", Map.of())))
+                .matches(it -> it.status() == 204 && it.body().length == 0);
+        anonymous.get("sys/health?activecode=99").error(400);
+    }
+
+    @Test
+    void mountsTheOnlyTokenAlsoAtTheUsualPaths() {
+        assertThat(vault.get("sys/mounts").data().fieldNames())
+                .toIterable()
+                .containsExactlyInAnyOrder("demo/", "secret/", "transit/");
+        assertThat(vault.get("sys/mounts/transit/").text("type")).isEqualTo("transit");
+        assertThat(vault.get("sys/mounts/secret/tune").json().get("options")).isEqualTo(parse("{'version':'2'}"));
+        assertThat(vault.get("sys/internal/ui/mounts/demo/a/b").text("path")).isEqualTo("demo/");
+        assertThat(vault.post("sys/mounts/transit", "{'type':'transit'}").error(400))
+                .startsWith("path is already in use at transit/");
+        assertThat(vault.get("transit/data/s").error(404)).startsWith("unsupported path");
+        assertThat(vault.get("secret/s").json().at("/warnings/0").asText()).contains("vault kv");
+    }
+
+    @Test
+    void needsTheLabelIfSeveralTokensAreGranted() {
+        fixture.addUnattendedToken(1, "other");
+        VaultClient both = vault.as("both", "slot=0 keys=all allow=create", "slot=1 keys=all allow=create");
+
+        assertThat(both.get("sys/mounts").data().fieldNames()).toIterable().containsExactly("demo/", "other/");
+        assertThat(both.get("secret/data/s").error(404)).contains("exactly one token", "vault secrets list");
+        assertThat(both.get("sys/internal/ui/mounts/secret/s").error(403)).contains("vault secrets list");
+        both.post("other/data/s", "{'data':{}}").data();
+        both.get("demo/metadata/s").isNotFound();
+    }
+
+    @Test
+    void answersTheSameForATokenWithoutAGrantAsForAMissingOne() {
+        List<Answer> missing = probe();
+        fixture.addUnattendedToken(1, "other");
+
+        assertThat(probe()).isEqualTo(missing);
+        assertThat(vault.as("nobody").get("sys/mounts").data()).isEmpty();
+    }
+
+    private List<Answer> probe() {
+        return List.of(
+                vault.get("other/data/s"),
+                vault.get("sys/mounts/other"),
+                vault.get("sys/mounts/other/tune"),
+                vault.post("sys/mounts/other", "{}"),
+                vault.get("sys/internal/ui/mounts/other/s"));
+    }
+
+    @Test
+    void saysThatATokenIsNotUnattended() {
+        fixture.node().initialize(new SlotId(1), "attended");
+        VaultClient client = vault.as("web", "slot=1 keys=all allow=use");
+
+        for (String path : List.of("secret/data/s", "attended/data/s", "sys/internal/ui/mounts/secret/s")) {
+            assertThat(client.get(path).error(400)).contains("token unattended on");
+        }
+    }
+
+    @Test
+    void signsInWithTheCredentialThatTheParametersName() {
+        JsonNode auth = anonymous
+                .post("auth/approle/login", "{'role_id':'owner','secret_id':'owner-token'}")
+                .json()
+                .get("auth");
+        assertThat(auth.get("lease_duration").asInt()).isBetween(3_500, 3_600);
+        VaultClient signedIn = new VaultClient(fixture, auth.get("client_token").asText());
+        assertThat(signedIn.get("auth/token/lookup-self").text("display_name")).isEqualTo("owner");
+
+        assertThat(anonymous
+                        .post("auth/kubernetes-prod/login", "{'jwt':'owner-token\\n'}")
+                        .status())
+                .isEqualTo(200);
+        assertThat(anonymous
+                        .post("auth/jwt/login", "{'role':'admin','jwt':'owner-token'}")
+                        .error(400))
+                .contains("\"owner\"");
+        assertThat(anonymous
+                        .post("auth/approle/login", "{'role_id':'owner','secret_id':'x'}")
+                        .error(400))
+                .doesNotContain("owner");
+        assertThat(vault.post("auth/cert/login", "").error(400)).contains("no credential");
+        assertThat(anonymous.post("auth/userpass/login/anne", "{}").error(400)).contains("AppRole");
+    }
+
+    @Test
+    void neverPretendsToRevokeWrapOrUseANamespace() {
+        assertThat(vault.post("auth/token/revoke-self", "").error(400)).contains("api-token revoke");
+        for (String header : List.of("x-vault-wrap-ttl", "x-vault-namespace")) {
+            assertThat(vault.send(get("sys/mounts", Map.of("x-vault-token", KmsFixture.OWNER, header, "60")))
+                            .error(400))
+                    .contains("not supported");
+        }
+    }
+}

@@ -1,0 +1,313 @@
+package io.craton.hsm.kms.vault.transit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.actors.edge.InMemoryNode;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeyPurpose;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.object.KeyDerivation;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.SuppliedKey;
+import io.craton.hsm.kms.KmsFixture;
+import io.craton.hsm.kms.vault.Parameters;
+import io.craton.hsm.kms.vault.VaultClient;
+import io.craton.hsm.kms.vault.VaultClient.Answer;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The options, batches and errors of Transit's cryptographic endpoints. */
+@Tag("full")
+class TransitCryptographyTest {
+    private static final String HELLO = "aGVsbG8=";
+    private static final String HELLO_SHA_256 = "LPJNul+wow4m6DsqxbninhsWHlwfp0JecwQzYpOLmCQ=";
+    private static final String OTHER = "b3RoZXI=";
+
+    private final KmsFixture fixture = new KmsFixture();
+    private final VaultClient vault = VaultClient.of(fixture);
+    private final KeyService keys = fixture.keys();
+
+    @Test
+    void warnsOfAMisspeltOptionInABatch() {
+        String batch = "{'batch_input':[{'plaintext':'','reference':'a'},{'plaintext':'','%s':'AA=='}]}";
+
+        assertThat(vault.post("transit/encrypt/misspelt", batch, "associatedData")
+                        .json()
+                        .at("/warnings/0")
+                        .asText())
+                .contains("[associatedData]");
+        assertThat(vault.post("transit/encrypt/misspelt", batch, "associated_data")
+                        .json()
+                        .get("warnings")
+                        .isNull())
+                .isTrue();
+    }
+
+    @Test
+    void encryptsWithEveryCipher() {
+        for (String type : List.of("aes-128", "aes-256", "chacha20", "rsa-2048")) {
+            generate(type, type);
+            for (String plaintext : List.of(HELLO, "")) {
+                String ciphertext =
+                        post("encrypt/" + type, "{'plaintext':'%s'}", plaintext).text("ciphertext");
+
+                assertThat(post("decrypt/" + type, "{'ciphertext':'%s'}", ciphertext)
+                                .text("plaintext"))
+                        .isEqualTo(plaintext);
+                assertRefused(post("decrypt/" + type, "{'ciphertext':'vault:v1:AAAA'}"), "The ciphertext is damaged");
+            }
+        }
+        assertRefused(post("encrypt/rsa-2048", "{'plaintext':'','associated_data':'%s'}", HELLO), "associated_data");
+    }
+
+    @Test
+    void rewrapsWithTheCurrentOrAChosenVersion() {
+        Key key = generate("k", "aes");
+        String first = post("encrypt/k", "{'plaintext':'%s','associated_data':'%s'}", HELLO, OTHER)
+                .text("ciphertext");
+        keys.rotate(key, Duration.ofDays(1), Staging.NEVER);
+
+        String second = post("rewrap/k", "{'ciphertext':'%s','associated_data':'%s'}", first, OTHER)
+                .text("ciphertext");
+
+        assertThat(second).startsWith("vault:v2:");
+        assertThat(post("decrypt/k", "{'ciphertext':'%s','associated_data':'%s'}", second, OTHER)
+                        .text("plaintext"))
+                .isEqualTo(HELLO);
+        assertRefused(post("decrypt/k", "{'ciphertext':'%s'}", second), "The ciphertext is damaged");
+        assertThat(post("encrypt/k", "{'plaintext':'','key_version':'1'}").text("key_version"))
+                .isEqualTo("1");
+        assertRefused(post("encrypt/k", "{'plaintext':'','key_version':3}"), "version 3");
+        assertRefused(post("encrypt/k", "{'plaintext':'','key_version':-1}"), "negative");
+    }
+
+    @Test
+    void separatesContextsAndConvergesWithinOne() {
+        keys.generate("k", KeySpec.named("aes"), KeyProperties.DEFAULT.withDerivation(KeyDerivation.CONVERGENT));
+        generate("plain", "aes");
+        String request = "{'plaintext':'%s','context':'%s'}";
+
+        String ciphertext = post("encrypt/k", request, HELLO, HELLO).text("ciphertext");
+
+        assertThat(post("encrypt/k", request, HELLO, HELLO).text("ciphertext")).isEqualTo(ciphertext);
+        assertRefused(post("decrypt/k", "{'ciphertext':'%s','context':'%s'}", ciphertext, OTHER), "damaged");
+        assertRefused(post("decrypt/k", "{'ciphertext':'%s'}", ciphertext), "needs a \"context\"");
+        assertRefused(post("encrypt/plain", request, HELLO, HELLO), "is not derived");
+        assertRefused(post("hmac/k", "{'input':'','context':'%s'}", HELLO), "no effect on an HMAC");
+        assertRefused(
+                post("encrypt/k", "{'plaintext':'','context':'%s','associated_data':'%s'}", HELLO, OTHER),
+                "no associated data");
+    }
+
+    @Test
+    void createsAMissingKeyOnlyForGoodInputAndWithTheRight() {
+        assertRefused(
+                vault.as("limited", "slot=0 keys=all allow=use").post("transit/encrypt/typo", "{'plaintext':''}"),
+                "has no key named \"typo\", or the application has no grant");
+        for (String bad : List.of(
+                "{'plaintext':'!'}",
+                "{'plaintext':'','nonce':'AAAA'}",
+                "{'plaintext':'','key_version':2}",
+                "{'plaintext':'','type':'ed25519'}",
+                "{'plaintext':'','context':'AAAA','convergent_encryption':true,'associated_data':'AAAA'}")) {
+            assertThat(post("encrypt/new", bad).status()).as(bad).isEqualTo(400);
+        }
+        assertThat(keys.list("").keys()).isEmpty();
+
+        post("encrypt/new", "{'plaintext':'','type':'chacha20-poly1305','context':'%s'}", HELLO)
+                .data();
+
+        Key key = keys.operations().key("new");
+        assertThat(key.main().attributes().keyType()).contains(KeyType.CHACHA20);
+        assertThat(KeyDerivation.of(key.main().attributes())).isEqualTo(KeyDerivation.CONTEXT);
+    }
+
+    @Test
+    void generatesDataKeys() {
+        generate("k", "aes");
+
+        Answer key = post("datakey/plaintext/k", "{'bits':'512'}");
+
+        assertThat(Base64.getDecoder().decode(key.text("plaintext"))).hasSize(64);
+        assertThat(post("decrypt/k", "{'ciphertext':'%s'}", key.text("ciphertext"))
+                        .text("plaintext"))
+                .isEqualTo(key.text("plaintext"));
+        assertThat(post("datakey/wrapped/k", "{}").data().has("plaintext")).isFalse();
+        assertRefused(post("datakey/wrapped/k", "{'bits':64}"), "bits");
+        assertRefused(post("datakey/other/k", "{}"), "The path must be");
+    }
+
+    @Test
+    void signsWithEveryTypeOfKeyAndFormat() {
+        for (String type : List.of("ec-p-256", "ec-p-521", "rsa-2048", "ed25519", "ml-dsa-65", "slh-dsa-sha2-128f")) {
+            generate(type, type);
+            for (String format : List.of("asn1", "jws")) {
+                String options = "'marshaling_algorithm':'" + format + "'";
+                String signature = post("sign/" + type + "/sha2-384", "{'input':'%s',%s}", HELLO, options)
+                        .text("signature");
+                String check = "{'input':'%s','signature':'%s','hash_algorithm':'sha2-384',%s}";
+
+                assertThat(post("verify/" + type, check, HELLO, signature, options)
+                                .text("valid"))
+                        .as(type)
+                        .isEqualTo("true");
+                assertThat(post("verify/" + type, check, OTHER, signature, options)
+                                .text("valid"))
+                        .as(type)
+                        .isEqualTo("false");
+            }
+        }
+        assertRefused(post("verify/ec-p-256", "{'input':'','signature':'vault:v1:AAAA'}"), "ASN.1");
+    }
+
+    @Test
+    void signsADigestAsCosignAsksForIt() {
+        generate("k", "ec");
+        String request = "{'input':'%s','prehashed':true,'signature_algorithm':'pkcs1v15','key_version':'0'}";
+
+        String signature = post("sign/k/sha2-256", request, HELLO_SHA_256).text("signature");
+
+        assertThat(post("verify/k", "{'input':'%s','signature':'%s'}", HELLO, signature)
+                        .text("valid"))
+                .isEqualTo("true");
+        assertRefused(post("sign/k/sha2-256", request, HELLO), "has 32 bytes");
+    }
+
+    /** RFC 4493, section 4, example 1. */
+    @Test
+    void computesCmacs() {
+        byte[] value = HexFormat.of().parseHex("2b7e151628aed2a6abf7158809cf4f3c");
+        try (SuppliedKey key =
+                SuppliedKey.ofSecretKey(KeyType.AES, keys.token().secrets().take(value))) {
+            keys.importKey("k", key, KeyProperties.DEFAULT.withPurposes(Set.of(KeyPurpose.SIGN)));
+        }
+        String expected = "vault:v1:ux1pKelZNyh/o30Sm3VnRg==";
+
+        assertThat(post("cmac/k", "{'input':''}").text("cmac")).isEqualTo(expected);
+        assertThat(post("verify/k", "{'input':'','cmac':'%s'}", expected).text("valid"))
+                .isEqualTo("true");
+        assertRefused(post("cmac/k/8", "{'input':''}"), "mac_length");
+    }
+
+    @Test
+    void refusesUnsupportedOptionsByName() {
+        generate("aes", "aes");
+        generate("ed", "ed25519");
+
+        assertRefused(post("encrypt/aes", "{'plaintext':'','nonce':'AAAA'}"), "\"nonce\"");
+        assertRefused(post("encrypt/aes", "{'plaintext':'','padding_scheme':'pkcs1v15'}"), "\"padding_scheme\"");
+        assertRefused(post("encrypt/aes", "{'batch_input':[{'plaintext':''}],'context':'AAAA'}"), "\"context\"");
+        assertRefused(post("sign/ed", "{'input':'','prehashed':true}"), "\"prehashed\"");
+        assertRefused(post("sign/ed", "{'input':'','signature_context':'AAAA'}"), "\"signature_context\"");
+        assertRefused(post("sign/ed/none", "{'input':''}"), "\"none\"");
+        assertRefused(post("verify/ed", "{'input':'','signature':'vault:v1:','hmac':'vault:v1:'}"), "exactly one");
+        assertRefused(post("decrypt/aes", "{'ciphertext':'AAAA'}"), "vault:v1:");
+    }
+
+    @Test
+    void answersEachItemOfABatchInOrder() {
+        generate("k", "aes");
+        String batch = "{'batch_input':[{'plaintext':'%s','reference':'a'},{'plaintext':'!','reference':'b'}]%s}";
+        String partial = ",'partial_failure_response_code':207";
+
+        Answer answer = post("encrypt/k", batch, HELLO, "");
+
+        JsonNode results = answer.json().at("/data/batch_results");
+        assertThat(answer.status()).isEqualTo(400);
+        assertThat(results.findValuesAsText("reference")).containsExactly("a", "b");
+        assertThat(results.at("/0/ciphertext").asText()).startsWith("vault:v1:");
+        assertThat(results.at("/1/error").asText()).contains("Base64");
+        assertThat(post("encrypt/k", batch, HELLO, partial).status()).isEqualTo(207);
+        assertThat(post("encrypt/k", batch, "!", partial).status()).isEqualTo(400);
+        assertThat(post("hmac/k", "{'batch_input':[{'input':''},{}]}")
+                        .data()
+                        .at("/batch_results/1/error")
+                        .asText())
+                .contains("input");
+        assertThat(vault.as("limited", "slot=0 keys=all allow=decrypt")
+                        .post("transit/encrypt/k", batch, HELLO, partial)
+                        .status())
+                .isEqualTo(403);
+    }
+
+    @Test
+    void boundsBatches() {
+        generate("k", "aes");
+        generate("long", "ml-dsa-87");
+
+        assertThat(batchOf("hmac/k", Parameters.MAX_ITEMS).data().get("batch_results"))
+                .hasSize(Parameters.MAX_ITEMS);
+        assertRefused(batchOf("hmac/k", Parameters.MAX_ITEMS + 1), "at most");
+        assertRefused(batchOf("hmac/k", 0), "is empty");
+        assertRefused(batchOf("hmac/missing", 2), "has no key named");
+
+        Answer signatures = batchOf("sign/long", Parameters.MAX_ITEMS);
+        List<String> made = signatures.json().findValuesAsText("signature");
+        assertThat(signatures.status()).isEqualTo(413);
+        assertThat(made).hasSize(Batch.MAX_RESULT_CHARS / made.getFirst().length() + 1);
+    }
+
+    @Test
+    void hashesAndGeneratesRandomBytes() {
+        assertThat(post("hash", "{'input':'%s','format':'base64'}", HELLO).text("sum"))
+                .isEqualTo(HELLO_SHA_256);
+        assertThat(post("hash/sha3-512", "{'input':''}").text("sum")).startsWith("a69f73cca23a9ac5");
+        assertThat(post("random/platform", "{}").text("random_bytes")).hasSize(44);
+        assertThat(post("random/8", "{'format':'hex'}").text("random_bytes")).matches("[0-9a-f]{16}");
+        assertThat(post("random/all/3", "{}").text("random_bytes")).hasSize(4);
+        assertRefused(post("random/0", "{}"), "between 1 and");
+    }
+
+    @Test
+    void servesOnlyApprovedCryptographyInApprovedMode() {
+        KmsFixture node = new KmsFixture(InMemoryNode.inApprovedMode());
+        VaultClient approved = VaultClient.of(node);
+        KeyService token = node.keys();
+        for (String type : List.of("aes", "ec", "rsa-2048", "generic-secret")) {
+            token.generate(type, KeySpec.named(type), KeyProperties.DEFAULT);
+        }
+        String input = "{'input':'%s','prehashed':%s}";
+
+        approved.post("transit/encrypt/aes", "{'plaintext':''}").data();
+        approved.post("transit/sign/ec", input, HELLO, false).data();
+        approved.post("transit/sign/rsa-2048", input, HELLO, false).data();
+        approved.post("transit/hmac/generic-secret", "{'input':''}").data();
+        assertRefused(approved.post("transit/sign/ec", input, HELLO_SHA_256, true), "does not serve");
+        assertRefused(approved.post("transit/encrypt/rsa-2048", "{'plaintext':''}"), "does not serve");
+        assertRefused(approved.post("transit/cmac/aes", "{'input':''}"), "does not serve");
+        assertRefused(approved.post("transit/hmac/aes", "{'input':''}"), "approved mode");
+        assertThatThrownBy(() -> token.generate("c", KeySpec.named("chacha20"), KeyProperties.DEFAULT))
+                .isInstanceOf(Refusal.class);
+        assertThatThrownBy(() -> token.generate(
+                        "d", KeySpec.named("aes"), KeyProperties.DEFAULT.withDerivation(KeyDerivation.CONTEXT)))
+                .isInstanceOf(Refusal.class);
+    }
+
+    private Answer batchOf(String path, int items) {
+        return post(path, "{'batch_input':[%s]}", String.join(",", Collections.nCopies(items, "{'input':''}")));
+    }
+
+    private Answer post(String path, String json, Object... arguments) {
+        return vault.post("transit/" + path, json, arguments);
+    }
+
+    private Key generate(String name, String type) {
+        return keys.generate(name, KeySpec.named(type), KeyProperties.DEFAULT);
+    }
+
+    private static void assertRefused(Answer answer, String words) {
+        assertThat(answer.error(400)).contains(words);
+    }
+}

@@ -1,0 +1,252 @@
+package io.craton.hsm.kms.vault.transit;
+
+import static io.craton.hsm.kms.vault.transit.TransitKeysTest.assertDenied;
+import static io.craton.hsm.kms.vault.transit.TransitKeysTest.assertRefused;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.tls.PemText;
+import io.craton.hsm.kms.KmsFixture;
+import io.craton.hsm.kms.vault.Json;
+import io.craton.hsm.kms.vault.Reply;
+import io.craton.hsm.kms.vault.VaultClient;
+import io.craton.hsm.kms.vault.VaultClient.Answer;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.spec.MGF1ParameterSpec;
+import java.security.spec.X509EncodedKeySpec;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.function.Consumer;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.OAEPParameterSpec;
+import javax.crypto.spec.PSource;
+import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Imports, restores and exports through Transit. VaultMigrationIT does so with a real Vault. */
+class TransitExchangeTest {
+    private final KmsFixture fixture = new KmsFixture();
+    private final VaultClient vault = VaultClient.of(fixture);
+
+    @Test
+    void restoresAllVersionsUnderTheirNumbers() throws GeneralSecurityException {
+        assertThat(restore(backup(3, 5), "").status()).isEqualTo(204);
+
+        JsonNode key = vault.get("transit/keys/k").data();
+        assertThat(key.get("min_available_version").asInt()).isEqualTo(3);
+        assertThat(key.get("exportable").asBoolean()).isFalse();
+        assertThat(decrypt(5).text("plaintext")).isEqualTo("BQ==");
+        assertRefused(decrypt(3), "too old");
+        vault.post("transit/keys/k/config", "{'min_decryption_version':3}").data();
+        assertThat(decrypt(3).text("plaintext")).isEqualTo("Aw==");
+        assertThat(vault.post("transit/keys/k/rotate", "{}").text("latest_version"))
+                .isEqualTo("6");
+    }
+
+    @Test
+    void addsTheMissingVersionsWhenARestoreIsRepeated() throws GeneralSecurityException {
+        for (int latest : List.of(2, 2, 4)) {
+            assertThat(restore(backup(1, latest), "").status()).isEqualTo(204);
+        }
+        assertThat(decrypt(4).text("plaintext")).isEqualTo("BA==");
+
+        ObjectNode other = backup(1, 5);
+        other.withObject("/policy/keys/2").put("key", value(9));
+        assertRefused(restore(other, ""), "other versions");
+        assertThat(vault.get("transit/keys/k").text("latest_version")).isEqualTo("4");
+    }
+
+    @Test
+    void addsNoVersionToAGeneratedKey() {
+        vault.post("transit/keys/k", "{'exportable':true}").data();
+        ObjectNode backup = backup(1, 2);
+        backup.withObject("/policy")
+                .put("min_decryption_version", 1)
+                .withObject("/keys/1")
+                .set("key", vault.get("transit/export/encryption-key/k").data().at("/keys/1"));
+
+        assertRefused(restore(backup, ",'exportable':true"), "other versions");
+        assertThat(vault.get("transit/keys/k").text("latest_version")).isEqualTo("1");
+    }
+
+    @Test
+    void storesNothingOfABackupThatItCannotRestoreWhole() {
+        List<Consumer<ObjectNode>> defects = List.of(
+                policy -> policy.withObject("/keys/3").put("key", new byte[16]),
+                policy -> policy.withObject("/keys/3").put("hmac_key", new byte[5]),
+                policy -> policy.withObject("/keys/3").remove("key"),
+                policy -> policy.put("latest_version", 4),
+                policy -> policy.put("latest_version", Integer.MAX_VALUE),
+                policy -> policy.put("latest_version", 0),
+                policy -> policy.put("min_encryption_version", 4),
+                policy -> policy.put("type", 10),
+                policy -> policy.put("type", 3),
+                policy -> policy.put("name", "k.v1"),
+                policy -> policy.put("derived", true).put("kdf", 0),
+                policy -> policy.put("derived", true).put("kdf", 1).put("convergent_encryption", true));
+        for (Consumer<ObjectNode> defect : defects) {
+            ObjectNode backup = backup(1, 3);
+            defect.accept(backup.withObject("/policy"));
+            assertThat(restore(backup, "").status()).as("%s", backup).isEqualTo(400);
+        }
+        assertRefused(restore(backup(1, 3), ",'force':true"), "force");
+        assertDenied(
+                vault.as("maker", "slot=0 keys=all allow=use,create")
+                        .post("transit/restore", "{'backup':'%s'}", text(Json.write(backup(1, 3)))),
+                "lifecycle");
+
+        assertThat(fixture.keys().list("").keys()).isEmpty();
+    }
+
+    @Test
+    void exportsOnlyExportableKeysWithTheRight() {
+        restore(backup(1, 3), ",'exportable':true");
+        vault.post("transit/keys/closed", "{}").data();
+
+        JsonNode values = vault.get("transit/export/encryption-key/k").data().get("keys");
+        assertThat(values.fieldNames()).toIterable().containsExactly("2", "3");
+        assertThat(values.get("2").asText()).isEqualTo(text(value(2)));
+        assertThat(vault.get("transit/export/hmac-key/k/latest")
+                        .data()
+                        .at("/keys/3")
+                        .asText())
+                .isEqualTo(text(value(-3)));
+        assertRefused(vault.get("transit/export/encryption-key/k/1"), "minimum decryption version");
+        assertRefused(vault.get("transit/export/signing-key/k"), "signing-key");
+        assertRefused(vault.get("transit/export/encryption-key/closed"), "not extractable");
+        assertRefused(vault.get("transit/export/hmac-key/closed"), "not extractable");
+        assertDenied(vault.as("user", "slot=0 keys=all allow=use").get("transit/export/encryption-key/k"), "export");
+    }
+
+    /** One test, because the wrapping key takes seconds to generate. */
+    @Test
+    @Tag("full")
+    void importsWrappedKeysAndVersions() throws GeneralSecurityException {
+        assertRefused(vault.post("transit/keys/k/import", "{'ciphertext':'AAAA'}"), "wrapping key");
+        assertRefused(imported("k/import", new byte[16], ""), "AES 256");
+        assertRefused(imported("k/import", value(1), ",'hash_function':'SHA512'"), "damaged");
+        assertRefused(imported("k/import", value(1), ",'exportable':true"), "exportable");
+        assertThat(vault.list("transit/keys").status()).isEqualTo(404);
+
+        assertThat(imported("k/import", value(1), "").status()).isEqualTo(204);
+        assertRefused(imported("k/import", value(2), ""), "already has");
+        assertRefused(vault.post("transit/keys/k/rotate", "{}"), "Import the next version");
+        assertDenied(
+                vault.as("maker", "slot=0 keys=all allow=use,create")
+                        .post("transit/keys/k/import_version", "{'ciphertext':'%s'}", wrapped(value(2))),
+                "lifecycle");
+        assertThat(imported("k/import_version", value(2), "").status()).isEqualTo(204);
+        assertThat(decrypt(1).text("plaintext")).isEqualTo("AQ==");
+        assertThat(decrypt(2).text("plaintext")).isEqualTo("Ag==");
+
+        assertThat(imported("d/import", value(1), ",'derived':true,'allow_rotation':true")
+                        .status())
+                .isEqualTo(204);
+        assertThat(vault.post("transit/keys/d/rotate", "{}").text("derived")).isEqualTo("true");
+        assertRefused(imported("d/import_version", value(2), ""), "generated");
+        importsKeyPairs();
+    }
+
+    private void importsKeyPairs() throws GeneralSecurityException {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(256);
+        KeyPair second = generator.generateKeyPair();
+        byte[] first = generator.generateKeyPair().getPrivate().getEncoded();
+        assertRefused(imported("ec/import", first, ",'type':'ecdsa-p384'"), "P-384");
+        assertThat(imported("ec/import", first, ",'type':'ecdsa-p256'").status())
+                .isEqualTo(204);
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThat(imported("ec/import_version", second.getPrivate().getEncoded(), "")
+                            .status())
+                    .isEqualTo(204);
+        }
+
+        assertThat(vault.get("transit/export/public-key/ec/latest")
+                        .data()
+                        .at("/keys/2")
+                        .asText())
+                .isEqualTo(PemText.of("PUBLIC KEY", second.getPublic().getEncoded()));
+        String signature = vault.post("transit/sign/ec", "{'input':''}").text("signature");
+        assertThat(vault.post("transit/verify/ec", "{'input':'','signature':'%s'}", signature)
+                        .text("valid"))
+                .isEqualTo("true");
+    }
+
+    private Answer imported(String path, byte[] key, String options) throws GeneralSecurityException {
+        return vault.post("transit/keys/" + path, "{'ciphertext':'%s'%s}", wrapped(key), options);
+    }
+
+    private String wrapped(byte[] key) throws GeneralSecurityException {
+        byte[] info = PemText.read(
+                        "PUBLIC KEY", vault.get("transit/wrapping_key").text("public_key"))
+                .orElseThrow();
+        Cipher rsa = Cipher.getInstance("RSA/ECB/OAEPPadding");
+        rsa.init(
+                Cipher.ENCRYPT_MODE,
+                KeyFactory.getInstance("RSA").generatePublic(new X509EncodedKeySpec(info)),
+                new OAEPParameterSpec("SHA-256", "MGF1", MGF1ParameterSpec.SHA256, PSource.PSpecified.DEFAULT));
+        Cipher aes = Cipher.getInstance("AES/KWP/NoPadding");
+        aes.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(value(99), "AES"));
+        return joined(rsa.doFinal(value(99)), aes.doFinal(key));
+    }
+
+    /** Of an AES key whose first version is below the minimum, so that only the archive has it. */
+    private static ObjectNode backup(int first, int latest) {
+        ObjectNode backup = Reply.object();
+        ObjectNode policy = backup.putObject("policy")
+                .put("name", "k")
+                .put("type", 0)
+                .put("exportable", true)
+                .put("latest_version", latest)
+                .put("min_available_version", first == 1 ? 0 : first)
+                .put("min_decryption_version", first + 1);
+        for (int number = first == 1 ? 0 : first; number <= latest; number++) {
+            ObjectNode entry = Reply.object().put("key", text(value(number))).put("hmac_key", text(value(-number)));
+            backup.withArray("/archived_keys/keys").add(entry.deepCopy());
+            if (number > first) {
+                policy.withObject("/keys").set(Integer.toString(number), entry);
+            }
+        }
+        return backup;
+    }
+
+    private Answer restore(ObjectNode backup, String options) {
+        return vault.post("transit/restore", "{'backup':'%s'%s}", text(Json.write(backup)), options);
+    }
+
+    /** The plaintext is the number of the version. */
+    private Answer decrypt(int version) throws GeneralSecurityException {
+        byte[] iv = new byte[12];
+        Cipher aes = Cipher.getInstance("AES/GCM/NoPadding");
+        aes.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(value(version), "AES"), new GCMParameterSpec(128, iv));
+        return vault.post(
+                "transit/decrypt/k", "{'ciphertext':'vault:v%d:%s'}", version, joined(iv, aes.doFinal(new byte[] {
+                    (byte) version
+                })));
+    }
+
+    private static byte[] value(int version) {
+        byte[] value = new byte[32];
+        Arrays.fill(value, (byte) version);
+        return value;
+    }
+
+    private static String joined(byte[] first, byte[] second) {
+        return text(ByteBuffer.allocate(first.length + second.length)
+                .put(first)
+                .put(second)
+                .array());
+    }
+
+    private static String text(byte[] bytes) {
+        return Base64.getEncoder().encodeToString(bytes);
+    }
+}
