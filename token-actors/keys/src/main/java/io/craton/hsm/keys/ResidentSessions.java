@@ -212,7 +212,9 @@ public final class ResidentSessions {
         }
         return tokens.stream()
                 .findFirst()
-                .orElseThrow(() -> Refusal.of(Fault.SLOT_ID_INVALID, "There is no token " + quoted + "."));
+                .orElseThrow(() -> Refusal.of(
+                        Fault.SLOT_ID_INVALID,
+                        "There is no token " + quoted + " for this application. Check the label and the grants."));
     }
 
     private void close(Name name, ResidentSession session) {

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.kms.KmsAccess;
 import io.craton.hsm.kms.KmsRequest;
 import java.util.function.BiFunction;
@@ -35,6 +36,11 @@ final class RpcService {
             Message request = decoder.apply(arrays);
             String token = Fields.text(request, "token");
             Fields.require("token", !token.isEmpty());
+            if (token.length() > TokenLimits.MAX_LABEL_BYTES) {
+                // It may be a credential, which the error about a missing token would repeat.
+                throw Refusal.malformed("The field token must be the label of a token. Send a credential in the"
+                        + " Authorization header.");
+            }
             RpcCall call = new RpcCall(access.keys(http, application, token), arrays, http.deadlineNanos());
             return encoder.apply(method.call(call, request), arrays);
         }

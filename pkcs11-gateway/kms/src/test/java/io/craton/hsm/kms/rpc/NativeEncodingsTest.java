@@ -110,6 +110,17 @@ class NativeEncodingsTest {
     }
 
     @Test
+    void doesNotRepeatACredentialThatWasSentAsTheLabel() {
+        KmsResponse response = fixture.send(KmsFixture.request(
+                "GET",
+                "/kms/v1/tokens/" + "s3cret".repeat(10) + "/keys",
+                Map.of("authorization", "Bearer " + KmsFixture.OWNER),
+                new byte[0]));
+
+        assertThat(new String(response.body(), UTF_8)).contains("Authorization").doesNotContain("s3cret");
+    }
+
+    @Test
     void refusesBodiesThatAWebPageCanSend() {
         assertThat(rest("POST", "digest", "text/plain", "{}").status()).isEqualTo(415);
     }

@@ -32,6 +32,7 @@ enum ApplicationService {
             "mechanisms",
             "indicator",
             "stamp",
+            "leasedStamp",
             "ListTokens",
             "GetToken"),
     SESSIONS(

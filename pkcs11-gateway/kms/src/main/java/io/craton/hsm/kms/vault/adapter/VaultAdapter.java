@@ -83,7 +83,14 @@ public final class VaultAdapter implements KmsAdapter {
         Authenticated application = access.authenticate(http, request.token());
         return Mount.find(access, http, application, first)
                 .map(mount -> mounted(request, application, mount))
-                .orElseGet(() -> VaultErrors.response(404, "no handler for route. " + Mount.missing(first)));
+                .orElseGet(() -> unmounted(request, first));
+    }
+
+    /** For a list, the Vault CLI prints the warnings of a 404, but not its errors. */
+    private static KmsResponse unmounted(VaultRequest request, String name) {
+        return request.operation() == VaultRequest.Operation.LIST
+                ? Reply.of(404, Reply.object()).response("", List.of(Mount.missing(name)))
+                : VaultErrors.response(404, "no handler for route. " + Mount.missing(name));
     }
 
     private KmsResponse system(VaultRequest request) {

@@ -113,8 +113,9 @@ public final class KvData {
     }
 
     private static Reply put(VaultCall call, Function<Optional<StoredSecret>, Octets> value) {
-        OptionalInt cas =
-                call.parameters().object("options").map(it -> it.number("cas")).orElseGet(OptionalInt::empty);
+        Optional<Parameters> options = call.parameters().object("options");
+        OptionalInt cas = options.map(it -> it.number("cas")).orElseGet(OptionalInt::empty);
+        options.ifPresent(call::warnOfUnknown);
         call.parameters().refuse("cas", "Send it in the member \"options\".");
         VersionedSecrets.Written written = call.keys().secrets().put(path(call), cas, value);
         written.notTrimmed()

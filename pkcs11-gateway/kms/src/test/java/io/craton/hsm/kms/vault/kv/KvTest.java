@@ -89,6 +89,11 @@ class KvTest {
         assertThat(vault.post("secret/data/s", "{'data':{},'options':{'cas':'1'}}")
                         .text("version"))
                 .isEqualTo("2");
+        assertThat(vault.post("secret/data/s", "{'data':{},'options':{'cass':1}}")
+                        .json()
+                        .at("/warnings/0")
+                        .asText())
+                .contains("cass");
     }
 
     @Test

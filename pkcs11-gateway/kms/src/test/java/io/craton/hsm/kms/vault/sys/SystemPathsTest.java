@@ -99,6 +99,7 @@ class SystemPathsTest {
         assertThat(both.get("sys/mounts").data().fieldNames()).toIterable().containsExactly("demo/", "other/");
         assertThat(both.get("secret/data/s").error(404)).contains("exactly one token", "vault secrets list");
         assertThat(both.get("sys/internal/ui/mounts/secret/s").error(403)).contains("vault secrets list");
+        assertThat(both.list("transit/keys").json().at("/warnings/0").asText()).contains("exactly one token");
         both.post("other/data/s", "{'data':{}}").data();
         both.get("demo/metadata/s").isNotFound();
     }
