@@ -63,7 +63,7 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
 
     @Override
     public SignInToken signIn(Proof proof, String address) {
-        if (proof instanceof Proof.Bearer(String token) && token.startsWith(SignInTokens.PREFIX)) {
+        if (proof instanceof Proof.Bearer bearer && bearer.isSignInToken()) {
             throw refused(new InvalidProof("a sign-in token cannot sign in"), address);
         }
         Proven proven = prove(proof, address);
@@ -83,7 +83,7 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
                 case Proof.Bearer(String token)
                 when token.length() > MAX_TOKEN_CHARS -> throw new InvalidProof("the token is too long");
                 case Proof.Bearer(String token) when token.startsWith(ApiTokens.PREFIX) -> ofApiToken(token, address);
-                case Proof.Bearer(String token) when token.startsWith(SignInTokens.PREFIX) -> ofSignIn(token, address);
+                case Proof.Bearer bearer when bearer.isSignInToken() -> ofSignIn(bearer.token(), address);
                 case Proof.Bearer(String token) -> ofJwt(token, address);
             };
         } catch (InvalidProof invalid) {

@@ -4,7 +4,6 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyTags;
-import java.nio.charset.StandardCharsets;
 
 /**
  * The minimum decryption version of a key. A state cannot express it, because a stopped key still decrypts. The check of a
@@ -17,7 +16,7 @@ public final class MinimumVersion {
 
     /** Whether a private or secret key is below the minimum in its own tags. */
     public static boolean excludes(Attributes key) {
-        String tags = tags(key);
+        String tags = KeyTags.of(key);
         try {
             return tags.contains(TAG)
                     && key.number(AttributeType.VENDOR_KEY_VERSION).orElse(1L)
@@ -25,11 +24,5 @@ public final class MinimumVersion {
         } catch (Refusal | NumberFormatException _) {
             return true;
         }
-    }
-
-    public static String tags(Attributes key) {
-        return key.bytes(AttributeType.VENDOR_TAGS)
-                .map(text -> new String(text.toByteArray(), StandardCharsets.UTF_8))
-                .orElse("");
     }
 }

@@ -27,6 +27,13 @@ public final class KeyTags {
 
     private KeyTags() {}
 
+    /** The text of an object's tags; empty if it has none. */
+    public static String of(Attributes object) {
+        return object.bytes(AttributeType.VENDOR_TAGS)
+                .map(text -> new String(text.toByteArray(), StandardCharsets.UTF_8))
+                .orElse("");
+    }
+
     /**
      * The text after a change, sorted by name. Removing a tag that is not there changes nothing.
      *

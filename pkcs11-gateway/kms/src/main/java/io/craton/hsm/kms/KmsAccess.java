@@ -47,7 +47,12 @@ public final class KmsAccess {
         Proof proof =
                 token.<Proof>map(Proof.Bearer::new).orElseGet(() -> new Proof.Certificate(request.certificates()));
         Authenticated application = authenticator.authenticate(proof, request.address());
-        KmsConnection.authenticatedAs(application.peer().name());
+        if (KmsExchange.CURRENT.isBound()) {
+            KmsExchange.CURRENT
+                    .get()
+                    .connection()
+                    .authenticatedAs(application.peer().name());
+        }
         return application;
     }
 

@@ -9,9 +9,6 @@ import org.eclipse.jetty.server.ConnectionMetaData;
 
 /** What the requests of one connection share. Thread-safe. */
 final class KmsConnection {
-    /** The connection of the request that this thread answers. */
-    static final ScopedValue<KmsConnection> CURRENT = ScopedValue.newInstance();
-
     private static final String ATTRIBUTE = KmsConnection.class.getName();
 
     /** All anonymous clients share one account, so that many addresses get no more memory than one. */
@@ -44,14 +41,8 @@ final class KmsConnection {
         }
     }
 
-    /** Attributes the current connection to an application. Does nothing outside the listener. */
-    static void authenticatedAs(String application) {
-        if (CURRENT.isBound()) {
-            CURRENT.get().identify(application);
-        }
-    }
-
-    private void identify(String application) {
+    /** Attributes this connection to an application. */
+    void authenticatedAs(String application) {
         if (!account.application().equals(application)) {
             account = new Account(application);
             ((HttpsConnector) connection.getConnector()).identified(connection);

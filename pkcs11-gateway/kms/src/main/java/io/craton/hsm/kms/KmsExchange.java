@@ -73,6 +73,10 @@ final class KmsExchange implements AutoCloseable {
         this.unchargedBytes = connection.began() ? UNCHARGED_BYTES : 0;
     }
 
+    KmsConnection connection() {
+        return connection;
+    }
+
     /** The request without its body. */
     KmsRequest head() {
         Map<String, List<String>> headers = new HashMap<>();

@@ -51,9 +51,7 @@ final class KmsHandler extends Handler.Abstract {
     public boolean handle(Request request, Response response, Callback callback) {
         KmsConnection connection = KmsConnection.of(request.getConnectionMetaData());
         try (KmsExchange exchange = new KmsExchange(request, response, connection, memory)) {
-            exchange.end(ScopedValue.where(KmsConnection.CURRENT, connection)
-                    .where(KmsExchange.CURRENT, exchange)
-                    .call(() -> answer(exchange)));
+            exchange.end(ScopedValue.where(KmsExchange.CURRENT, exchange).call(() -> answer(exchange)));
         } catch (IOException e) {
             callback.failed(new Request.Handler.AbortException(e));
             return true;

@@ -229,7 +229,7 @@ public record KeyConfiguration(KeyService keys) {
     private void mark(Key.Version version, int minimum) {
         Attributes key = keys.object(version.handle()).attributes();
         if (MinimumVersion.excludes(key) != (version.number() < minimum)) {
-            String tags = KeyTags.changed(MinimumVersion.tags(key), MinimumVersion.TAG + "=" + minimum, "");
+            String tags = KeyTags.changed(KeyTags.of(key), MinimumVersion.TAG + "=" + minimum, "");
             Attributes change = Attributes.builder()
                     .put(AttributeType.VENDOR_TAGS, KeyProperty.TAGS.encode(tags))
                     .build();

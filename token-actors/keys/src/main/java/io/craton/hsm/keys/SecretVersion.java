@@ -1,10 +1,8 @@
 package io.craton.hsm.keys;
 
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.core.usage.UserAndTime;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -68,8 +66,7 @@ public record SecretVersion(int number, Optional<Key.Version> object) {
 
     /** A new map. */
     Map<String, String> tags() {
-        return KeyTags.parse(object.map(it -> it.main().bytes(AttributeType.VENDOR_TAGS))
-                .map(text -> new String(text.toByteArray(), StandardCharsets.UTF_8))
-                .orElse(""));
+        return KeyTags.parse(
+                object.map(it -> KeyTags.of(it.main().attributes())).orElse(""));
     }
 }
