@@ -1,10 +1,12 @@
 package io.craton.hsm.auth.application;
 
 import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKMatcher;
 import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.OctetKeyPair;
 import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import io.craton.hsm.auth.oidc.OidcSettings;
@@ -91,12 +93,13 @@ public final class IssuerKeys {
         }
         List<JWK> usable = keys.stream()
                 .filter(key -> key instanceof ECKey
+                        || (key instanceof OctetKeyPair pair && pair.getCurve().equals(Curve.Ed25519))
                         || (key instanceof RSAKey rsa
                                 && rsa.getModulus().decodeToBigInteger().bitLength() >= MIN_RSA_BITS))
                 .toList();
         if (usable.isEmpty() || usable.size() > MAX_KEYS) {
             throw new IllegalArgumentException("the JWKS document must have 1 to " + MAX_KEYS
-                    + " keys of the types EC or RSA with at least " + MIN_RSA_BITS + " bits");
+                    + " keys of the types EC, Ed25519 or RSA with at least " + MIN_RSA_BITS + " bits");
         }
         return usable;
     }

@@ -5,17 +5,23 @@ import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jose.crypto.RSASSAVerifier;
 import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jose.jwk.OctetKeyPair;
 import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.craton.hsm.core.application.JwtIssuer;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.Signature;
+import java.security.spec.X509EncodedKeySpec;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -40,10 +46,15 @@ final class JwtVerifier {
             JWSAlgorithm.PS512,
             JWSAlgorithm.ES256,
             JWSAlgorithm.ES384,
-            JWSAlgorithm.ES512);
+            JWSAlgorithm.ES512,
+            JWSAlgorithm.EdDSA,
+            JWSAlgorithm.Ed25519);
 
     /** Other types, such as logout tokens, have other purposes. */
     private static final Set<String> TYPES = Set.of("jwt", "jose", "at+jwt", "application/at+jwt");
+
+    /** What precedes an Ed25519 key in its SubjectPublicKeyInfo (RFC 8410, section 4). */
+    private static final String ED25519_PREFIX = "302a300506032b6570032100";
 
     private final InstantSource clock;
     private final Consumer<String> warnings;
@@ -134,9 +145,23 @@ final class JwtVerifier {
 
     private static boolean isSignedBy(SignedJWT jwt, JWK key) {
         try {
-            return jwt.verify(key instanceof RSAKey rsa ? new RSASSAVerifier(rsa) : new ECDSAVerifier(key.toECKey()));
-        } catch (JOSEException e) {
+            return switch (key) {
+                case OctetKeyPair edwards -> isSignedByEd25519(jwt, edwards);
+                case RSAKey rsa -> jwt.verify(new RSASSAVerifier(rsa));
+                default -> jwt.verify(new ECDSAVerifier(key.toECKey()));
+            };
+        } catch (JOSEException | GeneralSecurityException e) {
             return false;
         }
+    }
+
+    /** The verifier of Nimbus needs a further library. Like it, this refuses all critical header parameters. */
+    private static boolean isSignedByEd25519(SignedJWT jwt, OctetKeyPair key) throws GeneralSecurityException {
+        byte[] info = HexFormat.of().parseHex(ED25519_PREFIX + HexFormat.of().formatHex(key.getDecodedX()));
+        Signature verifier = Signature.getInstance("Ed25519");
+        verifier.initVerify(KeyFactory.getInstance("Ed25519").generatePublic(new X509EncodedKeySpec(info)));
+        verifier.update(jwt.getSigningInput());
+        return jwt.getHeader().getCriticalParams() == null
+                && verifier.verify(jwt.getSignature().decode());
     }
 }

@@ -18,6 +18,7 @@ import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.KeyUse;
+import com.nimbusds.jose.jwk.OctetKeyPair;
 import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
@@ -34,7 +35,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.Signature;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -142,6 +148,14 @@ class JwtCredentialTest {
         return jwt.serialize();
     }
 
+    private String signed(JWSHeader.Builder header, KeyPair ed25519) throws GeneralSecurityException {
+        byte[] input = new SignedJWT(header.build(), claims().build()).getSigningInput();
+        Signature signer = Signature.getInstance("Ed25519");
+        signer.initSign(ed25519.getPrivate());
+        signer.update(input);
+        return new String(input, StandardCharsets.US_ASCII) + "." + Base64URL.encode(signer.sign());
+    }
+
     @Test
     void acceptsEcdsaAndRsaWithOrWithoutAKeyId() throws JOSEException {
         assertThat(List.of(
@@ -150,6 +164,25 @@ class JwtCredentialTest {
                         signed(claims(), header(JWSAlgorithm.PS384).keyID("rsa"), new RSASSASigner(rsa))))
                 .map(registry::nameOf)
                 .containsOnly("web");
+    }
+
+    @Test
+    void acceptsEd25519UnderBothNamesOfItsAlgorithm() throws GeneralSecurityException {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("Ed25519");
+        KeyPair pair = generator.generateKeyPair();
+        byte[] x = Arrays.copyOfRange(pair.getPublic().getEncoded(), 12, 44);
+        trust("ci", key, new OctetKeyPair.Builder(Curve.Ed25519, Base64URL.encode(x)).build());
+
+        for (JWSAlgorithm algorithm : List.of(JWSAlgorithm.EdDSA, JWSAlgorithm.Ed25519)) {
+            assertThat(registry.nameOf(signed(header(algorithm), pair))).isEqualTo("web");
+        }
+        for (String forged : List.of(
+                signed(header(JWSAlgorithm.EdDSA), generator.generateKeyPair()),
+                signed(header(JWSAlgorithm.EdDSA), pair) + "AA",
+                signed(header(JWSAlgorithm.ES256), pair),
+                signed(header(JWSAlgorithm.EdDSA).criticalParams(Set.of("x")).customParam("x", 1), pair))) {
+            registry.assertRefused(forged, "no key of the issuer");
+        }
     }
 
     @Test
