@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Metrics of the KMS listener. They are among the counters of a node, with their label values in their names. */
+/** Metrics of the KMS listener. They are among the counters of a node. */
 public final class KmsMetrics {
-    private static final String REQUESTS = "kmsRequests/";
+    /** The name of the counters whose labels are a protocol and an outcome. */
+    public static final String REQUESTS = "kmsRequests";
 
     static final MetricGroup<?> KMS = MetricGroup.<NodeDescription>group(
                     "kms",
@@ -23,15 +24,9 @@ public final class KmsMetrics {
 
     private KmsMetrics() {}
 
-    /** The counter that a node reports for one series of requests. */
-    public static Counter requests(String protocol, String outcome, long requests) {
-        return new Counter(REQUESTS + protocol + "/" + outcome, requests);
-    }
-
     private static Map<List<String>, Long> requests(NodeDescription node) {
         return node.counters().stream()
-                .filter(it -> it.name().startsWith(REQUESTS))
-                .collect(Collectors.toMap(
-                        it -> List.of(it.name().substring(REQUESTS.length()).split("/", 2)), Counter::value));
+                .filter(it -> it.name().equals(REQUESTS))
+                .collect(Collectors.toMap(Counter::labels, Counter::value));
     }
 }

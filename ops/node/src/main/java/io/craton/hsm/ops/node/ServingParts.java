@@ -462,7 +462,7 @@ final class ServingParts implements AutoCloseable {
         Optional.ofNullable(gateway).ifPresent(open -> counts.addAll(GatewayCounts.of(open.metrics(), node.load())));
         for (KmsListener.Count it :
                 Optional.ofNullable(kms).map(KmsListener::counts).orElseGet(List::of)) {
-            counts.add(KmsMetrics.requests(it.protocol(), it.outcome(), it.requests()));
+            counts.add(new Counter(KmsMetrics.REQUESTS, List.of(it.protocol(), it.outcome()), it.requests()));
         }
         return counts;
     }

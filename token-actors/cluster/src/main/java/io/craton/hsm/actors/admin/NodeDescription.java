@@ -225,6 +225,14 @@ public record NodeDescription(
      */
     public record SelfTest(String name, String source, boolean passed, long micros) {}
 
-    /** A counter or a gauge. */
-    public record Counter(String name, long value) {}
+    /**
+     * A counter or a gauge.
+     *
+     * @param labels the label values of one series, in the order of its metric
+     */
+    public record Counter(String name, List<String> labels, long value) {
+        public Counter(String name, long value) {
+            this(name, List.of(), value);
+        }
+    }
 }
