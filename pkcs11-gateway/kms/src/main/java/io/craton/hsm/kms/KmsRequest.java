@@ -1,7 +1,11 @@
 package io.craton.hsm.kms;
 
+import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +37,8 @@ public record KmsRequest(
     /** What a list reserves, because its length is not known in advance. */
     public static final int LIST_BYTES = 256 << 10;
 
+    private static final String BEARER = "Bearer ";
+
     /**
      * Reserves memory for a result that can be far longer than its request, before that result is made. A further call
      * gives the new total. Does nothing outside the listener.
@@ -55,6 +61,60 @@ public record KmsRequest(
             throw Refusal.malformed("The header " + name + " must not be repeated.");
         }
         return values.stream().findFirst();
+    }
+
+    /**
+     * The token in the Authorization header (RFC 6750, section 2.1).
+     *
+     * @throws Refusal if the header has another scheme
+     */
+    public Optional<String> bearerToken() {
+        return header("authorization").map(value -> {
+            if (!value.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
+                throw new Refusal(
+                        ProblemKind.NOT_SIGNED_IN, "The Authorization header must have the form 'Bearer TOKEN'.");
+            }
+            return value.substring(BEARER.length()).strip();
+        });
+    }
+
+    /**
+     * The decoded parameters of the query, in their order.
+     *
+     * @throws Refusal if one is repeated or malformed
+     */
+    public Map<String, String> parameters() {
+        Map<String, String> parameters = new LinkedHashMap<>();
+        for (String pair : query.split("&", -1)) {
+            String[] parts = pair.split("=", 2);
+            if (!pair.isEmpty()
+                    && parameters.put(decoded(parts[0]), parts.length == 2 ? decoded(parts[1]) : "") != null) {
+                throw Refusal.malformed("A query parameter must not be repeated.");
+            }
+        }
+        return parameters;
+    }
+
+    /**
+     * Decodes a part of a path, in which a plus sign is not a space.
+     *
+     * @throws Refusal if it is malformed
+     */
+    public static String decodePath(String part) {
+        return decoded(part.replace("+", "%2B"));
+    }
+
+    private static String decoded(String encoded) {
+        try {
+            String text = URLDecoder.decode(encoded, StandardCharsets.UTF_8);
+            // The decoder replaces invalid bytes, so that different names would become the same.
+            if (text.chars().noneMatch(it -> it == 0xFFFD || Character.isISOControl(it))) {
+                return text;
+            }
+        } catch (IllegalArgumentException _) {
+            // Refused below.
+        }
+        throw Refusal.malformed("The path and query must be percent-encoded UTF-8 without control characters.");
     }
 
     public KmsRequest withBody(byte[] received) {

@@ -7,8 +7,6 @@ import com.google.protobuf.Message;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.kms.KmsRequest;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -50,8 +48,7 @@ record RestRoute(
         }
         for (int i = 0; i < variables.size(); i++) {
             FieldDescriptor field = request.getDescriptorForType().findFieldByName(variables.get(i));
-            Object value =
-                    JsonRequest.scalar(field, decoded(matched.group(i + 1).replace("+", "%2B")));
+            Object value = JsonRequest.scalar(field, KmsRequest.decodePath(matched.group(i + 1)));
             if (request.hasField(field) && !request.getField(field).equals(value)) {
                 throw Fields.invalid(field, "left out, or the same as in the path");
             }
@@ -76,27 +73,12 @@ record RestRoute(
             throw Refusal.malformed("This method takes no body. Give its fields in the query.");
         }
         Set<FieldDescriptor> given = new HashSet<>();
-        for (String parameter :
-                http.query().isEmpty() ? new String[0] : http.query().split("&", -1)) {
-            String[] parts = parameter.split("=", 2);
-            FieldDescriptor field = JsonRequest.field(request.getDescriptorForType(), decoded(parts[0]));
+        http.parameters().forEach((name, value) -> {
+            FieldDescriptor field = JsonRequest.field(request.getDescriptorForType(), name);
             if (!given.add(field)) {
                 throw Fields.repeated(field);
             }
-            request.setField(field, JsonRequest.scalar(field, parts.length == 2 ? decoded(parts[1]) : ""));
-        }
-    }
-
-    /** Malformed UTF-8 is refused, because different URLs would name the same key. */
-    private static String decoded(String encoded) {
-        try {
-            String text = URLDecoder.decode(encoded, StandardCharsets.UTF_8);
-            if (text.indexOf('\uFFFD') < 0) {
-                return text;
-            }
-        } catch (IllegalArgumentException e) {
-            // refused below
-        }
-        throw Refusal.malformed("The URL is not valid percent-encoded UTF-8.");
+            request.setField(field, JsonRequest.scalar(field, value));
+        });
     }
 }

@@ -2,7 +2,6 @@ package io.craton.hsm.kms.rpc;
 
 import com.google.protobuf.Message;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
-import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.kms.KmsAccess;
@@ -12,8 +11,6 @@ import java.util.function.Function;
 
 /** The way of a request that gRPC and REST share. Thread-safe. */
 final class RpcService {
-    private static final String BEARER = "Bearer ";
-
     private final KmsAccess access;
 
     RpcService(KmsAccess access) {
@@ -30,8 +27,7 @@ final class RpcService {
             RpcMethod method,
             Function<SecretArrays, Message> decoder,
             BiFunction<Message, SecretArrays, byte[]> encoder) {
-        Authenticated application =
-                access.authenticate(http, http.header("authorization").map(RpcService::bearerToken));
+        Authenticated application = access.authenticate(http, http.bearerToken());
         try (SecretArrays arrays = new SecretArrays()) {
             Message request = decoder.apply(arrays);
             String token = Fields.text(request, "token");
@@ -44,12 +40,5 @@ final class RpcService {
             RpcCall call = new RpcCall(access.keys(http, application, token), arrays, http.deadlineNanos());
             return encoder.apply(method.call(call, request), arrays);
         }
-    }
-
-    private static String bearerToken(String header) {
-        if (!header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
-            throw new Refusal(ProblemKind.NOT_SIGNED_IN, "The Authorization header must have the form 'Bearer TOKEN'.");
-        }
-        return header.substring(BEARER.length()).strip();
     }
 }

@@ -5,8 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.kms.KmsRequest;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +17,6 @@ import java.util.Set;
 public record VaultRequest(KmsRequest http, Operation operation, List<String> path, ObjectNode query) {
     public static final String PREFIX = "/v1/";
 
-    private static final String BEARER = "Bearer ";
     private static final String MERGE_PATCH = "application/merge-patch+json";
     private static final Set<String> ROOT_NAMESPACE = Set.of("", "/", "root", "root/");
 
@@ -45,7 +42,8 @@ public record VaultRequest(KmsRequest http, Operation operation, List<String> pa
             throw new Refusal(
                     ProblemKind.CROSS_ORIGIN, "A web page cannot use a client certificate. Send no Origin header.");
         }
-        ObjectNode query = query(http.query());
+        ObjectNode query = Reply.object();
+        http.parameters().forEach(query::put);
         Operation operation = switch (http.method()) {
             case "GET", "HEAD" ->
                 !query.isEmpty() && new Parameters(query).isSet("list") ? Operation.LIST : Operation.READ;
@@ -69,11 +67,7 @@ public record VaultRequest(KmsRequest http, Operation operation, List<String> pa
 
     /** The value of X-Vault-Token, or else the bearer token. */
     public Optional<String> token() {
-        return http.header("x-vault-token")
-                .filter(token -> !token.isEmpty())
-                .or(() -> http.header("authorization")
-                        .filter(value -> value.regionMatches(true, 0, BEARER, 0, BEARER.length()))
-                        .map(value -> value.substring(BEARER.length()).strip()));
+        return http.header("x-vault-token").filter(token -> !token.isEmpty()).or(http::bearerToken);
     }
 
     boolean hasBody() {
@@ -101,39 +95,13 @@ public record VaultRequest(KmsRequest http, Operation operation, List<String> pa
     }
 
     private static List<String> path(String encoded) {
-        List<String> path = List.of(decoded(encoded.replace("+", "%2B")).split("/", -1));
+        List<String> path = List.of(KmsRequest.decodePath(encoded).split("/", -1));
         if (path.contains(".")
                 || path.contains("..")
                 || path.subList(0, path.size() - 1).contains("")) {
             throw Refusal.malformed("The path must not contain \"//\", or the segments \".\" and \"..\".");
         }
         return path;
-    }
-
-    private static ObjectNode query(String encoded) {
-        ObjectNode query = Reply.object();
-        for (String pair : encoded.split("&", -1)) {
-            String[] parts = pair.split("=", 2);
-            if (!pair.isEmpty()
-                    && query.replace(decoded(parts[0]), query.textNode(parts.length == 2 ? decoded(parts[1]) : ""))
-                            != null) {
-                throw Refusal.malformed("A query parameter must not be repeated.");
-            }
-        }
-        return query;
-    }
-
-    private static String decoded(String encoded) {
-        try {
-            String text = URLDecoder.decode(encoded, StandardCharsets.UTF_8);
-            // The decoder replaces invalid bytes, so that different names would become the same.
-            if (text.chars().noneMatch(it -> it == 0xFFFD || Character.isISOControl(it))) {
-                return text;
-            }
-        } catch (IllegalArgumentException _) {
-            // Refused below.
-        }
-        throw Refusal.malformed("The path and query must be percent-encoded UTF-8 without control characters.");
     }
 
     @Override
