@@ -209,7 +209,8 @@ public record KeySpec(Family family, String size, KeyType type, Attributes param
             }
         }
         throw Refusal.malformed("The type must be one of: "
-                + FAMILIES.stream().map(Family::name).collect(Collectors.joining(", ")) + ".");
+                + FAMILIES.stream().map(Family::name).collect(Collectors.joining(", "))
+                + ". It can include its size, as in aes-256, ec-p-256, rsa-3072 or ml-dsa-65.");
     }
 
     static List<KeyPurpose> purposesOf(KeyType type) {

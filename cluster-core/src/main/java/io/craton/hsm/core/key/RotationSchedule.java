@@ -13,6 +13,9 @@ public record RotationSchedule(long everyMillis, long overlapMillis, boolean isS
     /** Ten years, for the interval and the overlap. */
     public static final long MAX_MILLIS = Duration.ofDays(3_660).toMillis();
 
+    /** For operators and applications. A key has a limited number of versions, which shorter intervals would use up. */
+    public static final Duration MIN_INTERVAL = Duration.ofHours(1);
+
     /** The interval starts again, so a key that was overdue for long is rotated only once. */
     public RotationSchedule restartedAt(long nowMillis) {
         return new RotationSchedule(everyMillis, overlapMillis, isStaged, nowMillis + everyMillis);

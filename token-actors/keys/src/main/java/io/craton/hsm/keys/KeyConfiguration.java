@@ -1,17 +1,15 @@
 package io.craton.hsm.keys;
 
-import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
-import io.craton.hsm.core.key.Rotation;
+import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -21,7 +19,6 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
-import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.time.Duration;
 import java.util.List;
@@ -38,18 +35,12 @@ import java.util.stream.Stream;
  * throw a {@link Refusal}. Not thread-safe.
  */
 public record KeyConfiguration(KeyService keys) {
-    /** The data object whose presence forbids {@linkplain #allowsUpsert upserts}. */
-    public static final String NO_UPSERT_NAME = "kms-disable-upsert";
-
     private static final Attributes NO_UPSERT = Attributes.builder()
             .put(ObjectClass.DATA)
             .put(AttributeType.TOKEN, true)
             .put(AttributeType.PRIVATE, true)
-            .put(AttributeType.LABEL, KeyWords.utf8(NO_UPSERT_NAME))
+            .put(AttributeType.LABEL, KeyWords.utf8(NameRules.NO_UPSERT))
             .build();
-
-    /** The shortest interval of a schedule, as for operators. */
-    private static final Duration MIN_PERIOD = Duration.ofHours(1);
 
     private static final Duration MAX_PERIOD = Duration.ofMillis(RotationSchedule.MAX_MILLIS);
 
@@ -75,17 +66,6 @@ public record KeyConfiguration(KeyService keys) {
                         .last()
                         .filter(it -> it.reason().equals(BELOW_MINIMUM))
                         .isPresent();
-    }
-
-    /** @throws Refusal unless a key with this name can be rotated, and is not taken for a version of another */
-    public static void checkName(String name) {
-        Octets label = KeyWords.utf8(name);
-        if (label.isEmpty()
-                || label.length() > Rotation.MAX_LABEL_BYTES
-                || !VersionLabels.stemOf(label).equals(label)) {
-            throw Refusal.malformed("The name must have 1 to " + Rotation.MAX_LABEL_BYTES
-                    + " bytes, and must not end like the label of a version (.v1). Choose another name.");
-        }
     }
 
     /** The whole key with this name. Secrets, certificates and the labels of single versions do not count. */
@@ -116,7 +96,7 @@ public record KeyConfiguration(KeyService keys) {
 
     /** Creates a key with a schedule, or nothing if the caller may not schedule it. */
     Key create(String name, KeySpec spec, KeySettings settings, Duration period, Supplier<Key> creation) {
-        checkName(name);
+        NameRules.check(name);
         checkPeriod(period, settings);
         if (!period.isZero()) {
             requireLifecycle(name, spec, "rotate a key on a schedule");
@@ -130,20 +110,20 @@ public record KeyConfiguration(KeyService keys) {
      */
     public boolean allowsUpsert() {
         return keys.token().policy().selects(keys.slot(), NO_UPSERT)
-                && keys.lookUp(KeySelector.name(NO_UPSERT_NAME)).isEmpty();
+                && keys.lookUp(KeySelector.name(NameRules.NO_UPSERT)).isEmpty();
     }
 
-    /** Applies to all applications of the token, and needs the rights to create and destroy {@link #NO_UPSERT_NAME}. */
+    /** Applies to all applications of the token, and needs the rights to create and destroy {@link NameRules#NO_UPSERT}. */
     public void allowUpsert(boolean isAllowed) {
         if (!keys.token().permits(Right.CREATE, NO_UPSERT) || !keys.token().permits(Right.DESTROY, NO_UPSERT)) {
             throw TokenRefusals.notGranted(
-                    Fault.ACTION_PROHIBITED, "change the object " + NO_UPSERT_NAME, "create,destroy");
+                    Fault.ACTION_PROHIBITED, "change the object " + NameRules.NO_UPSERT, "create,destroy");
         }
-        Optional<Key> marker = keys.lookUp(KeySelector.name(NO_UPSERT_NAME));
+        Optional<Key> marker = keys.lookUp(KeySelector.name(NameRules.NO_UPSERT));
         if (isAllowed) {
             marker.ifPresent(it -> keys.destroy(it, true));
         } else if (marker.isEmpty()) {
-            new NewObjects(keys.token()).createKey(NO_UPSERT_NAME, List.of(Template.of(NO_UPSERT)));
+            new NewObjects(keys.token()).createKey(NameRules.NO_UPSERT, List.of(Template.of(NO_UPSERT)));
         }
     }
 
@@ -160,7 +140,8 @@ public record KeyConfiguration(KeyService keys) {
     }
 
     static void checkPeriod(Duration period, KeySettings settings) {
-        if (!period.isZero() && (period.compareTo(MIN_PERIOD) < 0 || period.compareTo(MAX_PERIOD) > 0)) {
+        if (!period.isZero()
+                && (period.compareTo(RotationSchedule.MIN_INTERVAL) < 0 || period.compareTo(MAX_PERIOD) > 0)) {
             throw Refusal.malformed("The rotation period must be between one hour and ten years, or 0 for none.");
         }
         if (!period.isZero()) {
@@ -230,11 +211,7 @@ public record KeyConfiguration(KeyService keys) {
         Attributes key = keys.object(version.handle()).attributes();
         if (MinimumVersion.excludes(key) != (version.number() < minimum)) {
             String tags = KeyTags.changed(KeyTags.of(key), MinimumVersion.TAG + "=" + minimum, "");
-            Attributes change = Attributes.builder()
-                    .put(AttributeType.VENDOR_TAGS, KeyProperty.TAGS.encode(tags))
-                    .build();
-            keys.token()
-                    .inSession(session -> new HsmRequest.SetAttributes(session, version.handle(), Template.of(change)));
+            keys.properties().set(version.handle(), KeyProperty.TAGS, tags);
         }
     }
 

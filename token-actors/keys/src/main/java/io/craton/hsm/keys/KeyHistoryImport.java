@@ -6,6 +6,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.object.AttributeType;
@@ -71,7 +72,7 @@ public record KeyHistoryImport(
         if (first < 1 || first > 999_000_000) {
             throw Refusal.malformed("The version numbers of the key are out of range.");
         }
-        KeyConfiguration.checkName(name);
+        NameRules.check(name);
         settings.check(first + count - 1);
         KeyConfiguration.checkPeriod(period, settings);
     }

@@ -29,17 +29,20 @@ public final class KeyPropertyChanges {
         if (!key.main().isKey()) {
             throw Refusal.conflict("Only keys have " + property.field() + ". This is a certificate or other data.");
         }
-        Attributes change = Attributes.builder()
-                .put(property.attribute(), property.encode(text))
-                .build();
         // A staged version has already inherited the old text. It goes first, so that a half-made change is not shown.
-        holders(key)
-                .forEach(it ->
-                        token.inSession(session -> new HsmRequest.SetAttributes(session, it, Template.of(change))));
+        holders(key).forEach(it -> set(it, property, text));
         Key after = token.ask(new KeyRequest.Find(token.scope(), new KeySelector.WithHandle(key.selected())));
         if (!holders(after).allMatch(holders(key).toList()::contains)) {
             throw Refusal.conflict("The key has just been rotated. Try again.");
         }
+    }
+
+    /** Replaces a description of one version of a key or secret. */
+    void set(ObjectHandle version, KeyProperty property, String text) {
+        Attributes change = Attributes.builder()
+                .put(property.attribute(), property.encode(text))
+                .build();
+        token.inSession(session -> new HsmRequest.SetAttributes(session, version, Template.of(change)));
     }
 
     private static Stream<ObjectHandle> holders(Key key) {

@@ -20,6 +20,7 @@ import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.Staging;
@@ -204,6 +205,7 @@ public final class KeyService {
 
     /** @throws Refusal NAME_TAKEN if another key has the name or the ID */
     public Key generate(String name, KeySpec spec, KeyProperties properties) {
+        NameRules.check(name);
         Function<ObjectClass, Template> part = it -> Template.of(spec.template(name, properties, it));
         ObjectHandle key = spec.type().isSecret()
                 ? token.create(
@@ -231,6 +233,7 @@ public final class KeyService {
     }
 
     Key importKey(String name, SuppliedKey material, KeyProperties properties, int version) {
+        NameRules.check(name);
         List<Template> parts = material.parts(token, it -> properties.attributes(name, it, material.type()));
         List<ObjectHandle> created = token.create(
                 name,

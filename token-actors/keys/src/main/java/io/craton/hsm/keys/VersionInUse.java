@@ -14,6 +14,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
@@ -84,6 +85,7 @@ final class VersionInUse {
             String newName,
             MechanismParameters parameters,
             BiFunction<SessionHandle, OperationSpec, HsmRequest<R>> request) {
+        NameRules.check(newName);
         OperationSpec use = new OperationSpec(scheme.mechanism(), parameters, part());
         return token.create(newName, 1, session -> request.apply(session, use), this::explained);
     }

@@ -11,8 +11,9 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.KeySelector;
-import io.craton.hsm.core.key.Rotation;
+import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
@@ -36,11 +37,11 @@ public final class VersionedSecrets {
     /** In Base64, it fits into one request of every protocol. */
     public static final int MAX_BYTES = 32 * 1024;
 
-    /** The secret without a value whose settings are the {@link #defaults}. */
-    public static final String DEFAULTS_NAME = "kms-secret-defaults";
+    /** The details of the refusals for a missing and an outdated version, for protocols with their own words. */
+    public static final String VERSION_MISSING = "A write to this secret must name its current version.";
 
-    /** The objects that hold the settings of a token. {@link #lookUp} and {@link #names} leave them out. */
-    private static final Set<String> RESERVED_NAMES = Set.of(DEFAULTS_NAME, KeyConfiguration.NO_UPSERT_NAME);
+    public static final String VERSION_OUTDATED =
+            "The secret has another current version. If you are repeating a request, it may have taken effect.";
 
     /** Each failed attempt means that another write has succeeded. */
     private static final int MAX_ATTEMPTS = 32;
@@ -59,9 +60,9 @@ public final class VersionedSecrets {
         this.token = keys.token();
     }
 
-    /** Empty also for the name of a key, and for the label of a single version. */
+    /** Empty also for the name of a key or a setting, and for the label of a single version. */
     public Optional<StoredSecret> lookUp(String name) {
-        return RESERVED_NAMES.contains(name) ? Optional.empty() : stored(name);
+        return NameRules.isSetting(name) ? Optional.empty() : stored(name);
     }
 
     private Optional<StoredSecret> stored(String name) {
@@ -88,7 +89,7 @@ public final class VersionedSecrets {
                 .filter(VersionedSecrets::isSecret)
                 .map(Key::name)
                 .filter(name -> name.startsWith(prefix) && name.length() > prefix.length())
-                .filter(name -> !RESERVED_NAMES.contains(name))
+                .filter(name -> !NameRules.isSetting(name))
                 .toList();
     }
 
@@ -98,6 +99,7 @@ public final class VersionedSecrets {
      * @throws Refusal NAME_TAKEN if a key or secret has the name
      */
     public Key create(String name, Octets value) {
+        NameRules.check(name);
         checkSize(value.length());
         return create(name, value, "");
     }
@@ -138,7 +140,7 @@ public final class VersionedSecrets {
      * @param value makes the value from the present secret; called again if another write came first
      */
     public Written put(String name, OptionalInt ifVersion, Function<Optional<StoredSecret>, Octets> value) {
-        checkName(name);
+        NameRules.check(name);
         SecretSettings defaults = defaults();
         Key written = retrying(name, present -> {
             SecretSettings settings = settingsOf(present).under(defaults);
@@ -162,12 +164,11 @@ public final class VersionedSecrets {
 
     private static void checkVersion(Optional<StoredSecret> present, SecretSettings settings, OptionalInt ifVersion) {
         if (ifVersion.isEmpty() && settings.needsVersion()) {
-            throw Refusal.malformed("check-and-set parameter required for this call. Send the current version.");
+            throw Refusal.malformed(VERSION_MISSING);
         }
         int current = present.map(StoredSecret::currentVersion).orElse(0);
         if (ifVersion.orElse(current) != current) {
-            // Clients of the Vault API search for these words.
-            throw Refusal.conflict("check-and-set parameter did not match the current version");
+            throw Refusal.conflict(VERSION_OUTDATED);
         }
     }
 
@@ -241,7 +242,7 @@ public final class VersionedSecrets {
     /** Destroys versions. An object without a value replaces the current one, so that its number is not used again. */
     public void destroy(String name, List<Integer> numbers) {
         var _ = retrying(name, present -> {
-            present.filter(_ -> !RESERVED_NAMES.contains(name)).ifPresent(secret -> destroy(secret, numbers));
+            present.filter(_ -> !NameRules.isSetting(name)).ifPresent(secret -> destroy(secret, numbers));
             return present;
         });
     }
@@ -270,23 +271,18 @@ public final class VersionedSecrets {
 
     /** Changes the settings of a secret, and creates it without a value if it does not exist. */
     public void configure(String name, UnaryOperator<SecretSettings> change) {
-        checkName(name);
+        NameRules.check(name);
         store(name, change);
     }
 
-    /** The settings of all secrets of the token. They do not apply to a caller whose grants hide {@link #DEFAULTS_NAME}. */
+    /** The settings of all secrets of the token. They do not apply to a caller whose grants hide their object. */
     public SecretSettings defaults() {
-        return settingsOf(stored(DEFAULTS_NAME));
+        return settingsOf(stored(NameRules.SECRET_DEFAULTS));
     }
 
     /** They make other applications destroy versions, so even the first ones need the right to destroy. */
     public void configureDefaults(UnaryOperator<SecretSettings> change) {
-        if (!token.permits(
-                Right.DESTROY, template(DEFAULTS_NAME, Octets.EMPTY, "").attributes())) {
-            throw TokenRefusals.notGranted(
-                    Fault.ACTION_PROHIBITED, "change the object " + DEFAULTS_NAME, "create,destroy");
-        }
-        store(DEFAULTS_NAME, change);
+        store(NameRules.SECRET_DEFAULTS, change);
     }
 
     private void store(String name, UnaryOperator<SecretSettings> change) {
@@ -315,10 +311,7 @@ public final class VersionedSecrets {
     }
 
     private void setTags(Key.Version version, String tags) {
-        Attributes change = Attributes.builder()
-                .put(AttributeType.VENDOR_TAGS, KeyWords.utf8(tags))
-                .build();
-        token.inSession(session -> new HsmRequest.SetAttributes(session, version.handle(), Template.of(change)));
+        keys.properties().set(version.handle(), KeyProperty.TAGS, tags);
     }
 
     private String millisFromNow(long millis) {
@@ -327,16 +320,6 @@ public final class VersionedSecrets {
 
     private Key find(ObjectHandle handle) {
         return keys.find(new KeySelector.WithHandle(handle));
-    }
-
-    private static void checkName(String name) {
-        if (name.isEmpty()
-                || name.endsWith("/")
-                || KeyWords.utf8(name).length() > Rotation.MAX_LABEL_BYTES
-                || RESERVED_NAMES.contains(name)) {
-            throw Refusal.malformed("The name of a secret must have 1 to " + Rotation.MAX_LABEL_BYTES
-                    + " bytes, must not end with a slash, and must not be that of a setting of the token.");
-        }
     }
 
     /** @throws Refusal unless a secret can have this many bytes */

@@ -2,6 +2,8 @@ package io.craton.hsm.kms.rpc;
 
 import com.google.protobuf.Message;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.keys.KeyEstablishment;
 import io.craton.hsm.keys.KeyOperations;
@@ -36,7 +38,16 @@ final class EstablishmentMethods {
 
     private static Message wrap(RpcCall call, WrapKeyRequest request) {
         Fields.require("target", !request.getTarget().isEmpty());
-        KeyOperations.Result wrapped = call.operations().establishment().wrap(request.getName(), request.getTarget());
+        KeyOperations.Result wrapped;
+        try {
+            wrapped = call.operations().establishment().wrap(request.getName(), request.getTarget());
+        } catch (Refusal refusal) {
+            throw refusal.is(Fault.KEY_UNEXTRACTABLE)
+                    ? Refusal.of(
+                            Fault.KEY_UNEXTRACTABLE,
+                            "The target is not wrappable. Only a key that was created with options.wrappable can leave its token.")
+                    : refusal;
+        }
         return WrapKeyResponse.newBuilder()
                 .setWrappedKey(VersionedValue.encode(wrapped.version(), wrapped.value()))
                 .setVersion(wrapped.version())
@@ -107,8 +118,6 @@ final class EstablishmentMethods {
     private static KeyEstablishment.NewKey target(RpcCall call, NewKey key) {
         Fields.require("new_key.name", !key.getName().isEmpty());
         return new KeyEstablishment.NewKey(
-                KeyMessages.newName(key.getName()),
-                KeySpec.named(key.getType()),
-                KeyMessages.properties(call, key.getOptions()));
+                key.getName(), KeySpec.named(key.getType()), KeyMessages.properties(call, key.getOptions()));
     }
 }

@@ -2,14 +2,12 @@ package io.craton.hsm.kms.rpc;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.util.Timestamps;
-import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
-import io.craton.hsm.core.key.Rotation;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.KeyDescription;
 import io.craton.hsm.keys.KeyWords;
@@ -63,17 +61,6 @@ final class KeyMessages {
                 .setId(version.id().toHex());
         version.totals().created().ifPresent(it -> message.setCreateTime(Timestamps.fromMillis(it.atMillis())));
         return message.build();
-    }
-
-    /** A key with a longer name could not be rotated. */
-    static String newName(String name) {
-        if (name.isEmpty()
-                || KeyWords.utf8(name).length() > Rotation.MAX_LABEL_BYTES
-                || name.chars().anyMatch(it -> Printable.isHidden((char) it))) {
-            throw Refusal.malformed(
-                    "A name must have 1 to " + Rotation.MAX_LABEL_BYTES + " bytes, and no control characters.");
-        }
-        return name;
     }
 
     static KeyProperties properties(RpcCall call, KeyOptions options) {

@@ -55,16 +55,15 @@ final class KeyMethods {
     private static Message create(RpcCall call, CreateKeyRequest request) {
         return KeyMessages.of(call.keys()
                 .generate(
-                        KeyMessages.newName(request.getName()),
+                        request.getName(),
                         KeySpec.named(request.getType()),
                         KeyMessages.properties(call, request.getOptions())));
     }
 
     private static Message importKey(RpcCall call, ImportKeyRequest request) {
-        String name = KeyMessages.newName(request.getName());
         KeyProperties properties = KeyMessages.properties(call, request.getOptions());
         try (SuppliedKey material = material(call, request)) {
-            return KeyMessages.of(call.keys().importKey(name, material, properties));
+            return KeyMessages.of(call.keys().importKey(request.getName(), material, properties));
         }
     }
 

@@ -24,7 +24,7 @@ final class SecretMethods {
         VersionedSecrets.Written written = call.keys()
                 .secrets()
                 .put(
-                        KeyMessages.newName(request.getName()),
+                        request.getName(),
                         OptionalInt.of(request.getCurrentVersion()),
                         _ -> Octets.of(request.getValue()));
         return KeyMessages.of(written.secret().key());

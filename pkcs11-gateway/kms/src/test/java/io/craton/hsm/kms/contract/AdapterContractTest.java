@@ -8,6 +8,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
@@ -143,7 +144,11 @@ class AdapterContractTest {
 
         assertThat(client.createMalformed(free)).isNotEmpty().allSatisfy(AdapterContractTest::assertRefused);
         assertRefused(client.create(free, KeyKind.UNKNOWN));
-        assertRefused(client.create("x".repeat(300), KeyKind.AES));
+        for (String bad :
+                List.of("x".repeat(241), "x.v1", "x\u202e", NameRules.SECRET_DEFAULTS, NameRules.WRAPPING_KEY)) {
+            assertRefused(client.create(bad, KeyKind.AES));
+            assertRefused(client.putSecret(bad, "x", 0));
+        }
         assertRefused(client.encrypt(free, new byte[KeyOperations.MAX_DATA_BYTES + 1], NONE));
         assertRefused(client.encrypt(free, MESSAGE, new byte[KeyOperations.MAX_ASSOCIATED_BYTES + 1]));
         assertRefused(client.decrypt(name, MESSAGE_TEXT, NONE));

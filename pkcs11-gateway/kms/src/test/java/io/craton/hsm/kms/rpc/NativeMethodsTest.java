@@ -218,7 +218,9 @@ class NativeMethodsTest {
                         .bytes("plaintext"))
                 .isEqualTo(MESSAGE);
         assertThat(call("UnwrapKey", unwrap, wrapped, name).problem()).isEqualTo("name-taken");
-        assertThat(call("WrapKey", "'target':'%s-b'", name).problem()).isIn("conflict", "refused");
+        assertThat(call("WrapKey", "'target':'%s-b'", name).detail()).contains("options.wrappable");
+        assertThat(call("UnwrapKey", unwrap.replace("-b", ".v7"), wrapped, name).detail())
+                .contains("(.v1)");
     }
 
     @Test
@@ -301,8 +303,9 @@ class NativeMethodsTest {
         call("DestroyKey", "'uid':'%s','version':2", uid).at("");
 
         assertThat(call("GetSecret", "").problem()).isEqualTo("conflict");
-        assertThat(call("PutSecret", "'value':'%s','currentVersion':1", AES_KEY).problem())
-                .isEqualTo("conflict");
+        Result repeated = call("PutSecret", "'value':'%s','currentVersion':1", AES_KEY);
+        assertThat(repeated.problem()).isEqualTo("conflict");
+        assertThat(repeated.detail()).contains("another current version");
     }
 
     @Test

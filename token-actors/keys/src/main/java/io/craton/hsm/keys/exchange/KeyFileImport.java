@@ -10,6 +10,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
@@ -320,6 +321,7 @@ public final class KeyFileImport {
         if (label.isEmpty()) {
             throw Refusal.malformed("A new key needs a label, and the file has none for it. Give one with --label.");
         }
+        options.label().ifPresent(NameRules::check);
         names.requireFree(KeySelector.name(label), "named " + Wording.quote(Printable.shortened(label)), same);
         Optional<Octets> id = options.properties().id();
         id.ifPresent(it -> names.requireFree(new KeySelector.WithId(it), "with this ID", same));

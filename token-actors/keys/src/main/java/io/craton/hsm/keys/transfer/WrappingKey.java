@@ -5,6 +5,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.WrappedImport;
@@ -12,7 +13,7 @@ import io.craton.hsm.keys.WrappedImport;
 /** The transport key for which applications wrap the keys that they import. Methods block, and throw a {@link Refusal}. */
 public record WrappingKey(KeyService keys) {
     /** The label of the token's wrapping key. Applications need the right to unwrap with it. */
-    public static final String LABEL = "kms-wrapping-key";
+    public static final String LABEL = NameRules.WRAPPING_KEY;
 
     private static final int RSA_BITS = 4_096;
 

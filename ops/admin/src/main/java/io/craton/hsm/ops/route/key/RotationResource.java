@@ -29,9 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Lists the versions of keys, rotates them, and manages their rotation schedules. */
 final class RotationResource {
-    /** A key has a limited number of versions, and shorter intervals would soon use them up. */
-    private static final Duration MIN_INTERVAL = Duration.ofHours(1);
-
     private static final Duration MAX_PERIOD = Duration.ofMillis(RotationSchedule.MAX_MILLIS);
 
     /** The applications that a warning names. */
@@ -153,7 +150,7 @@ final class RotationResource {
         if (!losing.isEmpty() && !isStaged) {
             throw Refusal.conflict(notGranted(losing) + " Grant the key by its label, or stage each version.");
         }
-        Duration every = Periods.parse("interval", request.every(), MIN_INTERVAL, MAX_PERIOD);
+        Duration every = Periods.parse("interval", request.every(), RotationSchedule.MIN_INTERVAL, MAX_PERIOD);
         Duration first = request.first() == null
                 ? every
                 : Periods.parse("time until the first rotation", request.first(), Duration.ZERO, every);

@@ -172,12 +172,12 @@ class RotationTest {
     @Test
     void refusesWhatItCannotRotateSafely() {
         String key = keys.generate("ec", "tls");
-        keys.generate("ec", "tls.v1");
+        set(keys.generate("ec", "other"), AttributeType.LABEL, "tls.v1");
 
         assertThat(refusal(AdminOperation.KEY_ROTATE, key, Map.of())).contains("Another object has the label");
         String publicKey = keys.show(key).at("/objects/1/object").asText();
         assertThat(refusal(AdminOperation.KEY_ROTATE, publicKey, Map.of())).contains("Another object has the label");
-        assertThat(refusal(AdminOperation.KEY_ROTATE, keys.generate("aes", ""), Map.of()))
+        assertThat(refusal(AdminOperation.KEY_ROTATE, generate("", Attributes.builder()), Map.of()))
                 .contains("needs a label");
         assertThat(refusal(AdminOperation.KEY_ROTATE, key, Map.of("overlap", "3661d")))
                 .contains("from 0s to 3660d");
@@ -378,7 +378,7 @@ class RotationTest {
 
     @Test
     void givesNoSuccessorALabelThatGrantsTakeForAVersionOfAnotherKey() {
-        String key = keys.generate("aes", "api.v2");
+        String key = generate("api.v2", Attributes.builder());
         String staged = keys.generate("aes", "web");
         rotate(staged, Map.of("stage", "true"));
         set(staged, AttributeType.LABEL, "www.v2");

@@ -14,6 +14,7 @@ import io.craton.hsm.kms.vault.Routes;
 import io.craton.hsm.kms.vault.VaultCall;
 import io.craton.hsm.kms.vault.VaultErrors;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiConsumer;
@@ -22,6 +23,13 @@ import java.util.function.UnaryOperator;
 
 /** The paths of KV version 2 that read, write, delete and destroy versions. */
 public final class KvData {
+    /** Clients search for these words. */
+    private static final Map<String, String> CAS_ERRORS = Map.of(
+            VersionedSecrets.VERSION_MISSING,
+            "check-and-set parameter required for this call. Send the current version.",
+            VersionedSecrets.VERSION_OUTDATED,
+            "check-and-set parameter did not match the current version");
+
     private KvData() {}
 
     public static void addTo(Routes routes) {
@@ -117,7 +125,12 @@ public final class KvData {
         OptionalInt cas = options.map(it -> it.number("cas")).orElseGet(OptionalInt::empty);
         options.ifPresent(call::warnOfUnknown);
         call.parameters().refuse("cas", "Send it in the member \"options\".");
-        VersionedSecrets.Written written = call.keys().secrets().put(path(call), cas, value);
+        VersionedSecrets.Written written;
+        try {
+            written = call.keys().secrets().put(path(call), cas, value);
+        } catch (Refusal refusal) {
+            throw refusal.detail().map(CAS_ERRORS::get).map(Refusal::malformed).orElse(refusal);
+        }
         written.notTrimmed()
                 .ifPresent(
                         it -> call.warn("Versions beyond max_versions were not destroyed: " + VaultErrors.message(it)));

@@ -76,7 +76,7 @@ final class TransitCiphers {
                             + " Check the name, or create the key with keys/NAME and the right \"create\".");
         }
         try {
-            configuration.generate(TransitKeys.newName(call.name()), type.spec(), properties, Duration.ZERO);
+            configuration.generate(call.name(), type.spec(), properties, Duration.ZERO);
         } catch (Refusal refusal) {
             if (refusal.kind() == ProblemKind.NOT_ALLOWED) {
                 throw Refusal.of(

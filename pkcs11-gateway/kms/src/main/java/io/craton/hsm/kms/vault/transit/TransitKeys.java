@@ -17,12 +17,9 @@ import io.craton.hsm.kms.vault.Reply;
 import io.craton.hsm.kms.vault.Routes;
 import io.craton.hsm.kms.vault.VaultCall;
 import java.time.Duration;
-import java.util.regex.Pattern;
 
 /** The routes of Transit that manage keys. */
 public final class TransitKeys {
-    private static final Pattern NAME = Pattern.compile("\\w([\\w.-]{0,238}\\w)?");
-
     private static final String BACKUPS =
             "Keys do not leave in a plaintext backup. An operator backs up the token with \"craton-admin token backup\".";
     private static final String CERTIFICATES = "An operator manages the certificates of a key with craton-admin.";
@@ -67,14 +64,6 @@ public final class TransitKeys {
                                 + " has no such key, or the application has no grant for it."));
     }
 
-    static String newName(String name) {
-        if (!NAME.matcher(name).matches()) {
-            throw Refusal.malformed("The name of a key has up to 240 letters, digits and underscores, and may have"
-                    + " dots and hyphens between them.");
-        }
-        return name;
-    }
-
     private static Reply list(VaultCall call) {
         KmsRequest.reserveResult(KmsRequest.LIST_BYTES);
         KeyService.Listing listing = call.keys().list("");
@@ -110,9 +99,7 @@ public final class TransitKeys {
             throw Refusal.malformed("Keys of the type " + type.word() + " cannot be derived.");
         }
         return new NewKey(
-                newName(call.name()),
-                type.spec(),
-                exposed(type.properties(), request).withDerivation(derivation));
+                call.name(), type.spec(), exposed(type.properties(), request).withDerivation(derivation));
     }
 
     static KeyProperties exposed(KeyProperties properties, Parameters request) {

@@ -98,8 +98,7 @@ final class VaultBackup {
             for (int i = 0; i < count; i++) {
                 versions.add(version(entry(first + i), call.keys().token().secrets()));
             }
-            new KeyHistoryImport(TransitKeys.newName(name), type.spec(), properties, settings, period)
-                    .run(call.keys(), first, versions);
+            new KeyHistoryImport(name, type.spec(), properties, settings, period).run(call.keys(), first, versions);
         } finally {
             versions.forEach(SuppliedKey::close);
         }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.keys.SecretSettings;
 import io.craton.hsm.keys.VersionedSecrets;
 import io.craton.hsm.kms.KmsFixture;
@@ -208,9 +209,8 @@ class KvTest {
         Awaitility.await().until(() -> vault.get("secret/data/s").status() == 404);
 
         assertThat(vault.list("secret/metadata").data().get("keys")).isEqualTo(parse("['s']"));
-        vault.delete("secret/metadata/" + VersionedSecrets.DEFAULTS_NAME).isEmpty();
-        vault.post("secret/data/" + VersionedSecrets.DEFAULTS_NAME, "{'data':{}}")
-                .error(400);
+        vault.delete("secret/metadata/" + NameRules.SECRET_DEFAULTS).isEmpty();
+        vault.post("secret/data/" + NameRules.SECRET_DEFAULTS, "{'data':{}}").error(400);
         assertThat(vault.get("secret/config").text("max_versions")).isEqualTo("1");
     }
 

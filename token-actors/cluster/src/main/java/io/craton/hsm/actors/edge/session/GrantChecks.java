@@ -14,10 +14,12 @@ import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.VersionLabels;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -220,9 +222,15 @@ public final class GrantChecks {
                 : call.access().deny(reason, right, Fault.ACTION_PROHIBITED);
     }
 
-    /** Refuses a new label or ID that a foreign object has, because its users could then find the wrong object. */
+    /**
+     * Refuses a new label or ID that a foreign object has, because its users could then find the wrong object. A setting
+     * of the token can make other applications destroy versions, so its label needs the right to destroy.
+     */
     private Outcome<Unit> checkNames(Call call, EdgeSession session, Attributes before, Attributes after) {
-        Outcome<Unit> outcome = Outcome.OK;
+        byte[] label = after.bytes(AttributeType.LABEL).orElse(Octets.EMPTY).toByteArray();
+        Outcome<Unit> outcome = NameRules.isSetting(new String(label, StandardCharsets.UTF_8))
+                ? require(call, slot(session), Right.DESTROY, after, Denial.CHANGE_NOT_GRANTED)
+                : Outcome.OK;
         for (AttributeType type : NAMES) {
             Optional<Octets> name = after.bytes(type).filter(value -> !value.isEmpty());
             if (name.isPresent() && !name.equals(before.bytes(type))) {
