@@ -24,11 +24,13 @@ public record CertificateWriter(
     /** The end of a certificate that does not expire (section 4.1.2.5). */
     public static final Instant NO_EXPIRY = Instant.parse("9999-12-31T23:59:59Z");
 
+    /** The attribute of a request that has its extensions (RFC 2985, section 5.4.2). */
+    public static final String EXTENSION_REQUEST = "1.2.840.113549.1.9.14";
+
     private static final int UTC_TIME = 0x17;
     private static final int GENERALIZED_TIME = 0x18;
     private static final int EXTENSIONS = 0xa3;
     private static final int SERIAL_BYTES = 16;
-    private static final String EXTENSION_REQUEST = "1.2.840.113549.1.9.14";
     private static final Octets VERSION_3 = Octets.ofHex("a003020102");
 
     private static final DateTimeFormatter TIME =

@@ -138,9 +138,14 @@ public final class KeyOperations {
         return sign(Purpose.DIGEST_SIGNATURE, name, digest);
     }
 
-    /** The MAC has its full length. This needs the right to sign. A choice of HMAC also works with other types of key. */
+    /** Pads and signs the data as it is with an RSA key (PKCS#1 v1.5). It is usually a DigestInfo. */
+    public Result signUnhashed(String name, byte[] data) {
+        return sign(Purpose.UNHASHED_SIGNATURE, name, data);
+    }
+
+    /** This needs the right to sign. A choice of HMAC also works with other types of key. */
     public Result mac(String name, byte[] message) {
-        return sign(Purpose.MAC, name, message);
+        return sign(macPurpose(), name, message);
     }
 
     /** False if the signature is wrong or malformed. */
@@ -153,9 +158,18 @@ public final class KeyOperations {
         return verify(Purpose.DIGEST_SIGNATURE, name, version, digest, signature);
     }
 
-    /** False if the MAC is wrong or truncated. */
+    /** The reverse of {@link #signUnhashed}. */
+    public boolean verifyUnhashed(String name, int version, byte[] data, byte[] signature) {
+        return verify(Purpose.UNHASHED_SIGNATURE, name, version, data, signature);
+    }
+
+    /** False if the MAC is wrong, or does not have the chosen length. */
     public boolean verifyMac(String name, int version, byte[] message, byte[] mac) {
-        return verify(Purpose.MAC, name, version, message, mac);
+        return verify(macPurpose(), name, version, message, mac);
+    }
+
+    private Purpose macPurpose() {
+        return choice.macBytes() == 0 ? Purpose.MAC : Purpose.TRUNCATED_MAC;
     }
 
     /**

@@ -18,17 +18,33 @@ import java.util.stream.Collectors;
  * @param minEncryptionVersion older versions only decrypt and verify; 0 for no minimum
  * @param isDeletionAllowed whether {@link KeyConfiguration#delete} destroys the key
  * @param isRotationAllowed false if all versions must be imported
+ * @param isBackupAllowed whether a readable key may leave with all its versions in one plaintext backup
  */
 public record KeySettings(
-        int minDecryptionVersion, int minEncryptionVersion, boolean isDeletionAllowed, boolean isRotationAllowed) {
+        int minDecryptionVersion,
+        int minEncryptionVersion,
+        boolean isDeletionAllowed,
+        boolean isRotationAllowed,
+        boolean isBackupAllowed) {
     public static final KeySettings DEFAULT = new KeySettings(1, 0, false, true);
 
     private static final String MIN_DECRYPTION = MinimumVersion.TAG;
     private static final String MIN_ENCRYPTION = "kms:min-encryption-version";
     private static final String DELETION = "kms:deletion-allowed";
     private static final String ROTATION = "kms:rotation-allowed";
+    private static final String BACKUP = "kms:backup-allowed";
 
     private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
+
+    public KeySettings(
+            int minDecryptionVersion, int minEncryptionVersion, boolean isDeletionAllowed, boolean isRotationAllowed) {
+        this(minDecryptionVersion, minEncryptionVersion, isDeletionAllowed, isRotationAllowed, false);
+    }
+
+    public KeySettings withBackup(boolean isAllowed) {
+        return new KeySettings(
+                minDecryptionVersion, minEncryptionVersion, isDeletionAllowed, isRotationAllowed, isAllowed);
+    }
 
     /** @throws Refusal if someone has given one of the tags a malformed value */
     public static KeySettings of(Key key) {
@@ -41,7 +57,8 @@ public record KeySettings(
                 Math.max(1, number(tags, MIN_DECRYPTION)),
                 number(tags, MIN_ENCRYPTION),
                 flag(tags, DELETION, false),
-                flag(tags, ROTATION, true));
+                flag(tags, ROTATION, true),
+                flag(tags, BACKUP, false));
     }
 
     private static int number(Map<String, String> tags, String name) {
@@ -85,7 +102,8 @@ public record KeySettings(
                 MIN_DECRYPTION, Integer.toString(minDecryptionVersion),
                 MIN_ENCRYPTION, Integer.toString(minEncryptionVersion),
                 DELETION, Boolean.toString(isDeletionAllowed),
-                ROTATION, Boolean.toString(isRotationAllowed));
+                ROTATION, Boolean.toString(isRotationAllowed),
+                BACKUP, Boolean.toString(isBackupAllowed));
     }
 
     /** The oldest version that may protect new data. */

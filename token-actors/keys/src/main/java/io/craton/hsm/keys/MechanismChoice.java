@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param saltBytes of a PSS signature: a number, or one of the constants of this class
  * @param isDer whether ECDSA signatures are in DER (RFC 3279, section 2.2.3) instead of {@code r || s}. Other
  *     signatures have only one format.
+ * @param macBytes the length of a truncated CMAC; 0 for a whole MAC
  */
 public record MechanismChoice(
-        @Nullable Algorithm algorithm, @Nullable Hash hash, int saltBytes, boolean isDer) {
+        @Nullable Algorithm algorithm, @Nullable Hash hash, int saltBytes, boolean isDer, int macBytes) {
     /** The salt is as long as the hash. */
     public static final int SALT_OF_HASH = -1;
 
@@ -36,15 +37,19 @@ public record MechanismChoice(
     }
 
     public MechanismChoice(@Nullable Algorithm algorithm, @Nullable Hash hash) {
-        this(algorithm, hash, SALT_OF_HASH, false);
+        this(algorithm, hash, SALT_OF_HASH, false, 0);
     }
 
     public MechanismChoice withSalt(int bytes) {
-        return new MechanismChoice(algorithm, hash, bytes, isDer);
+        return new MechanismChoice(algorithm, hash, bytes, isDer, macBytes);
     }
 
     public MechanismChoice withDer(boolean chosen) {
-        return new MechanismChoice(algorithm, hash, saltBytes, chosen);
+        return new MechanismChoice(algorithm, hash, saltBytes, chosen, macBytes);
+    }
+
+    public MechanismChoice withMacLength(int bytes) {
+        return new MechanismChoice(algorithm, hash, saltBytes, isDer, bytes);
     }
 
     /** Whether the choice leaves the mechanism to the key. */

@@ -42,10 +42,12 @@ record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) {
                 Algorithm.HSS,
                 Algorithm.XMSS),
         DIGEST_SIGNATURE("signatures of digests", Algorithm.RSA_PSS, Algorithm.RSA_PKCS1, Algorithm.ECDSA),
+        UNHASHED_SIGNATURE("signatures without a hash", Algorithm.RSA_PKCS1),
         WRAPPING("wrapping keys", Algorithm.AES_KWP, Algorithm.RSA_AES_KW, Algorithm.AES_KW, Algorithm.RSA_OAEP),
         DERIVATION("deriving keys", Algorithm.ECDH, Algorithm.HKDF),
         ENCAPSULATION("encapsulation", Algorithm.ML_KEM, Algorithm.XWING),
         MAC("MACs", Algorithm.AES_CMAC, Algorithm.HMAC),
+        TRUNCATED_MAC("truncated MACs", Algorithm.AES_CMAC),
         ENCRYPTION("encryption", Algorithm.AES_GCM, Algorithm.CHACHA20_POLY1305, Algorithm.RSA_OAEP);
 
         private final String words;
@@ -91,9 +93,9 @@ record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) {
     /** In order of preference. The keys are combinations of a few enums, and only those with a candidate are kept. */
     private static final Map<Wanted, List<Scheme>> CANDIDATES = new ConcurrentHashMap<>();
 
-    /** Without truncated MACs, and without the post-quantum signatures of digests. */
+    /** Without the post-quantum signatures of digests. */
     private static final Map<Algorithm, List<Mechanism>> VARIANTS = Stream.of(Mechanism.values())
-            .filter(it -> it.parameters() != Kind.MAC_LENGTH && it.parameters() != Kind.DIGEST_CONTEXT)
+            .filter(it -> it.parameters() != Kind.DIGEST_CONTEXT)
             .collect(Collectors.groupingBy(Mechanism::algorithm));
 
     /** The preferred scheme that fits the choice, the key's type and its CKA_ALLOWED_MECHANISMS, if there is one. */
@@ -150,7 +152,9 @@ record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) {
     }
 
     private static Stream<Scheme> variants(Purpose purpose, Algorithm algorithm, Optional<Hash> hash, KeyType type) {
-        boolean hashesItself = purpose != Purpose.DIGEST_SIGNATURE && !HASH_AS_PARAMETER.contains(algorithm);
+        boolean hashesItself = purpose != Purpose.DIGEST_SIGNATURE
+                && purpose != Purpose.UNHASHED_SIGNATURE
+                && !HASH_AS_PARAMETER.contains(algorithm);
         List<Mechanism> variants = VARIANTS.getOrDefault(algorithm, List.of());
         // A digest can be signed only with a hash that a message can be signed with.
         if (purpose == Purpose.DIGEST_SIGNATURE
@@ -159,6 +163,7 @@ record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) {
         }
         return variants.stream()
                 .filter(it -> it.accepts(type) && it.hash().equals(hashesItself ? hash : Optional.empty()))
+                .filter(it -> (it.parameters() == Kind.MAC_LENGTH) == (purpose == Purpose.TRUNCATED_MAC))
                 .map(mechanism -> new Scheme(purpose, mechanism, hash));
     }
 

@@ -17,6 +17,9 @@ import java.security.SignatureException;
 /** The salt and the encoding of the signatures and MACs of one key, as the caller has chosen them. */
 record SignatureFormat(Scheme scheme, Attributes key, MechanismChoice choice) {
     MechanismParameters toSign() {
+        if (scheme.purpose() == Scheme.Purpose.TRUNCATED_MAC) {
+            return new MechanismParameters.MacLength(choice.macBytes());
+        }
         if (!is(Algorithm.RSA_PSS)) {
             return MechanismParameters.None.NONE;
         }

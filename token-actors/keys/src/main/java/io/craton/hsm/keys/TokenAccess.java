@@ -23,6 +23,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.secret.SecretStore;
+import io.craton.hsm.core.usage.KeyUser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,6 +78,11 @@ public final class TokenAccess {
     /** Whether the caller's grants have the right. The token checks every request itself. */
     public boolean permits(Right right, Attributes object) {
         return policy().permits(right, scope().slot(), object);
+    }
+
+    /** The caller, as the token records the creator of an object. */
+    public KeyUser user() {
+        return caller.call(call -> KeyUser.of(call.principal().caller()));
     }
 
     AccessPolicy policy() {

@@ -95,7 +95,13 @@ class VaultMigrationIT {
                 assertThat(settings(here, name)).as(name).isEqualTo(settings(old, name));
                 passOn(old, use(here, name));
                 exportsAlike(old, here, name);
+                movesBack(old, here, name);
             }
+            exportsAlike(old, here, "trimmed");
+            movesBack(old, here, "trimmed");
+            old.post("keys/back-trimmed/config", "{'min_decryption_version':2}");
+            new Check("decrypt/back-trimmed", retired.body(), "plaintext", HELLO).passesOn(old);
+            signsAlikeWithoutAHash(old, here);
             Check wrapped = use(old, "orders").getFirst();
             new Check("decrypt/wrapped-orders", wrapped.body(), "plaintext", HELLO).passesOn(here);
 
@@ -203,12 +209,13 @@ class VaultMigrationIT {
     }
 
     /** The description of a key, without what a migration changes. */
-    private static JsonNode settings(Server server, String name) throws Exception {
+    private static ObjectNode settings(Server server, String name) throws Exception {
         ObjectNode key = ((ObjectNode) server.get("keys/" + name))
                 .remove(List.of(
                         "exportable",
                         "allow_plaintext_backup",
                         "backup_info",
+                        "restore_info",
                         "imported_key",
                         "imported_key_allow_rotation"));
         key.path("keys")
@@ -231,6 +238,32 @@ class VaultMigrationIT {
                         .isEqualTo(exported(old, type + "/" + name));
             }
         }
+    }
+
+    /** Vault restores a backup of the copy that {@link #exportsAlike} has made, and uses and rotates the key. */
+    private static void movesBack(Server old, Server here, String name) throws Exception {
+        old.post(
+                "restore/back-" + name,
+                "{'backup':" + here.get("backup/copy-" + name).path("backup") + "}");
+        assertThat(settings(old, "back-" + name).without("name").toString())
+                .isEqualTo(settings(old, name).without("name").toString());
+        for (Check check : use(old, "back-" + name)) {
+            new Check(check.path().replace("back-", ""), check.body(), check.field(), check.expected()).passesOn(here);
+        }
+        if (!name.startsWith("rsa")) {
+            old.post("keys/back-" + name + "/rotate", "{}");
+        }
+    }
+
+    private static void signsAlikeWithoutAHash(Server old, Server here) throws Exception {
+        String request = "{'input':'" + HELLO + "','prehashed':true,'signature_algorithm':'pkcs1v15'}";
+        String path = "sign/rsa-2048/none";
+        new Check(
+                        path,
+                        request,
+                        "signature",
+                        old.post(path, request).path("signature").asText())
+                .passesOn(here);
     }
 
     private static String exported(Server server, String path) throws Exception {

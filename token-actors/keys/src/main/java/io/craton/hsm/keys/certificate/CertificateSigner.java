@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import javax.security.auth.x500.X500Principal;
 
 /**
@@ -38,8 +39,7 @@ public final class CertificateSigner {
     private final Key.Version version;
     private final TokenObject key;
     private final SignatureScheme scheme;
-    private final X500Principal subject;
-    private final List<Octets> alternativeNames;
+    private final CertificateText.Requested requested;
 
     /**
      * Checks the key and the names.
@@ -48,12 +48,29 @@ public final class CertificateSigner {
      * @param subject a distinguished name (RFC 4514)
      */
     public CertificateSigner(KeyService keys, Key key, String what, String subject, List<String> alternativeNames) {
+        this(
+                keys,
+                key,
+                what,
+                () -> new CertificateText.Requested(
+                        CertificateText.subject(subject), CertificateText.alternatives(alternativeNames)));
+    }
+
+    /**
+     * Takes the subject and the extensions from another request.
+     *
+     * @param template in PEM; empty for a request without them
+     */
+    public CertificateSigner(KeyService keys, Key key, String template) {
+        this(keys, key, "certificate request", () -> CertificateText.requested(template));
+    }
+
+    private CertificateSigner(KeyService keys, Key key, String what, Supplier<CertificateText.Requested> requested) {
         this.keys = keys;
         this.version = key.selectedVersion();
         this.key = keys.object(key.selected());
         this.scheme = scheme(this.key, what);
-        this.alternativeNames = CertificateText.alternatives(alternativeNames);
-        this.subject = CertificateText.subject(subject);
+        this.requested = requested.get();
     }
 
     private static SignatureScheme scheme(TokenObject key, String what) {
@@ -75,7 +92,8 @@ public final class CertificateSigner {
 
     /** A request in PEM (RFC 2986). */
     public String request() {
-        byte[] toBeSigned = CertificateWriter.request(subject, key.publicKey().toByteArray(), alternativeNames);
+        byte[] toBeSigned =
+                CertificateWriter.request(requested.subject(), key.publicKey().toByteArray(), requested.extensions());
         return PemText.of("CERTIFICATE REQUEST", sign(toBeSigned));
     }
 
@@ -91,7 +109,8 @@ public final class CertificateSigner {
                         ? List.of(Extensions.ROOT_AUTHORITY, Extensions.SIGNS_CERTIFICATES_AND_LISTS)
                         : List.of(Extensions.END_ENTITY));
         extensions.add(Extensions.subjectKey(publicKey));
-        extensions.addAll(alternativeNames);
+        extensions.addAll(requested.extensions());
+        X500Principal subject = requested.subject();
         Instant now = keys.time().instant();
         CertificateWriter writer = new CertificateWriter(
                 CertificateWriter.serial(ModuleRandom::fill),

@@ -1,5 +1,7 @@
 package io.craton.hsm.keys.certificate;
 
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -17,6 +19,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Reads and replaces the certificates of keys. Methods block, and throw a {@link Refusal}. */
 public record KeyCertificates(KeyService keys) {
@@ -36,9 +40,48 @@ public record KeyCertificates(KeyService keys) {
      * @return their handles
      */
     public List<ObjectHandle> replace(Key.Version version, String label, List<ParsedCertificate> certificates) {
-        List<Template> templates = certificates.stream()
-                .map(it -> it.template(label, version.id()))
-                .toList();
+        return replace(
+                version,
+                certificates.stream()
+                        .map(it -> it.template(label, version.id()))
+                        .toList());
+    }
+
+    /**
+     * Gives the selected version the first certificate of a chain, in one change. The issuers that the token lacks are
+     * stored without a label and an ID, if the caller may create them and {@link #chain} would count them.
+     *
+     * @throws Refusal unless the first one is for the key, and each is followed by its issuer
+     */
+    public void replaceChain(Key key, List<ParsedCertificate> chain) {
+        Key.Version version = key.selectedVersion();
+        Octets publicKey = keys.object(version.handle()).publicKey();
+        if (chain.isEmpty() || !chain.getFirst().publicKey().equals(publicKey)) {
+            throw Refusal.malformed(
+                    "The first certificate must have the public key of version " + version.number() + ".");
+        }
+        if (chain.size() > MAX_CHAIN
+                || chain.stream().map(ParsedCertificate::publicKey).distinct().count() < chain.size()
+                || !IntStream.range(1, chain.size())
+                        .allMatch(i -> chain.get(i - 1).isIssuedBy(chain.get(i)))) {
+            throw Refusal.malformed("A chain has at most " + MAX_CHAIN
+                    + " certificates for different keys, each followed by its issuer.");
+        }
+        List<Template> templates = new ArrayList<>(List.of(chain.getFirst().template(labelFor(version), version.id())));
+        boolean isOwner = owners(key).contains(Optional.of(keys.token().user()));
+        for (ParsedCertificate issuer : chain.subList(1, chain.size())) {
+            Template template = issuer.template("", Octets.EMPTY);
+            if (isOwner
+                    && keys.token().permits(Right.CREATE, template.attributes())
+                    && named(key, issuer, AttributeType.SUBJECT)
+                            .noneMatch(it -> it.encoded().equals(issuer.encoded()))) {
+                templates.add(template);
+            }
+        }
+        replace(version, templates);
+    }
+
+    private List<ObjectHandle> replace(Key.Version version, List<Template> templates) {
         KeyChangeResult changed = keys.token()
                 .inSession(session -> new KeyRequest.ReplaceCertificates(session, version.handle(), templates));
         return changed.objects().stream()
@@ -57,30 +100,30 @@ public record KeyCertificates(KeyService keys) {
                 .orElse(version.label());
     }
 
+    /** The newest certificate of the selected version, and its issuers as far as the token has them. */
+    public List<ParsedCertificate> chain(Key key) {
+        List<TokenObject> own = of(key.selectedVersion());
+        // A certificate that states no public key belongs to the key by its ID alone.
+        Octets publicKey =
+                own.isEmpty() ? Octets.EMPTY : keys.object(key.selected()).publicKey();
+        return own.reversed().stream()
+                .flatMap(object -> ParsedCertificate.of(object).stream())
+                .filter(it -> publicKey.isEmpty() || it.publicKey().equals(publicKey))
+                .findFirst()
+                .map(first -> chain(key, first))
+                .orElse(List.of());
+    }
+
     /**
      * A certificate of a key, followed by its issuers as far as the token has them. Of several, the one that expires
      * last. Any application can store a certificate with the name and the public key of a CA, so only those count that
      * an operator or the creator of the key has stored.
      */
     public List<ParsedCertificate> chain(Key key, ParsedCertificate first) {
-        List<Optional<KeyUser>> owners =
-                key.versions().stream().map(Key.Version::creator).toList();
         List<ParsedCertificate> chain = new ArrayList<>(List.of(first));
         while (chain.size() < MAX_CHAIN && !chain.getLast().isIssuedBy(chain.getLast())) {
             ParsedCertificate last = chain.getLast();
-            Attributes named = Attributes.builder()
-                    .put(ObjectClass.CERTIFICATE)
-                    .put(
-                            AttributeType.SUBJECT,
-                            last.attributes().bytes(AttributeType.ISSUER).orElseThrow())
-                    .build();
-            Optional<ParsedCertificate> issuer = keys.token().search(named).stream()
-                    .filter(object -> {
-                        Key.Version stored = keys.find(new KeySelector.WithHandle(object.handle()))
-                                .selectedVersion();
-                        return stored.isOfOperator() || owners.contains(stored.creator());
-                    })
-                    .flatMap(object -> ParsedCertificate.of(object).stream())
+            Optional<ParsedCertificate> issuer = named(key, last, AttributeType.ISSUER)
                     .filter(it ->
                             chain.stream().noneMatch(known -> known.publicKey().equals(it.publicKey())))
                     .filter(last::isIssuedBy)
@@ -91,5 +134,24 @@ public record KeyCertificates(KeyService keys) {
             chain.add(issuer.get());
         }
         return chain;
+    }
+
+    /** The certificates that count for the key, and whose subject is this name of a certificate. */
+    private Stream<ParsedCertificate> named(Key key, ParsedCertificate certificate, AttributeType name) {
+        Attributes wanted = Attributes.builder()
+                .put(ObjectClass.CERTIFICATE)
+                .put(AttributeType.SUBJECT, certificate.attributes().bytes(name).orElseThrow())
+                .build();
+        return keys.token().search(wanted).stream()
+                .filter(object -> {
+                    Key.Version stored = keys.find(new KeySelector.WithHandle(object.handle()))
+                            .selectedVersion();
+                    return stored.isOfOperator() || owners(key).contains(stored.creator());
+                })
+                .flatMap(object -> ParsedCertificate.of(object).stream());
+    }
+
+    private static List<Optional<KeyUser>> owners(Key key) {
+        return key.versions().stream().map(Key.Version::creator).toList();
     }
 }

@@ -54,6 +54,14 @@ public record ParsedCertificate(Attributes attributes, X509Certificate x509) {
         return parse(object.bytes(AttributeType.VALUE));
     }
 
+    static Optional<ParsedCertificate> of(X509Certificate certificate) {
+        try {
+            return parse(Octets.wrap(certificate.getEncoded()));
+        } catch (CertificateException e) {
+            return Optional.empty();
+        }
+    }
+
     private static Octets date(Date time) {
         return KeyDates.encode(LocalDate.ofInstant(time.toInstant(), ZoneOffset.UTC));
     }

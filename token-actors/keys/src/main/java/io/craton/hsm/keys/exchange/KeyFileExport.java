@@ -6,7 +6,6 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.lifecycle.KeyState;
-import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.KeyService;
@@ -58,17 +57,12 @@ public final class KeyFileExport {
     /** The newest certificate of the key, and its issuers as far as the token has them. */
     private static List<Octets> chain(KeyService keys, TokenObject main, Key key) {
         KeyCertificates certificates = new KeyCertificates(keys);
-        List<TokenObject> own =
-                main.is(ObjectClass.CERTIFICATE) ? List.of(main) : certificates.of(key.selectedVersion());
-        // A certificate that states no public key belongs to the key by its ID alone.
-        Octets publicKey = main.isKey() ? main.bytes(AttributeType.PUBLIC_KEY_INFO) : Octets.EMPTY;
-        return own.reversed().stream()
-                .flatMap(object -> ParsedCertificate.of(object).stream())
-                .filter(it -> publicKey.isEmpty() || it.publicKey().equals(publicKey))
-                .limit(1)
-                .flatMap(first -> certificates.chain(key, first).stream())
-                .map(ParsedCertificate::encoded)
-                .toList();
+        List<ParsedCertificate> chain = main.is(ObjectClass.CERTIFICATE)
+                ? ParsedCertificate.of(main)
+                        .map(it -> certificates.chain(key, it))
+                        .orElse(List.of())
+                : certificates.chain(key);
+        return chain.stream().map(ParsedCertificate::encoded).toList();
     }
 
     /** Whether the file contains a private or secret key. */

@@ -18,6 +18,8 @@ import io.craton.hsm.keys.KeyConfiguration;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.file.Pkcs8;
+import java.math.BigInteger;
+import java.security.spec.RSAPrivateCrtKeySpec;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -74,6 +76,31 @@ public final class ReadableKey implements AutoCloseable {
     /** A secret key, or the seed of an EdDSA key. The caller wipes it. */
     public byte[] value() {
         return part(AttributeType.VALUE);
+    }
+
+    /** The numbers of an RSA key, which cannot be wiped. */
+    public RSAPrivateCrtKeySpec rsa() {
+        return new RSAPrivateCrtKeySpec(
+                number(AttributeType.MODULUS),
+                number(AttributeType.PUBLIC_EXPONENT),
+                number(AttributeType.PRIVATE_EXPONENT),
+                number(AttributeType.PRIME_1),
+                number(AttributeType.PRIME_2),
+                number(AttributeType.EXPONENT_1),
+                number(AttributeType.EXPONENT_2),
+                number(AttributeType.COEFFICIENT));
+    }
+
+    /** The private value of an EC key, which cannot be wiped. */
+    public BigInteger scalar() {
+        return number(AttributeType.VALUE);
+    }
+
+    private BigInteger number(AttributeType type) {
+        return Optional.ofNullable(key.keyMaterial().get(type))
+                .map(secret -> secret.<BigInteger>withBytes(bytes -> new BigInteger(1, bytes)))
+                .or(() -> key.attributes().bytes(type).map(it -> new BigInteger(1, it.toByteArray())))
+                .orElseThrow(() -> refused("the token does not have all its components"));
     }
 
     private byte[] part(AttributeType type) {

@@ -86,12 +86,17 @@ public final class TransitCryptography {
     }
 
     /** The path takes precedence over the body, where the parameter has two names. */
+    static String hashName(Parameters request) {
+        return word(request, "urlalgorithm", word(request, "hash_algorithm", word(request, "algorithm", "sha2-256")));
+    }
+
     static Hash hash(Parameters request) {
-        String name =
-                word(request, "urlalgorithm", word(request, "hash_algorithm", word(request, "algorithm", "sha2-256")));
+        String name = hashName(request);
         Hash hash = HASHES.get(name);
         if (hash == null) {
-            throw Refusal.malformed((name.equals("none") ? "The hash algorithm \"none\" is not supported. " : "")
+            throw Refusal.malformed((name.equals("none")
+                            ? "The hash algorithm \"none\" needs an RSA key, \"prehashed\" and pkcs1v15. "
+                            : "")
                     + "The hash algorithm must be one of: " + String.join(", ", new TreeSet<>(HASHES.keySet())) + ".");
         }
         return hash;

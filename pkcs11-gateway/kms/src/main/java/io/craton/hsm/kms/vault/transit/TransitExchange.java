@@ -7,7 +7,6 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KeyType;
-import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.keys.KeySettings;
 import io.craton.hsm.keys.PublishedKey;
 import io.craton.hsm.keys.WrappedImport;
@@ -20,7 +19,6 @@ import io.craton.hsm.kms.vault.VaultCall;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 
@@ -34,6 +32,7 @@ final class TransitExchange {
                 .write("keys/{name}/import_version", TransitExchange::importVersion)
                 .read("export/{type}/{name}", TransitExchange::export)
                 .read("export/{type}/{name}/{version}", TransitExchange::export)
+                .read("backup/{name}", VaultBackupWriter::backup)
                 .write("restore", VaultBackup::restore)
                 .write("restore/{name}", VaultBackup::restore);
     }
@@ -84,22 +83,9 @@ final class TransitExchange {
         Function<Key.Version, String> form = form(call, key);
         ObjectNode data = Reply.object().put("name", key.name()).put("type", TransitKeyType.wordOf(key));
         ObjectNode values = data.putObject("keys");
-        versions(call.parameters(), key).forEach(it -> values.put(Integer.toString(it.number()), form.apply(it)));
+        TransitKeyView.usableVersions(key, TransitCryptography.word(call.parameters(), "version", ""))
+                .forEach(it -> values.put(Integer.toString(it.number()), form.apply(it)));
         return Reply.of(data);
-    }
-
-    private static List<Key.Version> versions(Parameters request, Key key) {
-        String wanted = TransitCryptography.word(request, "version", "");
-        if (wanted.equals("latest")) {
-            return List.of(key.current());
-        }
-        List<Key.Version> versions = TransitKeyView.usableVersions(key).stream()
-                .filter(it -> List.of("", "" + it.number(), "v" + it.number()).contains(wanted))
-                .toList();
-        if (versions.isEmpty()) {
-            throw Refusal.malformed("The version does not exist, or is below the minimum decryption version.");
-        }
-        return versions;
     }
 
     private static Function<Key.Version, String> form(VaultCall call, Key key) {
@@ -111,22 +97,24 @@ final class TransitExchange {
             case "signing-key" -> signs && !isSecret;
             case "cmac-key" -> signs && TransitKeyView.type(key) == KeyType.AES;
             case "hmac-key" -> true;
-            case "public-key" -> !isSecret && KeyDerivation.of(key.main().attributes()) == KeyDerivation.NONE;
+            case "public-key", "certificate-chain" -> TransitKeyView.hasPublicKey(key);
             default ->
                 throw Refusal.malformed("The type of export is not supported. It must be encryption-key,"
-                        + " signing-key, hmac-key, cmac-key or public-key.");
+                        + " signing-key, hmac-key, cmac-key, public-key or certificate-chain.");
         };
         if (!fits) {
             throw Refusal.malformed("This key (" + TransitKeyType.wordOf(key) + ") has no " + type + ".");
         }
         return switch (type) {
             case "public-key" -> version -> TransitKeyView.publicKey(call, key, version);
+            case "certificate-chain" -> new TransitCertificates(call, key)::chain;
             case "hmac-key" -> version -> wiped(ReadableKey.hmacKey(call.keys(), version));
             default -> version -> value(call, key, version);
         };
     }
 
-    private static String value(VaultCall call, Key key, Key.Version version) {
+    /** Base64 for secret and Ed25519 keys, and otherwise PEM. */
+    static String value(VaultCall call, Key key, Key.Version version) {
         try (ReadableKey readable = ReadableKey.read(call.keys(), version)) {
             if (TransitKeyView.type(key).isSecret()) {
                 return wiped(readable.value());
@@ -145,7 +133,7 @@ final class TransitExchange {
         }
     }
 
-    private static String wiped(byte[] value) {
+    static String wiped(byte[] value) {
         String text = Base64.getEncoder().encodeToString(value);
         Arrays.fill(value, (byte) 0);
         return text;

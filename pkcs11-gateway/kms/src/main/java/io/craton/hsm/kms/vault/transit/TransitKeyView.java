@@ -1,6 +1,7 @@
 package io.craton.hsm.kms.vault.transit;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.KeyType;
@@ -34,7 +35,7 @@ final class TransitKeyView {
                 .put("min_encryption_version", settings.minEncryptionVersion())
                 .put("deletion_allowed", settings.isDeletionAllowed())
                 .put("exportable", isExportable(key))
-                .put("allow_plaintext_backup", false)
+                .put("allow_plaintext_backup", settings.isBackupAllowed())
                 .put("auto_rotate_period", KeyConfiguration.periodOf(key).toSeconds())
                 .put("imported_key", !main.isGenerated())
                 .put("supports_encryption", encrypts)
@@ -75,10 +76,10 @@ final class TransitKeyView {
         String name = type(key) == KeyType.EC
                 ? KeySpec.describe(key.main().attributes()).replace("EC ", "")
                 : TransitKeyType.wordOf(key);
+        TransitCertificates certificates = new TransitCertificates(call, key);
         for (Key.Version version : usableVersions(key)) {
             String number = Integer.toString(version.number());
-            Instant created = Instant.ofEpochMilli(
-                    version.totals().created().map(UserAndTime::atMillis).orElse(0L));
+            Instant created = created(version);
             if (type(key).isSecret()) {
                 versions.put(number, created.getEpochSecond());
             } else {
@@ -86,10 +87,15 @@ final class TransitKeyView {
                         .put("name", name)
                         .put("creation_time", Reply.time(created))
                         .put("public_key", isDerived ? "" : publicKey(call, key, version))
-                        .put("certificate_chain", "")
+                        .put("certificate_chain", certificates.chain(version))
                         .put("hybrid_public_key", "");
             }
         }
+    }
+
+    static Instant created(Key.Version version) {
+        return Instant.ofEpochMilli(
+                version.totals().created().map(UserAndTime::atMillis).orElse(0L));
     }
 
     /** From the minimum decryption version to the latest one. */
@@ -98,6 +104,25 @@ final class TransitKeyView {
         return key.versions().stream()
                 .filter(it -> it.number() >= first && it.stage() != Key.Stage.STAGED)
                 .toList();
+    }
+
+    /** @param wanted a number with or without "v", "latest", or empty for all */
+    static List<Key.Version> usableVersions(Key key, String wanted) {
+        if (wanted.equals("latest")) {
+            return List.of(key.current());
+        }
+        List<Key.Version> versions = usableVersions(key).stream()
+                .filter(it -> List.of("", "" + it.number(), "v" + it.number()).contains(wanted))
+                .toList();
+        if (versions.isEmpty()) {
+            throw Refusal.malformed("The version does not exist, or is below the minimum decryption version.");
+        }
+        return versions;
+    }
+
+    /** A derived key has one only for a context. */
+    static boolean hasPublicKey(Key key) {
+        return !type(key).isSecret() && KeyDerivation.of(key.main().attributes()) == KeyDerivation.NONE;
     }
 
     static String publicKey(VaultCall call, Key key, Key.Version version) {

@@ -20,10 +20,6 @@ import java.time.Duration;
 
 /** The routes of Transit that manage keys. */
 public final class TransitKeys {
-    private static final String BACKUPS =
-            "Keys do not leave in a plaintext backup. An operator backs up the token with \"craton-admin token backup\".";
-    private static final String CERTIFICATES = "An operator manages the certificates of a key with craton-admin.";
-
     private TransitKeys() {}
 
     public static void addTo(Routes routes) {
@@ -38,12 +34,11 @@ public final class TransitKeys {
                 .write("config/keys", TransitKeys::configureUpserts)
                 .read("cache-config", _ -> Reply.of(Reply.object().put("size", 0)))
                 .write("cache-config", refused("cache-config", "The nodes size their caches themselves."))
-                .read("backup/{name}", refused("backup", BACKUPS))
                 .read(
                         "byok-export/{keys...}",
                         refused("byok-export", "An operator moves keys with \"craton-admin transfer\"."))
-                .write("keys/{name}/csr", refused("csr", CERTIFICATES))
-                .write("keys/{name}/set-certificate", refused("set-certificate", CERTIFICATES));
+                .write("keys/{name}/csr", TransitCertificates::request)
+                .write("keys/{name}/set-certificate", TransitCertificates::set);
         TransitExchange.addTo(routes);
     }
 
@@ -98,8 +93,20 @@ public final class TransitKeys {
         if (derivation != KeyDerivation.NONE && type.spec().type().isSecret() && !type.isCipher()) {
             throw Refusal.malformed("Keys of the type " + type.word() + " cannot be derived.");
         }
+        KeySettings settings = KeySettings.DEFAULT.withBackup(allowsBackup(request, request.isSet("exportable")));
         return new NewKey(
-                call.name(), type.spec(), exposed(type.properties(), request).withDerivation(derivation));
+                call.name(),
+                type.spec(),
+                settings.addedTo(exposed(type.properties(), request).withDerivation(derivation)));
+    }
+
+    private static boolean allowsBackup(Parameters request, boolean isExportable) {
+        if (!isExportable) {
+            request.refuse(
+                    "allow_plaintext_backup",
+                    "The key is not exportable. An operator backs up the token with \"craton-admin token backup\".");
+        }
+        return request.isSet("allow_plaintext_backup");
     }
 
     static KeyProperties exposed(KeyProperties properties, Parameters request) {
@@ -124,7 +131,6 @@ public final class TransitKeys {
     }
 
     private static void refuseUnsupported(Parameters request) {
-        request.refuse("allow_plaintext_backup", BACKUPS);
         request.refuse("managed_key_name", "Every key is in the token.");
         request.refuse("managed_key_id", "Every key is in the token.");
         request.refuse("hybrid_key_type_ec", "There are no hybrid keys.");
@@ -132,7 +138,8 @@ public final class TransitKeys {
     }
 
     private static Reply read(VaultCall call) {
-        call.parameters().refuse("context", "A signature comes with the public key of its context.");
+        call.parameters()
+                .refuse("context", "The token derives a key only to use it. A signature comes with its public key.");
         return TransitKeyView.of(call, find(call));
     }
 
@@ -156,7 +163,8 @@ public final class TransitKeys {
                 minDecryption == 0 ? key.versions().getFirst().number() : minDecryption,
                 request.number("min_encryption_version", before.minEncryptionVersion()),
                 request.flag("deletion_allowed").orElse(before.isDeletionAllowed()),
-                before.isRotationAllowed());
+                before.isRotationAllowed(),
+                allowsBackup(request, TransitKeyView.isExportable(key)) || before.isBackupAllowed());
         Duration period = period(call, KeyConfiguration.periodOf(key));
         return TransitKeyView.of(call, call.keys().configuration().change(key, settings, period));
     }

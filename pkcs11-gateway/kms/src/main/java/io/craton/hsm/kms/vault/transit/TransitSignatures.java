@@ -35,18 +35,24 @@ final class TransitSignatures {
             "prehashed", "hash_algorithm", "algorithm", "signature_algorithm", "marshaling_algorithm", "salt_length");
 
     /** How a request signs, or has signed. */
-    private record Options(MechanismChoice choice, boolean isPrehashed, boolean isJws) {
+    private record Options(MechanismChoice choice, boolean isPrehashed, boolean isUnhashed, boolean isJws) {
         /** As in Vault, an option for another type of key has no effect: cosign sends RSA's options for every key. */
         static Options of(VaultCall call) {
             Parameters request = call.parameters();
             KeyType type = keyType(call);
-            Hash hash = hash(request);
             boolean isJws = switch (word(request, "marshaling_algorithm", "asn1")) {
                 case "asn1" -> false;
                 case "jws" -> true;
                 default -> throw Refusal.malformed("The parameter \"marshaling_algorithm\" must be asn1 or jws.");
             };
             request.ignore("signature_algorithm", "salt_length");
+            if (TransitCryptography.hashName(request).equals("none")
+                    && type == KeyType.RSA
+                    && request.isSet("prehashed")
+                    && word(request, "signature_algorithm", "").equals("pkcs1v15")) {
+                return new Options(MechanismChoice.DEFAULT, true, true, isJws);
+            }
+            Hash hash = hash(request);
             MechanismChoice choice = switch (type) {
                 case RSA -> rsa(request, hash);
                 case EC -> new MechanismChoice(Algorithm.ECDSA, hash).withDer(!isJws);
@@ -55,7 +61,23 @@ final class TransitSignatures {
                     yield MechanismChoice.DEFAULT;
                 }
             };
-            return new Options(choice, request.isSet("prehashed"), isJws);
+            return new Options(choice, request.isSet("prehashed"), false, isJws);
+        }
+
+        KeyOperations.Result sign(KeyOperations operations, String name, byte[] input) {
+            if (isUnhashed) {
+                return operations.signUnhashed(name, input);
+            }
+            return isPrehashed ? operations.signDigest(name, input) : operations.sign(name, input);
+        }
+
+        boolean verify(KeyOperations operations, String name, byte[] input, VersionedValue signature) {
+            if (isUnhashed) {
+                return operations.verifyUnhashed(name, signature.version(), input, signature.bytes());
+            }
+            return isPrehashed
+                    ? operations.verifyDigest(name, signature.version(), input, signature.bytes())
+                    : operations.verify(name, signature.version(), input, signature.bytes());
         }
 
         private static MechanismChoice rsa(Parameters request, Hash hash) {
@@ -88,10 +110,7 @@ final class TransitSignatures {
         Options options = Options.of(call);
         return SIGNATURES.run(call, item -> {
             KeyOperations operations = operations(call, item).using(options.choice());
-            byte[] input = input(call, item, false);
-            KeyOperations.Result signed = options.isPrehashed()
-                    ? operations.signDigest(call.name(), input)
-                    : operations.sign(call.name(), input);
+            KeyOperations.Result signed = options.sign(operations, call.name(), input(call, item, "signature"));
             byte[] signature = signed.value().toByteArray();
             ObjectNode result = Reply.object().put("key_version", signed.version());
             if (item.base64("context").orElse(EMPTY).length > 0) {
@@ -113,11 +132,22 @@ final class TransitSignatures {
 
     private static Reply mac(VaultCall call, String kind, MechanismChoice choice) {
         return OTHERS.run(call, item -> {
-            KeyOperations.Result mac = operations(call, item).using(choice).mac(call.name(), input(call, item, true));
+            byte[] input = input(call, item, kind);
+            KeyOperations.Result mac =
+                    operations(call, item).using(truncated(call, item, choice)).mac(call.name(), input);
             ObjectNode result = Reply.object()
                     .put(kind, new VersionedValue(mac.version(), mac.value().toByteArray()).text(false));
             return isInBatch(call, item) ? result.put("valid", false) : result;
         });
+    }
+
+    /** The length never follows from the MAC that is verified, because a forger would choose it. */
+    private static MechanismChoice truncated(VaultCall call, Parameters item, MechanismChoice choice) {
+        int bytes = item.number("mac_length", call.parameters().number("mac_length", 0));
+        if (bytes < 0 || bytes > CMAC_BYTES) {
+            throw Refusal.malformed("The \"mac_length\" must be between 1 and " + CMAC_BYTES + " bytes.");
+        }
+        return choice.withMacLength(bytes == CMAC_BYTES ? 0 : bytes);
     }
 
     private static MechanismChoice hmacChoice(VaultCall call) {
@@ -144,9 +174,10 @@ final class TransitSignatures {
 
     private static boolean verifyMac(VaultCall call, Parameters item, String kind, MechanismChoice choice) {
         VersionedValue mac = VersionedValue.read(item, kind, false);
+        byte[] input = input(call, item, kind);
         return operations(call, item)
-                .using(choice)
-                .verifyMac(call.name(), mac.version(), input(call, item, true), mac.bytes());
+                .using(truncated(call, item, choice))
+                .verifyMac(call.name(), mac.version(), input, mac.bytes());
     }
 
     private static boolean verifySignature(VaultCall call, Parameters item, Options options) {
@@ -155,10 +186,7 @@ final class TransitSignatures {
             requireDer(signature.bytes());
         }
         KeyOperations operations = operations(call, item).using(options.choice());
-        byte[] input = input(call, item, false);
-        return options.isPrehashed()
-                ? operations.verifyDigest(call.name(), signature.version(), input, signature.bytes())
-                : operations.verify(call.name(), signature.version(), input, signature.bytes());
+        return options.verify(operations, call.name(), input(call, item, "signature"), signature);
     }
 
     /** Vault tells a signature in another format from a wrong one. */
@@ -171,18 +199,17 @@ final class TransitSignatures {
     }
 
     /** The input of an item without unsupported options. Outside a batch, Vault signs a missing input as an empty one. */
-    private static byte[] input(VaultCall call, Parameters item, boolean isRequired) {
+    private static byte[] input(VaultCall call, Parameters item, String kind) {
         for (Parameters given : List.of(call.parameters(), item)) {
             given.refuse("signature_context", "Signatures have no context string.");
-            int macBytes = given.number("mac_length", 0);
-            if (macBytes != 0 && macBytes != CMAC_BYTES) {
-                given.refuse("mac_length", "A MAC always has its full length.");
+            if (!kind.equals("cmac")) {
+                given.refuse("mac_length", "Only a CMAC can be truncated.");
             }
         }
         if (isInBatch(call, item)) {
             OF_THE_REQUEST.forEach(name -> item.refuse(name, "In a batch, give it once, next to \"batch_input\"."));
         }
-        return isRequired || isInBatch(call, item)
+        return !kind.equals("signature") || isInBatch(call, item)
                 ? item.requiredBase64("input")
                 : item.base64("input").orElse(EMPTY);
     }

@@ -26,8 +26,9 @@ import java.util.Optional;
  * version on. Its archive has all versions that were not trimmed.
  */
 final class VaultBackup {
-    private static final int HKDF_SHA256 = 1;
-    private static final int CONVERGENT_SCHEME = 3;
+    static final int HKDF_SHA256 = 1;
+    static final int CONVERGENT_SCHEME = 3;
+
     private static final int SEED_BYTES = 32;
     private static final int HMAC_KEY_BYTES = 32;
 
@@ -84,7 +85,8 @@ final class VaultBackup {
                 Math.max(1, policy.number("min_decryption_version", 1)),
                 policy.number("min_encryption_version", 0),
                 policy.isSet("deletion_allowed"),
-                !policy.isSet("Imported") || policy.isSet("AllowImportedKeyRotation"));
+                !policy.isSet("Imported") || policy.isSet("AllowImportedKeyRotation"),
+                call.parameters().isSet("exportable") && policy.isSet("allow_plaintext_backup"));
         Duration period = Duration.ofNanos(
                 policy.json("auto_rotate_period").map(JsonNode::asLong).orElse(0L));
         int first = Math.max(1, policy.number("min_available_version", 0));

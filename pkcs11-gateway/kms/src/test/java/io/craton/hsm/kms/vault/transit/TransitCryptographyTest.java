@@ -198,7 +198,39 @@ class TransitCryptographyTest {
         assertThat(post("cmac/k", "{'input':''}").text("cmac")).isEqualTo(expected);
         assertThat(post("verify/k", "{'input':'','cmac':'%s'}", expected).text("valid"))
                 .isEqualTo("true");
-        assertRefused(post("cmac/k/8", "{'input':''}"), "mac_length");
+        assertRefused(post("cmac/k/17", "{'input':''}"), "mac_length");
+        assertRefused(post("hmac/k", "{'input':'','mac_length':8}"), "mac_length");
+
+        String check = "{'input':'%s','cmac':'vault:v1:ux1pKelZNyg=','mac_length':%d}";
+        assertThat(post("cmac/k/8", "{'input':''}").text("cmac")).isEqualTo("vault:v1:ux1pKelZNyg=");
+        assertThat(post("verify/k", check, "", 8).text("valid")).isEqualTo("true");
+        assertThat(post("verify/k", check, HELLO, 8).text("valid")).isEqualTo("false");
+        assertThat(post("verify/k", check, "", 0).text("valid")).isEqualTo("false");
+        assertThat(vault.as("verifier", "slot=0 keys=all allow=verify")
+                        .post("transit/verify/k", "{'input':'','cmac':'vault:v1:uw==','mac_length':1}")
+                        .error(403))
+                .contains("sign");
+    }
+
+    @Test
+    void signsADigestInfoWithoutAHash() {
+        generate("k", "rsa-2048");
+        String sha256 = "3031300d060960864801650304020105000420";
+        String info = Base64.getEncoder()
+                .encodeToString(HexFormat.of()
+                        .parseHex(sha256
+                                + HexFormat.of().formatHex(Base64.getDecoder().decode(HELLO_SHA_256))));
+        String request = "{'input':'%s','prehashed':%s,'signature_algorithm':'pkcs1v15'}";
+        String check = "{'input':'%s','prehashed':true,'signature_algorithm':'pkcs1v15','signature':'%s'}";
+
+        String signature = post("sign/k/none", request, info, true).text("signature");
+
+        assertThat(signature).isEqualTo(post("sign/k", request, HELLO, false).text("signature"));
+        assertThat(post("verify/k/none", check, info, signature).text("valid")).isEqualTo("true");
+        assertThat(post("verify/k/none", check, HELLO, signature).text("valid")).isEqualTo("false");
+        assertRefused(post("sign/k/none", request, info, false), "prehashed");
+        assertRefused(post("sign/k/none", "{'input':'','prehashed':true}"), "pkcs1v15");
+        assertRefused(post("sign/k/none", request, "A".repeat(328), true), "too long");
     }
 
     @Test

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.vault.Json;
@@ -124,6 +126,57 @@ class TransitExchangeTest {
         assertRefused(vault.get("transit/export/encryption-key/closed"), "not extractable");
         assertRefused(vault.get("transit/export/hmac-key/closed"), "not extractable");
         assertDenied(vault.as("user", "slot=0 keys=all allow=use").get("transit/export/encryption-key/k"), "export");
+    }
+
+    @Test
+    void restoresItsOwnBackups() {
+        for (String type : List.of("aes256-gcm96", "hmac", "ed25519", "ecdsa-p256")) {
+            vault.post("transit/keys/" + type, "{'type':'%s','exportable':true,'allow_plaintext_backup':true}", type)
+                    .data();
+            String hmac = vault.post("transit/hmac/" + type, "{'input':''}").text("hmac");
+            vault.post("transit/keys/" + type + "/rotate", "{}").data();
+            vault.post("transit/keys/" + type + "/config", "{'min_decryption_version':2}")
+                    .data();
+
+            String copy = "copy-" + type;
+            vault.post(
+                            "transit/restore/" + copy,
+                            "{'backup':'%s','exportable':true}",
+                            vault.get("transit/backup/" + type).text("backup"))
+                    .isEmpty();
+
+            String export = "transit/export/"
+                    + (type.startsWith("e") ? "signing" : type.equals("hmac") ? "hmac" : "encryption") + "-key/";
+            assertThat(vault.get(export + copy).data().get("keys"))
+                    .hasSize(1)
+                    .isEqualTo(vault.get(export + type).data().get("keys"));
+            vault.post("transit/keys/" + copy + "/config", "{'min_decryption_version':1}")
+                    .data();
+            assertThat(vault.post("transit/verify/" + copy, "{'input':'','hmac':'%s'}", hmac)
+                            .text("valid"))
+                    .isEqualTo("true");
+        }
+    }
+
+    @Test
+    void backsUpOnlyExportableKeysWithTheRight() {
+        String allow = "{'allow_plaintext_backup':true}";
+        vault.post("transit/keys/closed", "{}").data();
+        vault.post("transit/keys/k", "{'exportable':true}").data();
+
+        assertRefused(vault.post("transit/keys/closed/config", allow), "not exportable");
+        assertRefused(vault.get("transit/backup/closed"), "exportable");
+        assertRefused(vault.get("transit/backup/k"), "allow_plaintext_backup");
+        assertThat(vault.post("transit/keys/k/config", allow).text("allow_plaintext_backup"))
+                .isEqualTo("true");
+        assertThat(vault.get("transit/backup/k").text("backup")).isNotEmpty();
+        assertDenied(vault.as("user", "slot=0 keys=all allow=use").get("transit/backup/k"), "export");
+
+        vault.post("transit/keys/k/rotate", "{}").data();
+        vault.post("transit/keys/k/rotate", "{}").data();
+        Key key = fixture.keys().find(KeySelector.name("k"));
+        fixture.keys().destroy(key.selecting(key.version(2).orElseThrow()), false);
+        assertRefused(vault.get("transit/backup/k"), "destroyed version");
     }
 
     /** One test, because the wrapping key takes seconds to generate. */

@@ -106,8 +106,7 @@ class TransitKeysTest {
         assertRefused(vault.post("transit/keys/k", "{'auto_rotate_period':'59m'}"), "one hour");
         assertRefused(vault.post("transit/keys/k.v2", "{}"), "name");
         assertRefused(vault.post("transit/keys/" + "k".repeat(241), "{}"), "name");
-        assertRefused(vault.post("transit/keys/k/csr", "{}"), "csr");
-        assertThat(vault.get("transit/backup/k").error(400)).contains("\"backup\" is not supported");
+        assertRefused(vault.get("transit/byok-export/to/k"), "\"byok-export\" is not supported");
 
         assertThat(fixture.keys().list("").keys()).isEmpty();
     }
