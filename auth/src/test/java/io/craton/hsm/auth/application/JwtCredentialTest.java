@@ -27,6 +27,9 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.craton.hsm.auth.TestPki;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Proof;
 import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.JwtIssuer;
@@ -39,6 +42,8 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
@@ -47,9 +52,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class JwtCredentialTest {
     private static final String ISSUER = "https://ci.example";
@@ -66,10 +74,21 @@ class JwtCredentialTest {
     private static final class Published implements AutoCloseable {
         final Map<String, String> documents = new ConcurrentHashMap<>();
         final AtomicInteger requests = new AtomicInteger();
-        private final HttpServer server =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        private final HttpServer server;
 
         Published() throws IOException {
+            this(HttpServer.create());
+        }
+
+        static Published overHttps(SSLContext tls) throws IOException {
+            HttpsServer server = HttpsServer.create();
+            server.setHttpsConfigurator(new HttpsConfigurator(tls));
+            return new Published(server);
+        }
+
+        private Published(HttpServer server) throws IOException {
+            this.server = server;
+            server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
             server.createContext("/", exchange -> {
                 requests.incrementAndGet();
                 byte[] body = documents
@@ -83,7 +102,8 @@ class JwtCredentialTest {
         }
 
         String url() {
-            return "http://127.0.0.1:" + server.getAddress().getPort();
+            return (server instanceof HttpsServer ? "https" : "http") + "://127.0.0.1:"
+                    + server.getAddress().getPort();
         }
 
         @Override
@@ -374,6 +394,35 @@ class JwtCredentialTest {
             issuer.documents.put(DISCOVERY, metadata.replace("%s", issuer.url()));
             registry.pass(IssuerKeys.MIN_INTERVAL);
             assertThat(registry.nameOf(jwt)).isEqualTo("web");
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void fetchesKeysOverHttpsOnlyWithACertificateOfTheIssuersCaForItsHost(@TempDir Path directory) throws Exception {
+        TestPki ca = new TestPki(directory, "ca");
+        String trusted = Files.readString(ca.file("ca.pem"));
+
+        assertThat(nameWithKeysFrom(ca.serverTls(), trusted)).isEqualTo("web");
+
+        SSLContext ofAnotherCa = new TestPki(directory, "other").serverTls();
+        SSLContext ofAnotherHost = ca.serverTls("/CN=directory.example", "elsewhere");
+        SSLContext unknownToThePlatform = ca.serverTls();
+        assertFails(() -> nameWithKeysFrom(ofAnotherCa, trusted), ProblemKind.UNAVAILABLE);
+        assertFails(() -> nameWithKeysFrom(ofAnotherHost, trusted), ProblemKind.UNAVAILABLE);
+        assertFails(() -> nameWithKeysFrom(unknownToThePlatform, ""), ProblemKind.UNAVAILABLE);
+        assertThat(registry.warnings).hasSize(3).allMatch(warning -> warning.contains("SSLHandshakeException"));
+    }
+
+    private String nameWithKeysFrom(SSLContext tls, String authorities) {
+        try (Published issuer = Published.overHttps(tls)) {
+            String metadata = "{\"issuer\":\"%1$s\",\"jwks_uri\":\"%1$s/keys\"}".formatted(issuer.url());
+            issuer.documents.putAll(Map.of(DISCOVERY, metadata, "/keys", jwks(key)));
+            registry.change(
+                    new ApplicationCommand.SetIssuer(new JwtIssuer("ci", issuer.url(), "craton", "", "", authorities)));
+            return registry.nameOf(signed(claims().issuer(issuer.url())));
+        } catch (IOException | JOSEException e) {
+            throw new AssertionError(e);
         }
     }
 
