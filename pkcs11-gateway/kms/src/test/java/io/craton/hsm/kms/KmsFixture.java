@@ -12,6 +12,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.kms.protocols.Protocols;
@@ -38,8 +39,9 @@ public final class KmsFixture {
     private final KmsAccess access;
     private final List<KmsAdapter> adapters;
 
+    /** With the key policy of a default node. */
     public KmsFixture() {
-        this(InMemoryNode.blank());
+        this(InMemoryNode.blank(KeyPolicy.STRICT));
     }
 
     public KmsFixture(InMemoryNode node) {

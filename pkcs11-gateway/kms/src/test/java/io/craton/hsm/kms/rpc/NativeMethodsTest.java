@@ -224,6 +224,16 @@ class NativeMethodsTest {
     }
 
     @Test
+    void theStrictKeyPolicyRefusesToWrapWithAKnownKey() {
+        call("ImportKey", "'type':'aes','secretKey':'%s','options':{'purposes':['WRAP']}", new byte[32])
+                .at("");
+        client.call("CreateKey", "'name':'%s-a','type':'aes','options':{'wrappable':true}", name)
+                .at("");
+
+        assertThat(call("WrapKey", "'target':'%s-a'", name).detail()).contains("wrapping-key-not-trusted");
+    }
+
+    @Test
     void agreesOnASecretWithEcdh() throws Exception {
         create("x25519");
         KeyPair peer = KeyPairGenerator.getInstance("X25519").generateKeyPair();

@@ -47,11 +47,12 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The real service of a single node with two slots, on an in-memory journal, for the tests of other modules. Each JVM
@@ -72,7 +73,7 @@ public final class InMemoryNode {
     private static final int MAX_APPLICATIONS = 1_000;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private static @Nullable InMemoryNode shared;
+    private static final Map<KeyPolicy, InMemoryNode> SHARED = new EnumMap<>(KeyPolicy.class);
 
     private final HsmService service;
     private final AdminService admin;
@@ -85,7 +86,7 @@ public final class InMemoryNode {
     /** Whether no PIN has been set since the demo token was created. */
     private volatile boolean hasDemoPins;
 
-    private InMemoryNode(MechanismPolicy policy) {
+    private InMemoryNode(MechanismPolicy policy, KeyPolicy keyPolicy) {
         Path backends = Path.of(System.getProperty("craton.backends", "../../crypto-backend/module/target/backends"));
         CryptoModule crypto =
                 CryptoModule.open(new CryptoSettings(Optional.of(backends), false, BackendChoice.AUTO, policy));
@@ -93,7 +94,10 @@ public final class InMemoryNode {
         ClusterKey key = ClusterKey.of(new byte[ClusterKey.BYTES]);
         FakeConsensus consensus = new FakeConsensus(List.of(NAME));
         NodeSystem system = NodeSystem.start(
-                settings(), new MemoryLog.OnNode(consensus.log(), NAME), new SealingSetup(key), new LeaseSetup());
+                settings(keyPolicy),
+                new MemoryLog.OnNode(consensus.log(), NAME),
+                new SealingSetup(key),
+                new LeaseSetup());
         consensus.started(NAME, Adapter.toClassic(system.system()));
         HsmNode node = HsmNode.start(
                 system,
@@ -123,11 +127,11 @@ public final class InMemoryNode {
         admin = node.startAdmin(system, consensus.viewOf(NAME), new FakeFacts(NAME), Clock.systemUTC());
         consensus.lead(NAME);
         // The key policy is strict until the node has joined its own cluster.
-        await().atMost(TIMEOUT).until(() -> system.keyPolicy() == KeyPolicy.COMPATIBLE);
+        await().atMost(TIMEOUT).until(() -> system.keyPolicy() == keyPolicy);
         officer = service.admit(new Peer.Operator("test-setup")).application();
     }
 
-    private static NodeSystemSettings settings() {
+    private static NodeSystemSettings settings(KeyPolicy keyPolicy) {
         try {
             Path folder = Files.createTempDirectory("craton-in-memory-node");
             folder.toFile().deleteOnExit();
@@ -137,33 +141,30 @@ public final class InMemoryNode {
                     files.forEach(file -> file.toFile().deleteOnExit());
                 }
                 return new NodeSystemSettings(
-                        strict.clusterName(),
-                        NAME,
-                        strict.roster(),
-                        strict.tls(),
-                        KeyPolicy.COMPATIBLE,
-                        USER_PIN.length());
+                        strict.clusterName(), NAME, strict.roster(), strict.tls(), keyPolicy, USER_PIN.length());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static synchronized InMemoryNode shared() {
-        if (shared == null) {
-            shared = new InMemoryNode(MechanismPolicy.STANDARD);
-        }
-        return shared;
+    private static synchronized InMemoryNode shared(KeyPolicy keyPolicy) {
+        return SHARED.computeIfAbsent(keyPolicy, it -> new InMemoryNode(MechanismPolicy.STANDARD, it));
     }
 
     /** Starts another node, in approved mode, with both tokens uninitialised. It runs until the process ends. */
     public static InMemoryNode inApprovedMode() {
-        return new InMemoryNode(MechanismPolicy.APPROVED);
+        return new InMemoryNode(MechanismPolicy.APPROVED, KeyPolicy.COMPATIBLE);
     }
 
     /** Returns the node with all sessions closed and both tokens uninitialised. */
     public static InMemoryNode blank() {
-        InMemoryNode node = shared();
+        return blank(KeyPolicy.COMPATIBLE);
+    }
+
+    /** Like {@link #blank()}. Each key policy has its own node. */
+    public static InMemoryNode blank(KeyPolicy keyPolicy) {
+        InMemoryNode node = shared(keyPolicy);
         node.clockOffset(Duration.ZERO);
         node.erase(DEMO);
         node.erase(SECOND);
@@ -172,7 +173,7 @@ public final class InMemoryNode {
 
     /** Like {@link #blank}, but slot 0 holds an empty token labelled "demo". */
     public static InMemoryNode withDemoToken() {
-        InMemoryNode node = shared();
+        InMemoryNode node = shared(KeyPolicy.COMPATIBLE);
         node.clockOffset(Duration.ZERO);
         node.erase(SECOND);
         node.evictAll(DEMO);
