@@ -34,8 +34,8 @@ public record KmsRequest(
     /** Room for the longest plaintext and its associated data in Base64. */
     public static final int MAX_BODY_BYTES = 2 << 20;
 
-    /** What a list reserves, because its length is not known in advance. */
-    public static final int LIST_BYTES = 256 << 10;
+    /** What a page of keys reserves, because its length is not known in advance. */
+    public static final int PAGE_BYTES = 256 << 10;
 
     private static final String BEARER = "Bearer ";
 

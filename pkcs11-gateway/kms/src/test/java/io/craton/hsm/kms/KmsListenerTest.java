@@ -10,6 +10,7 @@ import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.core.tls.OpenConnections;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TestAuthority;
+import io.craton.hsm.kms.vault.VaultClient;
 import io.craton.hsm.ops.listener.ListenerSettings;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
@@ -51,6 +52,7 @@ class KmsListenerTest {
     private static final MemoryBudget MEMORY = new MemoryBudget(MEMORY_BYTES::get);
     private static final AtomicReference<KmsRequest> LATEST = new AtomicReference<>();
 
+    private static KmsFixture fixture;
     private static KmsAccess access;
     private static RenewableTls tls;
     private static SSLContext withoutCertificate;
@@ -94,7 +96,8 @@ class KmsListenerTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        access = new KmsFixture().access();
+        fixture = new KmsFixture();
+        access = fixture.access();
         tls = TestAuthority.foreign(TestAuthority.create(directory, "ca").issue("n1", "IP:127.0.0.1"));
         withoutCertificate = SSLContext.getInstance("TLS");
         withoutCertificate.init(null, new TrustManager[] {tls.trustManager()}, null);
@@ -104,8 +107,9 @@ class KmsListenerTest {
 
     private static KmsListener listen(int port) throws IOException {
         KmsNode node = new KmsNode("test", "n1", "1", IS_SERVING::get);
-        return KmsListener.start(
-                new ListenerSettings("127.0.0.1", port, tls), node, access, List.of(new Echo()), MEMORY);
+        List<KmsAdapter> adapters = new ArrayList<>(fixture.adapters());
+        adapters.add(new Echo());
+        return KmsListener.start(new ListenerSettings("127.0.0.1", port, tls), node, access, adapters, MEMORY);
     }
 
     @AfterEach
@@ -187,6 +191,37 @@ class KmsListenerTest {
         MEMORY_BYTES.set(512 << 10);
         assertThat(send(to("/echo?reserve")).statusCode()).isEqualTo(429);
         assertThat(send(to("/echo?long")).body()).contains("no memory for the response");
+    }
+
+    @Test
+    @Tag("full")
+    void aListOfThousandsOfNamesIsChargedByItsLength() throws Exception {
+        VaultClient vault = VaultClient.of(fixture);
+        String padding = "x".repeat(200);
+        for (int i = 0; i < 2_000; i++) {
+            vault.post("transit/keys/key" + i + padding, "{}").data();
+            vault.post("secret/data/all/" + i + padding, "{'data':{}}").data();
+        }
+        List<String> whole = List.of("/v1/transit/keys?list=true", "/v1/secret/metadata/all?list=true");
+        for (String target : whole) {
+            assertThat(VaultClient.parse(asOwner(target).body()).at("/data/keys"))
+                    .hasSize(2_000);
+        }
+
+        MEMORY_BYTES.set(2_500 << 10);
+        for (String target : whole) {
+            assertThat(asOwner(target).statusCode()).isEqualTo(429);
+        }
+        assertThat(asOwner("/v1/secret/metadata?list=true").body()).contains("[\"all/\"]");
+        assertThat(VaultClient.parse(asOwner("/kms/v1/tokens/demo/keys?pageSize=5000")
+                                .body())
+                        .at("/keys"))
+                .hasSize(250);
+    }
+
+    private static HttpResponse<String> asOwner(String target) throws Exception {
+        await().until(() -> MEMORY.use().usedBytes() == 0);
+        return send(to(target).header("authorization", "Bearer " + KmsFixture.OWNER));
     }
 
     @Test

@@ -1,7 +1,9 @@
 package io.craton.hsm.keys;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.object.AttributeValue;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
@@ -93,6 +95,14 @@ final class KeyNameCache {
                 + 2L * name.length()
                 + (long) key.versions().size() * VERSION_BYTES
                 + attributes * ATTRIBUTE_BYTES
-                + KeyService.size(key);
+                + valueBytes(key);
+    }
+
+    static long valueBytes(Key key) {
+        return key.versions().stream()
+                .flatMap(version -> version.parts().stream())
+                .flatMap(part -> part.attributes().asMap().values().stream())
+                .mapToLong(value -> value instanceof AttributeValue.Bytes(Octets it) ? it.length() : Long.BYTES)
+                .sum();
     }
 }

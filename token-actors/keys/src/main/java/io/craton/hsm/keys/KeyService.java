@@ -26,7 +26,6 @@ import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.object.AttributeType;
-import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.time.ClusterTime;
@@ -35,6 +34,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -139,14 +139,16 @@ public final class KeyService {
             case KeySelector.WithId(Octets id) -> id.toHex();
             case KeySelector.WithHandle _ -> throw new IllegalStateException("a handle names one key");
         };
-        List<String> matches = list(text).keys().stream()
-                .flatMap(key -> key.versions().stream())
-                .filter(it -> selector.equals(KeySelector.name(it.label()))
-                        || selector.equals(new KeySelector.WithId(it.id())))
-                .limit(MAX_NAMED)
-                .map(it -> KeyWords.handle(it.handle()) + " for "
-                        + TokenObject.of(it.main()).inWords())
-                .toList();
+        List<String> matches = new ArrayList<>();
+        var _ = list(
+                text,
+                key -> key.versions().stream()
+                        .filter(it -> selector.equals(KeySelector.name(it.label()))
+                                || selector.equals(new KeySelector.WithId(it.id())))
+                        .limit(MAX_NAMED - matches.size())
+                        .map(it -> KeyWords.handle(it.handle()) + " for "
+                                + TokenObject.of(it.main()).inWords())
+                        .forEach(matches::add));
         return new Refusal(
                 ProblemKind.AMBIGUOUS_NAME,
                 "Token " + token.name() + " has several keys " + words(selector) + ". Select one by its handle"
@@ -160,29 +162,29 @@ public final class KeyService {
      */
     public Listing list(String search) {
         List<Key> keys = new ArrayList<>();
+        boolean isComplete = list(search, keys::add);
+        return new Listing(keys, isComplete);
+    }
+
+    /** As {@link #list(String)}, but holds only one page in memory. Returns whether the list is complete. */
+    public boolean list(String search, Consumer<Key> each) {
+        int count = 0;
         long bytes = 0;
         KeyPage page;
         ObjectHandle after = FoundObjects.START;
         do {
-            page = page(search, after, Math.min(PAGE, MAX_LISTED - keys.size()));
-            keys.addAll(page.keys());
-            bytes += page.keys().stream().mapToLong(KeyService::size).sum();
+            page = page(search, after, Math.min(PAGE, MAX_LISTED - count));
+            page.keys().forEach(each);
+            count += page.keys().size();
+            bytes += page.keys().stream().mapToLong(KeyNameCache::valueBytes).sum();
             after = page.reached();
-        } while (!page.isLast() && keys.size() < MAX_LISTED && bytes < MAX_LISTED_BYTES);
-        return new Listing(keys, page.isLast());
+        } while (!page.isLast() && count < MAX_LISTED && bytes < MAX_LISTED_BYTES);
+        return page.isLast();
     }
 
     /** One page of {@link #list}, after the handle that the previous page has reached. */
     public KeyPage page(String search, ObjectHandle after, int limit) {
         return token.ask(new KeyRequest.ListPage(token.scope(), search, after, limit));
-    }
-
-    static long size(Key key) {
-        return key.versions().stream()
-                .flatMap(version -> version.parts().stream())
-                .flatMap(part -> part.attributes().asMap().values().stream())
-                .mapToLong(value -> value instanceof AttributeValue.Bytes(Octets it) ? it.length() : Long.BYTES)
-                .sum();
     }
 
     /** Lists single objects. The page is full unless it is the last. */

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -76,21 +77,20 @@ public final class VersionedSecrets {
     }
 
     /**
-     * The names that begin with a prefix.
+     * Passes on the names that begin with a prefix.
      *
      * @throws Refusal if the token has more matching objects than {@link KeyService#list} returns
      */
-    public List<String> names(String prefix) {
-        KeyService.Listing listing = keys.list(prefix);
-        if (!listing.isComplete()) {
+    public void names(String prefix, Consumer<String> each) {
+        boolean isComplete = keys.list(prefix, key -> {
+            String name = key.name();
+            if (isSecret(key) && name.startsWith(prefix) && !name.equals(prefix) && !NameRules.isSetting(name)) {
+                each.accept(name);
+            }
+        });
+        if (!isComplete) {
             throw Refusal.conflict("The token has too many keys and secrets for one list. List a longer path.");
         }
-        return listing.keys().stream()
-                .filter(VersionedSecrets::isSecret)
-                .map(Key::name)
-                .filter(name -> name.startsWith(prefix) && name.length() > prefix.length())
-                .filter(name -> !NameRules.isSetting(name))
-                .toList();
     }
 
     /**

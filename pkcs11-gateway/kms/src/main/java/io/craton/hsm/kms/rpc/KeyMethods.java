@@ -92,7 +92,7 @@ final class KeyMethods {
     }
 
     private static Message list(RpcCall call, ListKeysRequest request) {
-        KmsRequest.reserveResult(KmsRequest.LIST_BYTES);
+        KmsRequest.reserveResult(KmsRequest.PAGE_BYTES);
         int size = request.getPageSize() == 0 ? DEFAULT_PAGE : Math.min(request.getPageSize(), MAX_PAGE);
         KeyPage page = call.keys().page(request.getSearch(), after(request.getPageToken()), size);
         ListKeysResponse.Builder response =

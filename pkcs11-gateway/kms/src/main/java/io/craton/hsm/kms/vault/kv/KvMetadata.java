@@ -8,7 +8,7 @@ import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.keys.SecretSettings;
 import io.craton.hsm.keys.SecretVersion;
 import io.craton.hsm.keys.StoredSecret;
-import io.craton.hsm.kms.KmsRequest;
+import io.craton.hsm.kms.ListedNames;
 import io.craton.hsm.kms.vault.Parameters;
 import io.craton.hsm.kms.vault.Reply;
 import io.craton.hsm.kms.vault.Routes;
@@ -43,11 +43,12 @@ public final class KvMetadata {
     /** A folder ends with a slash. */
     private static Reply list(VaultCall call, String folder) {
         call.parameters().refuse("exclude_deleted", "The list has every secret.");
-        KmsRequest.reserveResult(KmsRequest.LIST_BYTES);
-        return Reply.keys(call.keys().secrets().names(folder).stream()
-                .map(name -> name.substring(folder.length()))
-                .map(rest -> rest.contains("/") ? rest.substring(0, rest.indexOf('/') + 1) : rest)
-                .toList());
+        ListedNames names = new ListedNames();
+        call.keys().secrets().names(folder, name -> {
+            String rest = name.substring(folder.length());
+            names.add(rest.contains("/") ? rest.substring(0, rest.indexOf('/') + 1) : rest);
+        });
+        return Reply.keys(names.sorted());
     }
 
     private static Reply read(VaultCall call) {

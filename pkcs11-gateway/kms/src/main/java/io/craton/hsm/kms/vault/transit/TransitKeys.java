@@ -8,10 +8,9 @@ import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.keys.KeyConfiguration;
 import io.craton.hsm.keys.KeyEstablishment.NewKey;
-import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.KeySettings;
 import io.craton.hsm.keys.transfer.WrappingKey;
-import io.craton.hsm.kms.KmsRequest;
+import io.craton.hsm.kms.ListedNames;
 import io.craton.hsm.kms.vault.Parameters;
 import io.craton.hsm.kms.vault.Reply;
 import io.craton.hsm.kms.vault.Routes;
@@ -60,16 +59,16 @@ public final class TransitKeys {
     }
 
     private static Reply list(VaultCall call) {
-        KmsRequest.reserveResult(KmsRequest.LIST_BYTES);
-        KeyService.Listing listing = call.keys().list("");
-        if (!listing.isComplete()) {
+        ListedNames names = new ListedNames();
+        boolean isComplete = call.keys().list("", key -> {
+            if (key.main().isKey() && !key.name().isEmpty() && !key.name().equals(WrappingKey.LABEL)) {
+                names.add(key.name());
+            }
+        });
+        if (!isComplete) {
             call.warn("The token has more keys than one list can show.");
         }
-        return Reply.keys(listing.keys().stream()
-                .filter(key -> key.main().isKey())
-                .map(Key::name)
-                .filter(name -> !name.isEmpty() && !name.equals(WrappingKey.LABEL))
-                .toList());
+        return Reply.keys(names.sorted());
     }
 
     private static Reply create(VaultCall call) {

@@ -1,0 +1,34 @@
+package io.craton.hsm.kms;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * The names in a list that has no pages. They are charged to the current request as they are added. Not thread-safe.
+ */
+public final class ListedNames {
+    /** For the objects that hold a name. */
+    private static final int BYTES_PER_NAME = 32;
+
+    private final SortedSet<String> names = new TreeSet<>();
+    private long bytes = KmsRequest.PAGE_BYTES;
+
+    /** Reserves memory for the page of keys that is being read, or throws as {@link KmsRequest#reserveResult}. */
+    public ListedNames() {
+        KmsRequest.reserveResult(bytes);
+    }
+
+    /** Ignores a duplicate. Throws as {@link KmsRequest#reserveResult}. */
+    public void add(String name) {
+        if (names.add(name)) {
+            bytes += BYTES_PER_NAME + name.length();
+            KmsRequest.reserveResult(bytes);
+        }
+    }
+
+    public Collection<String> sorted() {
+        return Collections.unmodifiableCollection(names);
+    }
+}
