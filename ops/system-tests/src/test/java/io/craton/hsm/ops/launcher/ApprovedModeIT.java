@@ -1,15 +1,31 @@
 package io.craton.hsm.ops.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
 import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
 import io.craton.hsm.formats.log.Search;
 import io.craton.hsm.gateway.wire.Ckm;
 import io.craton.hsm.gateway.wire.Ckr;
+import io.craton.hsm.kms.rpc.v1.SignRequest;
+import io.craton.hsm.kms.rpc.v1.SignResponse;
 import io.craton.hsm.ops.NativeProgram;
+import io.craton.hsm.ops.setup.cluster.NodeConf;
+import io.grpc.CallOptions;
+import io.grpc.Grpc;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.StatusRuntimeException;
+import io.grpc.TlsChannelCredentials;
+import io.grpc.protobuf.ProtoUtils;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -235,6 +251,7 @@ class ApprovedModeIT {
         assertThat(kms("/v1/transit/sign/web", "{'input':'aGk='}")).endsWith("200");
         assertThat(kms(rest + "/web/sign", "{'message':'aGk='}")).endsWith("200");
         assertThat(kms("/v1/transit/encrypt/orders", "{'plaintext':'aGk='}")).endsWith("200");
+        appliesToGrpc();
 
         assertThat(List.of(
                         kms("/v1/transit/sign/before", "{'input':'aGk='}"),
@@ -252,7 +269,55 @@ class ApprovedModeIT {
                         .filteredOn(entry ->
                                 entry.at("/operation/Sign/fips_approved").booleanValue())
                         .filteredOn(entry -> entry.at("/actor/name").asText().equals("demo"))
-                        .hasSize(2));
+                        .hasSize(3));
+    }
+
+    private void appliesToGrpc() throws IOException {
+        SignRequest web = SignRequest.newBuilder()
+                .setToken("craton-demo")
+                .setName("web")
+                .setMessage(ByteString.copyFromUtf8("hi"))
+                .build();
+        assertThat(signOverGrpc(web).getSignature()).isNotEmpty();
+
+        for (SignRequest.Builder refused : List.of(
+                web.toBuilder().setName("before"), web.toBuilder().setDigest(ByteString.copyFrom(new byte[32])))) {
+            assertThatThrownBy(() -> signOverGrpc(refused.build()))
+                    .isInstanceOf(StatusRuntimeException.class)
+                    .hasMessageMatching("(FAILED_PRECONDITION|INVALID_ARGUMENT): .*approved mode.*");
+        }
+    }
+
+    private SignResponse signOverGrpc(SignRequest request) throws IOException {
+        Metadata headers = new Metadata();
+        headers.put(
+                Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER),
+                "Bearer "
+                        + Files.readString(commands.home().resolve("demo.token"))
+                                .strip());
+        ManagedChannel channel = Grpc.newChannelBuilder(
+                        URI.create(NodeConf.read(configuration).kmsUrl().orElseThrow())
+                                .getAuthority(),
+                        TlsChannelCredentials.newBuilder()
+                                .trustManager(
+                                        commands.home().resolve("ca/ca.pem").toFile())
+                                .build())
+                .intercept(MetadataUtils.newAttachHeadersInterceptor(headers))
+                .build();
+        try {
+            return ClientCalls.blockingUnaryCall(
+                    channel,
+                    MethodDescriptor.newBuilder(
+                                    ProtoUtils.marshaller(request),
+                                    ProtoUtils.marshaller(SignResponse.getDefaultInstance()))
+                            .setType(MethodDescriptor.MethodType.UNARY)
+                            .setFullMethodName("craton.kms.v1.Kms/Sign")
+                            .build(),
+                    CallOptions.DEFAULT.withDeadlineAfter(Duration.ofMinutes(1)),
+                    request);
+        } finally {
+            channel.shutdownNow();
+        }
     }
 
     /** Posts JSON with single quotes as the demo application. Returns the body of the response, and then its status. */
