@@ -138,13 +138,16 @@ sealed interface Signer extends AutoCloseable {
     /** grpc-java with a client certificate. */
     record Rpc(KmsApplication application, ManagedChannel channel) implements Signer {
         static Rpc connect(KmsApplication application, String node) throws IOException {
+            return connect(application, application.cluster().kmsPort(node));
+        }
+
+        static Rpc connect(KmsApplication application, int port) throws IOException {
             Path files = certificate(application);
             TlsChannelCredentials.Builder tls = TlsChannelCredentials.newBuilder()
                     .trustManager(application.cluster().caFile().toFile())
                     .keyManager(
                             files.resolve("client.pem").toFile(),
                             files.resolve("client.key").toFile());
-            int port = application.cluster().kmsPort(node);
             return new Rpc(
                     application,
                     Grpc.newChannelBuilderForAddress("127.0.0.1", port, tls.build())
