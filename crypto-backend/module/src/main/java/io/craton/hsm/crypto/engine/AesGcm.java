@@ -56,7 +56,7 @@ final class AesGcm {
             byte[] iv = gcm.iv().toByteArray();
             if (MessageDigest.isEqual(iv, lastIv)) {
                 // The caller chooses the IV. Providers reject a repeated IV only if the same cipher object used it
-                // last, so the rejection would depend on which thread serves the call. Use a new cipher to avoid that.
+                // last, so the rejection would depend on which engine serves the call. Use a new cipher to avoid that.
                 cipher = key.backend().cipher(TRANSFORMATION);
             }
             lastIv = iv;

@@ -15,7 +15,7 @@ import javax.crypto.Cipher;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An initialised provider object with PKCS#11 semantics, bound to one key, mechanism, operation and thread. The input
+ * An initialised provider object with PKCS#11 semantics, for one key, mechanism and operation. Not thread-safe. The input
  * is {@code length} bytes of {@code data} from {@code offset}. Callers have already checked the bounds and validated
  * the parameters.
  */

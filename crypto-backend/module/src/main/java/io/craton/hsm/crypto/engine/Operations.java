@@ -178,17 +178,18 @@ public final class Operations {
         if (refusal != null) {
             return Outcome.refused(refusal);
         }
-        EngineSet engines = EngineSet.of(key);
         try {
             Fault exhausted = countEncryption(key, mechanism, operation);
             if (exhausted != null) {
                 return Outcome.refused(exhausted);
             }
-            Outcome<T> outcome = use.of(kind.cast(engines.engine(backends, key, mechanism, operation)));
+            IdleEngines.Entry taken = IdleEngines.take(backends, key, mechanism, operation);
+            Outcome<T> outcome = use.of(kind.cast(taken.engine()));
+            // Not after an exception, which leaves the engine in an unknown state.
+            IdleEngines.put(taken);
             // Discard a result that was computed while the key was closing: no signature is returned after close.
             return key.isClosed() ? Outcome.refused(Fault.KEY_HANDLE_INVALID) : outcome;
         } catch (GeneralSecurityException | RuntimeException | AssertionError e) {
-            engines.drop(mechanism, operation);
             return Failures.refusal(mechanism, key, e);
         }
     }

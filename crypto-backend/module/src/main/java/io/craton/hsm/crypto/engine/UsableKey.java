@@ -7,7 +7,6 @@ import io.craton.hsm.crypto.backend.OctetKey;
 import io.craton.hsm.crypto.memory.SecretBackedKey;
 import java.security.Key;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import javax.security.auth.DestroyFailedException;
 import javax.security.auth.Destroyable;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +26,6 @@ public final class UsableKey implements AutoCloseable {
     private final Key key;
     private final int bits;
     private final Set<UsableKey> open;
-    /** The engines that all threads have cached for this key. */
-    private final Set<EngineSet> engines = ConcurrentHashMap.newKeySet(4);
 
     private volatile EncryptionLimit.@Nullable Allowance allowance;
 
@@ -95,25 +92,11 @@ public final class UsableKey implements AutoCloseable {
         return known;
     }
 
-    void keep(EngineSet set) {
-        engines.add(set);
-        if (closed) {
-            set.clear();
-        }
-    }
-
-    void forget(EngineSet set) {
-        engines.remove(set);
-        set.clear();
-    }
-
     @Override
     public void close() {
         closed = true;
         open.remove(this);
-        engines.forEach(EngineSet::clear);
-        engines.clear();
-        EngineSet.forgetInThisThread(this);
+        IdleEngines.forget(this);
         destroy(key);
     }
 

@@ -145,32 +145,47 @@ class UsableKeyTest {
     void keepsEnginesForABoundedNumberOfKeysAndWorksWithMore() {
         CryptoModule module = Modules.all();
         List<UsableKey> keys = new ArrayList<>();
-        for (int i = 0; i < 200; i++) {
-            keys.add(OperationsTest.secretKey(module, KeyType.GENERIC_SECRET, 1 + i));
+        for (int i = 0; i < 2 * IdleEngines.CAPACITY; i++) {
+            keys.add(OperationsTest.secretKey(module, KeyType.GENERIC_SECRET, 32));
         }
         for (int round = 0; round < 2; round++) {
             for (UsableKey key : keys) {
                 done(module.sign(key, Mechanism.SHA256_HMAC, NONE, new byte[1], 0, 1));
             }
         }
-        assertThat(EngineSet.keysCachedByThisThread()).isEqualTo(EngineSet.MAX_KEYS);
+        assertThat(keys.stream().mapToLong(IdleEngines::count).sum()).isBetween(1L, (long) IdleEngines.CAPACITY);
         keys.forEach(UsableKey::close);
+        assertThat(keys.stream().mapToLong(IdleEngines::count).sum()).isZero();
     }
 
     @Test
-    void reusesTheEngineOfAThreadForAKey() throws Exception {
-        try (UsableKey key = OperationsTest.p256(Modules.all(), ObjectClass.PRIVATE_KEY)) {
-            EngineSet set = EngineSet.of(key);
-            Backends backends = new Backends(List.of(key.backend()));
-            Engine engine = set.engine(backends, key, Mechanism.ECDSA, Operation.SIGN);
-            assertThat(set.engine(backends, key, Mechanism.ECDSA_SHA256, Operation.SIGN))
-                    .isNotSameAs(engine);
-            assertThat(EngineSet.of(key).engine(backends, key, Mechanism.ECDSA, Operation.SIGN))
-                    .isSameAs(engine);
-            set.drop(Mechanism.ECDSA, Operation.SIGN);
-            assertThat(set.engine(backends, key, Mechanism.ECDSA, Operation.SIGN))
-                    .isNotSameAs(engine);
+    void threadsThatEndAfterOneOperationShareOneEngine() throws Exception {
+        CryptoModule module = Modules.all();
+        try (UsableKey key = OperationsTest.secretKey(module, KeyType.GENERIC_SECRET, 32);
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int i = 0; i < 100; i++) {
+                done(threads.submit(() -> module.sign(key, Mechanism.SHA256_HMAC, NONE, new byte[1], 0, 1))
+                        .get(10, TimeUnit.SECONDS));
+            }
+            assertThat(IdleEngines.count(key)).isOne();
         }
+    }
+
+    @Test
+    void anEngineHasOneUserAndIsNotKeptAfterItsKeyHasClosed() throws Exception {
+        UsableKey key = OperationsTest.p256(Modules.all(), ObjectClass.PRIVATE_KEY);
+        Backends backends = new Backends(List.of(key.backend()));
+        IdleEngines.Entry first = IdleEngines.take(backends, key, Mechanism.ECDSA, Operation.SIGN);
+        IdleEngines.put(first);
+        assertThat(IdleEngines.take(backends, key, Mechanism.ECDSA_SHA256, Operation.SIGN))
+                .isNotSameAs(first);
+        assertThat(IdleEngines.take(backends, key, Mechanism.ECDSA, Operation.SIGN))
+                .isSameAs(first);
+        assertThat(IdleEngines.take(backends, key, Mechanism.ECDSA, Operation.SIGN))
+                .isNotSameAs(first);
+        key.close();
+        IdleEngines.put(first);
+        assertThat(IdleEngines.count(key)).isZero();
     }
 
     @Test
