@@ -25,6 +25,9 @@ public final class RequiredRights {
     /** Without padding, all operations with the private key are the same function. */
     private static final Set<Right> RAW_RSA = Collections.unmodifiableSet(EnumSet.of(Right.DECRYPT, Right.SIGN));
 
+    /** The length of the DigestInfo of SHA-512. */
+    private static final int MAX_DIGEST_INFO_BYTES = 83;
+
     private RequiredRights() {}
 
     /** For the key of an operation. With {@link Operation#DIGEST}, for a key whose value is digested. */
@@ -42,6 +45,18 @@ public final class RequiredRights {
             return union(rights, toExpose(key));
         }
         return operation == Operation.DERIVE ? union(rights, toDeriveFrom(key, mechanism)) : rights;
+    }
+
+    /**
+     * As above, for an operation on this much input. A fixed padding protects only short input: the signatures of two
+     * long ones, chosen to fit, decrypt any ciphertext (Girault and Misarsky, Eurocrypt 1997).
+     */
+    public static Set<Right> toUse(
+            Attributes key, Operation operation, Mechanism mechanism, MechanismParameters parameters, int inputBytes) {
+        Set<Right> rights = toUse(key, operation, mechanism, parameters);
+        return mechanism == Mechanism.RSA_PKCS && inputBytes > MAX_DIGEST_INFO_BYTES && rights.contains(Right.SIGN)
+                ? union(RAW_RSA, rights)
+                : rights;
     }
 
     @SuppressWarnings("EnumOrdinal") // The list is in the order of the constants.

@@ -14,6 +14,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyPairHandles;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.Principal;
@@ -31,6 +32,7 @@ import io.craton.hsm.core.object.Template;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -70,6 +72,29 @@ class GrantedRightsTest {
             app.grant("label=@own allow=" + right.text());
             done(app.ask(request));
         });
+    }
+
+    @Test
+    void signsMoreThanADigestInfoWithoutAHashOnlyWithDecrypt() {
+        app.grant("label=@own allow=create,use");
+        Attributes.Builder publicKey = app.onToken("@own", "").put(AttributeType.MODULUS_BITS, 2048);
+        Attributes.Builder privateKey = app.onToken("@own", "").put(AttributeType.SIGN, true);
+        ObjectHandle key = done(app.ask(new HsmRequest.GenerateKeyPair(
+                        session,
+                        Mechanism.RSA_PKCS_KEY_PAIR_GEN,
+                        Template.of(publicKey.build()),
+                        Template.of(privateKey.build()))))
+                .privateKey();
+        IntFunction<HsmRequest.Sign> sign =
+                bytes -> new HsmRequest.Sign(session, use(Mechanism.RSA_PKCS, key), Input.of(new byte[bytes]));
+        done(app.ask(sign.apply(84)));
+
+        grantAllBut(Right.DECRYPT);
+        done(app.ask(sign.apply(83)));
+        unusable(sign.apply(84), Denial.USE_NOT_GRANTED);
+        assertThat(Mechanism.RSA_PKCS.isMultiPart())
+                .as("parts would avoid the check")
+                .isFalse();
     }
 
     @Test
@@ -204,6 +229,10 @@ class GrantedRightsTest {
             app.assertDenied(change(key, app.labelled(label)), Fault.ACTION_PROHIBITED, Denial.CHANGE_NOT_GRANTED);
         }
         done(app.ask(change(key, app.labelled("@renamed"))));
+
+        app.grant("id=6162 allow=create,destroy");
+        Attributes.Builder fitting = hidden(NameRules.SECRET_DEFAULTS).put(AttributeType.ID, text("ab"));
+        app.assertDenied(generate(session, fitting), Fault.ACTION_PROHIBITED, Denial.CHANGE_NOT_GRANTED);
     }
 
     @Test

@@ -142,13 +142,14 @@ public record KeyCertificates(KeyService keys) {
                 .put(ObjectClass.CERTIFICATE)
                 .put(AttributeType.SUBJECT, certificate.attributes().bytes(name).orElseThrow())
                 .build();
-        return keys.token().search(wanted).stream()
-                .filter(object -> {
-                    Key.Version stored = keys.find(new KeySelector.WithHandle(object.handle()))
-                            .selectedVersion();
+        // One at a time, because there can be a thousand large ones.
+        return keys.token().find(wanted).stream()
+                .filter(handle -> {
+                    Key.Version stored =
+                            keys.find(new KeySelector.WithHandle(handle)).selectedVersion();
                     return stored.isOfOperator() || owners(key).contains(stored.creator());
                 })
-                .flatMap(object -> ParsedCertificate.of(object).stream());
+                .flatMap(handle -> ParsedCertificate.of(keys.object(handle)).stream());
     }
 
     private static List<Optional<KeyUser>> owners(Key key) {

@@ -105,10 +105,11 @@ public final class DataPlane {
             Optional<Input> input,
             Computation<T> work) {
         UsageBudget.Charge charge = limits.charge(call, session.slot(), use.key(), operation);
+        int inputBytes = input.map(Input::length).orElse(0);
         return metered(
                 operation,
                 use,
-                () -> withGrant(call, session, operation, use, resolved -> {
+                () -> withGrant(call, session, operation, use, inputBytes, resolved -> {
                     EdgeObject object = resolved.object();
                     if (use.parameters() instanceof MechanismParameters.Subkey subkey) {
                         return charge.pay(object, use)
@@ -151,17 +152,19 @@ public final class DataPlane {
         return result;
     }
 
+    /** @param inputBytes 0 unless the operation has its whole input */
     <T> Outcome<T> withGrant(
             Call call,
             SessionHandle session,
             Operation operation,
             OperationSpec use,
+            int inputBytes,
             Function<ObjectResolver.Resolved, Outcome<T>> work) {
         return access.withKey(
                 call,
                 session,
                 use.key(),
-                ObjectResolver.Purpose.of(operation, use),
+                ObjectResolver.Purpose.of(operation, use, inputBytes),
                 resolved -> allowed(resolved, operation, use)
                         .flatMap(_ -> access.states().permits(call, session.slot(), resolved.object(), operation, use))
                         .flatMap(_ -> budget.spend(call, session.slot(), resolved.object(), operation, use.mechanism()))

@@ -87,6 +87,7 @@ public final class MultiPartOperations {
                 session.handle(),
                 operation,
                 use,
+                0,
                 resolved -> begin(call, session.handle(), operation, use, resolved.object(), charge)
                         .flatMap(parts -> session.begin(
                                 number,

@@ -227,9 +227,9 @@ public final class GrantChecks {
      * of the token can make other applications destroy versions, so its label needs the right to destroy.
      */
     private Outcome<Unit> checkNames(Call call, EdgeSession session, Attributes before, Attributes after) {
-        byte[] label = after.bytes(AttributeType.LABEL).orElse(Octets.EMPTY).toByteArray();
-        Outcome<Unit> outcome = NameRules.isSetting(new String(label, StandardCharsets.UTF_8))
-                ? require(call, slot(session), Right.DESTROY, after, Denial.CHANGE_NOT_GRANTED)
+        Octets label = after.bytes(AttributeType.LABEL).orElse(Octets.EMPTY);
+        Outcome<Unit> outcome = NameRules.isSetting(new String(label.toByteArray(), StandardCharsets.UTF_8))
+                ? require(call, slot(session), Right.DESTROY, setting(label), Denial.CHANGE_NOT_GRANTED)
                 : Outcome.OK;
         for (AttributeType type : NAMES) {
             Optional<Octets> name = after.bytes(type).filter(value -> !value.isEmpty());
@@ -243,6 +243,15 @@ public final class GrantChecks {
             }
         }
         return outcome;
+    }
+
+    /** Without the attributes that a caller could choose to match a grant. */
+    private static Attributes setting(Octets label) {
+        return Attributes.builder()
+                .put(ObjectClass.DATA)
+                .put(AttributeType.TOKEN, true)
+                .put(AttributeType.LABEL, label)
+                .build();
     }
 
     private Outcome<Unit> checkName(Call call, EdgeSession session, Attributes name) {

@@ -41,7 +41,11 @@ public final class ObjectResolver {
         Set<Right> rights(Attributes key);
 
         static Purpose of(Operation operation, OperationSpec use) {
-            return key -> RequiredRights.toUse(key, operation, use.mechanism(), use.parameters());
+            return of(operation, use, 0);
+        }
+
+        static Purpose of(Operation operation, OperationSpec use, int inputBytes) {
+            return key -> RequiredRights.toUse(key, operation, use.mechanism(), use.parameters(), inputBytes);
         }
     }
 
