@@ -56,7 +56,8 @@ class VaultDifferencesIT {
         Path script = Path.of(vectors, "tools", "vault-diff.py");
         assumeTrue(Files.exists(script), "CRATON_VECTORS has no tools/vault-diff.py");
         try (DevVault vault = DevVault.start(directory)) {
-            TestCluster cluster = TestCluster.shared();
+            // The script leaves an Ed25519 key, which hides all keys of its token from OpenSSL's engine.
+            TestCluster cluster = TestCluster.shared().withOwnToken("vault-diff");
             KmsApplication application = KmsApplication.create(cluster, "vault-diff");
             // The script ends with 1 if it finds a difference.
             return Shell.run(
