@@ -10,6 +10,7 @@ import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Outcome;
@@ -26,6 +27,9 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.attest.AttestationService;
 import io.craton.hsm.ops.audit.MemoryTrail;
 import io.craton.hsm.ops.http.RouteCaller;
@@ -237,6 +241,17 @@ public final class KeyFixture implements AutoCloseable {
             var _ = fixture.hsm.ask(calls.get(), request.apply(handle));
         }
         fixture.node.keyUses().report().orTimeout(1, TimeUnit.MINUTES).join();
+    }
+
+    /** Changes an attribute as a PKCS#11 application does, which can choose any text. */
+    public void set(String key, AttributeType type, String text) {
+        Template change = Template.of(Attributes.builder()
+                .put(type, Octets.wrap(text.getBytes(StandardCharsets.UTF_8)))
+                .build());
+        ObjectHandle handle = new ObjectHandle(Long.parseLong(key));
+        assertThat(ask(session -> new HsmRequest.SetAttributes(session, handle, change))
+                        .isDone())
+                .isTrue();
     }
 
     public void sign(String application, String key, Mechanism mechanism, int times) {

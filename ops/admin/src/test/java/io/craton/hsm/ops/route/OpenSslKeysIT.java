@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.tls.PemText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -125,8 +126,10 @@ class OpenSslKeysIT {
         String pem = openssl("pkey -in key.pem -pubout");
         Files.writeString(directory.resolve("key.pub"), pem);
 
-        JsonNode shown =
-                keys.show(imported(pem, Map.of("label", "one\nline")).path(0).asText());
+        String key = imported(pem, Map.of("label", "peer")).path(0).asText();
+        keys.set(key, AttributeType.LABEL, "one\nline");
+
+        JsonNode shown = keys.show(key);
 
         assertThat(shown.path("openSshKey").asText())
                 .isEqualTo(run("ssh-keygen -i -m PKCS8 -f key.pub").strip() + " one?line");

@@ -172,7 +172,7 @@ class RotationTest {
     @Test
     void refusesWhatItCannotRotateSafely() {
         String key = keys.generate("ec", "tls");
-        set(keys.generate("ec", "other"), AttributeType.LABEL, "tls.v1");
+        keys.set(keys.generate("ec", "other"), AttributeType.LABEL, "tls.v1");
 
         assertThat(refusal(AdminOperation.KEY_ROTATE, key, Map.of())).contains("Another object has the label");
         String publicKey = keys.show(key).at("/objects/1/object").asText();
@@ -381,7 +381,7 @@ class RotationTest {
         String key = generate("api.v2", Attributes.builder());
         String staged = keys.generate("aes", "web");
         rotate(staged, Map.of("stage", "true"));
-        set(staged, AttributeType.LABEL, "www.v2");
+        keys.set(staged, AttributeType.LABEL, "www.v2");
 
         assertThat(VersionLabels.nameOf(attributes(rotate(key, Map.of())))).isEqualTo(text("api.v2"));
         assertThat(refusal(AdminOperation.KEY_ROTATION_COMPLETE, staged, Map.of("force", "true")))
@@ -405,12 +405,12 @@ class RotationTest {
     void keepsALimitThatWasSetWhileTheSuccessorWasStaged() {
         String first = keys.generate("generic-secret", "mac");
         String second = rotate(first, Map.of("stage", "true"));
-        set(first, AttributeType.VENDOR_USAGE_LIMITS, "sign=5");
+        keys.set(first, AttributeType.VENDOR_USAGE_LIMITS, "sign=5");
 
         assertThat(refusal(AdminOperation.KEY_ROTATION_COMPLETE, first, Map.of()))
                 .contains("usage limits");
 
-        set(second, AttributeType.VENDOR_USAGE_LIMITS, "sign=5");
+        keys.set(second, AttributeType.VENDOR_USAGE_LIMITS, "sign=5");
         KeyFixture.done(keys.call(AdminOperation.KEY_ROTATION_COMPLETE, first, Map.of()));
     }
 
@@ -431,11 +431,6 @@ class RotationTest {
                 json("{}")));
 
         assertThat(column(key, "stage")).containsExactly("current");
-    }
-
-    private void set(String key, AttributeType type, String value) {
-        Attributes change = Attributes.builder().put(type, text(value)).build();
-        value(keys.ask(session -> new HsmRequest.SetAttributes(session, handle(key), Template.of(change))));
     }
 
     private void changeState(AdminOperation operation, String key) {
