@@ -217,7 +217,14 @@ final class Figures implements AutoCloseable {
             JsonNode token = api.get("/api/v1/slots/" + slot).at("/token");
             assertThat(token.path("sessions").asInt()).isEqualTo(sessions);
             assertThat(token.path("objects").asInt()).isPositive();
-            JsonNode told = admin.json("token list").at("/slots/" + slot + "/token");
+            // The list omits the slots of tokens that other tests have deleted.
+            JsonNode told = admin.json("token list")
+                    .path("slots")
+                    .valueStream()
+                    .filter(it -> it.path("slot").asInt() == cluster.slot())
+                    .findAny()
+                    .orElseThrow()
+                    .path("token");
             assertThat(told.path("sessions")).isEqualTo(token.path("sessions"));
             assertThat(told.path("objects")).isEqualTo(token.path("objects"));
             assertThat(console("/slots/" + slot))
