@@ -27,6 +27,20 @@ public interface ApplicationAuthenticator {
 
         /** The chain that the TLS handshake has verified, starting with the client's certificate. */
         record Certificate(List<X509Certificate> chain) implements Proof {}
+
+        /**
+         * A request that is signed with an access key (AWS Signature Version 4). The caller has checked its time and
+         * its service.
+         *
+         * @param scope {@code DATE/REGION/SERVICE/aws4_request}
+         * @param signature in lower-case hexadecimal
+         */
+        record SignedRequest(String accessKeyId, String scope, String stringToSign, String signature) implements Proof {
+            @Override
+            public String toString() {
+                return "a signed request";
+            }
+        }
     }
 
     /** @param expires when the proof stops being valid; null if it does not say */
@@ -43,8 +57,8 @@ public interface ApplicationAuthenticator {
 
     /**
      * @param address the client's IP address
-     * @throws Refusal NOT_SIGNED_IN whatever is wrong with the proof, TOO_MANY_ATTEMPTS after many failures, and
-     *     UNAVAILABLE if this node may have missed a revocation
+     * @throws Refusal WRONG_SECRET for a wrong signature with a valid access key, NOT_SIGNED_IN whatever else is wrong
+     *     with the proof, TOO_MANY_ATTEMPTS after many failures, and UNAVAILABLE if this node may have missed a revocation
      */
     Authenticated authenticate(Proof proof, String address);
 

@@ -80,6 +80,7 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
         try {
             return switch (proof) {
                 case Proof.Certificate(List<X509Certificate> chain) -> ofCertificate(chain, address);
+                case Proof.SignedRequest _ -> throw new InvalidProof("the access key is unknown or revoked");
                 case Proof.Bearer(String token)
                 when token.length() > MAX_TOKEN_CHARS -> throw new InvalidProof("the token is too long");
                 case Proof.Bearer(String token) when token.startsWith(ApiTokens.PREFIX) -> ofApiToken(token, address);

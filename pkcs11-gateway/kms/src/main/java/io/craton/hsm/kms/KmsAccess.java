@@ -46,6 +46,11 @@ public final class KmsAccess {
         }
         Proof proof =
                 token.<Proof>map(Proof.Bearer::new).orElseGet(() -> new Proof.Certificate(request.certificates()));
+        return authenticate(request, proof);
+    }
+
+    /** @throws Refusal as {@link ApplicationAuthenticator#authenticate} */
+    public Authenticated authenticate(KmsRequest request, Proof proof) {
         Authenticated application = authenticator.authenticate(proof, request.address());
         if (KmsExchange.CURRENT.isBound()) {
             KmsExchange.CURRENT

@@ -4,6 +4,7 @@ import io.craton.hsm.actors.admin.TokenManager;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.auth.application.ApplicationAuthenticator;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
+import io.craton.hsm.auth.application.SigningKey;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Rates;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -31,6 +33,9 @@ public final class KmsFixture {
 
     /** The bearer token of the application "owner", which has all rights on {@link #TOKEN}. */
     public static final String OWNER = "owner-token";
+
+    /** The secret of every {@linkplain #accessKeyId access key}. */
+    public static final String SECRET_ACCESS_KEY = "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGH";
 
     public static final KmsNode NODE = new KmsNode("test", "n1", "1.0.0", () -> true);
 
@@ -70,7 +75,19 @@ public final class KmsFixture {
         AccessPolicy policy =
                 new AccessPolicy(Stream.of(grants).map(Grant::parse).toList(), Rates.UNLIMITED);
         applications.put(name + "-token", new Authenticated(new Peer.Named(name, "test"), policy, null));
+        applications.put(accessKeyId(name), applications.get(name + "-token"));
         return name + "-token";
+    }
+
+    /** The ID of the access key that each {@linkplain #application application} has. */
+    public static String accessKeyId(String application) {
+        String letters = application.toUpperCase(Locale.ROOT).replaceAll("[^A-Z2-7]", "7");
+        return (letters + "2".repeat(24)).substring(0, 24);
+    }
+
+    /** The signature with {@link #SECRET_ACCESS_KEY}. */
+    public static String signature(String scope, String stringToSign) {
+        return new SigningKey(SECRET_ACCESS_KEY.getBytes(StandardCharsets.UTF_8), scope).sign(stringToSign);
     }
 
     public InMemoryNode node() {
@@ -121,6 +138,10 @@ public final class KmsFixture {
             if (application == null) {
                 throw new Refusal(ProblemKind.NOT_SIGNED_IN, "The credential is not valid.");
             }
+            if (proof instanceof Proof.SignedRequest signed
+                    && !signature(signed.scope(), signed.stringToSign()).equals(signed.signature())) {
+                throw new Refusal(ProblemKind.WRONG_SECRET, "The signature is wrong.");
+            }
             return application;
         }
 
@@ -133,6 +154,7 @@ public final class KmsFixture {
         private static String token(Proof proof) {
             return switch (proof) {
                 case Proof.Bearer bearer -> bearer.token();
+                case Proof.SignedRequest signed -> signed.accessKeyId();
                 case Proof.Certificate certificate ->
                     certificate
                                     .chain()
