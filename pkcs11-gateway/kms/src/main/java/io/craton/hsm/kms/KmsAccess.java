@@ -77,6 +77,14 @@ public final class KmsAccess {
                 hsm, time, sessions.caller(application.peer(), application.policy(), token, request.deadlineNanos()));
     }
 
+    /**
+     * As {@link #keys}, but an application with only one granted token gets it under any label. For labels that clients
+     * must send anyway, such as a region.
+     */
+    public KeyService keysOrDefault(KmsRequest request, Authenticated application, String token) {
+        return keys(request, application, defaultToken(request, application).orElse(token));
+    }
+
     /** The labels of the granted tokens, sorted. This asks the cluster. */
     public List<String> tokens(KmsRequest request, Authenticated application) {
         return sessions.tokens(application.peer(), application.policy(), request.deadlineNanos());

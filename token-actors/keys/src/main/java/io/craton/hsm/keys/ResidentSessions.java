@@ -42,15 +42,19 @@ public final class ResidentSessions {
 
     private record Name(Application application, String token) {}
 
-    /** The only token that the policy showed at that time. */
-    private record OnlyToken(TokenView token, AccessPolicy policy, long listedNanos) {}
+    /** The first two tokens that the policy showed at that time. */
+    private record Granted(List<TokenView> tokens, AccessPolicy policy, long listedNanos) {
+        Optional<String> only() {
+            return tokens.size() == 1 ? Optional.of(tokens.getFirst().label()) : Optional.empty();
+        }
+    }
 
     private final HsmService hsm;
     private final int maxSessions;
     private final Semaphore room;
     private final int maxCachedBytes;
     private final Semaphore cacheRoom;
-    private final Map<Application, OnlyToken> onlyTokens = new ConcurrentHashMap<>();
+    private final Map<Application, Granted> grantedTokens = new ConcurrentHashMap<>();
     private final Map<Name, ResidentSession> sessions = new ConcurrentHashMap<>();
 
     /** One request opens a session, and the others wait for it. */
@@ -91,34 +95,38 @@ public final class ResidentSessions {
     }
 
     /**
-     * The label of the only granted token, usually without a request. A further token that is created in a granted slot
-     * is noticed after one second, and every other change at once.
+     * The label of the only granted token, usually without a request. A further token that is created or deleted in a
+     * granted slot is noticed after one second, and every other change at once.
      */
     public Optional<String> defaultToken(Peer.Named application, AccessPolicy policy, long deadlineNanos) {
         Application name = new Application(application);
         long now = System.nanoTime();
-        OnlyToken known = onlyTokens.get(name);
+        Granted known = grantedTokens.get(name);
         if (known != null
                 && known.policy().equals(policy)
-                && hsm.leasedStamp(known.token().slot())
-                        .equals(OptionalLong.of(known.token().stamp()))) {
+                && (known.only().isEmpty() || isUnchanged(known.tokens().getFirst()))) {
             // One request lists the tokens again, and the others do not wait for it.
             boolean isDue = now - known.listedNanos() >= RELISTING_NANOS
                     && policy.slots().bits().bitCount() > 1;
-            if (!isDue || !onlyTokens.replace(name, known, new OnlyToken(known.token(), policy, now))) {
-                return Optional.of(known.token().label());
+            if (!isDue || !grantedTokens.replace(name, known, new Granted(known.tokens(), policy, now))) {
+                return known.only();
             }
         }
         List<TokenView> tokens = granted(new Principal.Application(application.caller(), policy), deadlineNanos);
-        if (tokens.size() != 1) {
-            onlyTokens.remove(name);
+        if (tokens.isEmpty()) {
+            grantedTokens.remove(name);
             return Optional.empty();
         }
-        if (onlyTokens.size() >= maxSessions) {
-            onlyTokens.clear();
+        if (grantedTokens.size() >= maxSessions) {
+            grantedTokens.clear();
         }
-        onlyTokens.put(name, new OnlyToken(tokens.getFirst(), policy, now));
-        return Optional.of(tokens.getFirst().label());
+        Granted listed = new Granted(tokens.stream().limit(2).toList(), policy, now);
+        grantedTokens.put(name, listed);
+        return listed.only();
+    }
+
+    private boolean isUnchanged(TokenView token) {
+        return hsm.leasedStamp(token.slot()).equals(OptionalLong.of(token.stamp()));
     }
 
     /**

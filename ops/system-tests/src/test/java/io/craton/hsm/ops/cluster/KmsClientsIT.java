@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.craton.hsm.ops.cluster.ProgramLoad.Request;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,6 +32,9 @@ class KmsClientsIT {
 
     /** For each program, after the kill. */
     private static final int CHECKS = 2;
+
+    /** To run some programs only: {@code bin/test -Dcraton.clients=SOPS KmsClientsIT}. */
+    private static final Pattern SELECTED = Pattern.compile(System.getProperty("craton.clients", ""));
 
     @TempDir
     static Path root;
@@ -77,6 +82,7 @@ class KmsClientsIT {
 
     private DynamicTest follows(String program, Callable<Request> setUp) {
         return dynamicTest(program + " works as its guide shows", () -> {
+            assumeTrue(SELECTED.matcher(program).find(), "not selected by craton.clients");
             Request check = setUp.call();
             check.send();
             checks.put(program, check);

@@ -2,6 +2,7 @@ package io.craton.hsm.kms.vault;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsResponse;
 import java.time.Instant;
 import java.util.Collection;

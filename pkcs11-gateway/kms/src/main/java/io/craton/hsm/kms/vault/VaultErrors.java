@@ -3,6 +3,7 @@ package io.craton.hsm.kms.vault;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.keys.FaultText;
+import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsResponse;
 
 /** Turns refusals into Vault's errors. */

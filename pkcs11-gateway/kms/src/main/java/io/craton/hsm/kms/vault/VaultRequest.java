@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsRequest;
 import java.util.List;
 import java.util.Optional;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.KmsResponse;
 import io.craton.hsm.kms.rpc.NativeClient;
-import io.craton.hsm.kms.vault.Json;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;

@@ -3,6 +3,7 @@ package io.craton.hsm.kms.vault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.KmsRequest;
 import io.craton.hsm.kms.KmsResponse;

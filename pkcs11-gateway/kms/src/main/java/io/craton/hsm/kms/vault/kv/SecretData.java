@@ -3,7 +3,7 @@ package io.craton.hsm.kms.vault.kv;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.kms.vault.Json;
+import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.vault.Reply;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

@@ -10,7 +10,7 @@ import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.keys.KeyHistoryImport;
 import io.craton.hsm.keys.KeySettings;
 import io.craton.hsm.keys.SuppliedKey;
-import io.craton.hsm.kms.vault.Json;
+import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.vault.Parameters;
 import io.craton.hsm.kms.vault.Reply;
 import io.craton.hsm.kms.vault.VaultCall;

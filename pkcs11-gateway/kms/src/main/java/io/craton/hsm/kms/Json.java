@@ -1,5 +1,8 @@
-package io.craton.hsm.kms.vault;
+package io.craton.hsm.kms;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
@@ -7,17 +10,23 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.util.BufferRecycler;
 import com.fasterxml.jackson.core.util.RecyclerPool;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.fault.Refusal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
-/** Reads and writes the JSON of the Vault API. Numbers keep all their digits. */
+/** Reads and writes the JSON of adapters, as trees or records. Numbers keep all their digits. Thread-safe. */
 public final class Json {
     public static final int MAX_DEPTH = 32;
 
@@ -40,9 +49,15 @@ public final class Json {
                     .build())
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+            .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+            .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+            .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
+            .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
+            .defaultPropertyInclusion(
+                    JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
             .build();
     private static final ObjectReader READER = MAPPER.readerFor(JsonNode.class);
-    private static final ObjectWriter WRITER = MAPPER.writerFor(JsonNode.class);
+    private static final byte[] EMPTY_OBJECT = {'{', '}'};
 
     /** Jackson's own sizes are meant for a pool. Without one, they would be most of what a request allocates. */
     private static final class NewBuffers extends RecyclerPool.NonRecyclingPoolBase<BufferRecycler> {
@@ -82,9 +97,41 @@ public final class Json {
         return read(text).filter(JsonNode::isObject).map(ObjectNode.class::cast);
     }
 
-    public static byte[] write(JsonNode value) {
+    /**
+     * Reads a request. An empty body is an empty object, missing fields are null, and byte arrays are in Base64.
+     *
+     * @throws Refusal naming the field that is unknown or invalid, but never a value; or as the record's constructor
+     */
+    public static <R> R read(byte[] body, Class<R> type) {
         try {
-            return WRITER.writeValueAsBytes(value);
+            R request = MAPPER.readValue(body.length == 0 ? EMPTY_OBJECT : body, type);
+            if (request != null) {
+                return request;
+            }
+        } catch (JsonMappingException e) {
+            if (e.getCause() instanceof Refusal refusal) {
+                throw refusal;
+            }
+            String field = e.getPath().stream()
+                    .map(JsonMappingException.Reference::getFieldName)
+                    .filter(Objects::nonNull)
+                    .collect(Collectors.joining("."));
+            if (!field.isEmpty()) {
+                throw Refusal.malformed("The field " + Printable.shortened(field)
+                        + (e instanceof UnrecognizedPropertyException
+                                ? " is not supported."
+                                : " has an invalid value."));
+            }
+        } catch (IOException | NumberFormatException _) {
+            // Refused below.
+        }
+        throw Refusal.malformed("The body must be one JSON object without repeated fields.");
+    }
+
+    /** Omits the fields of a record that are null. */
+    public static byte[] write(Object value) {
+        try {
+            return MAPPER.writeValueAsBytes(value);
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }
