@@ -186,14 +186,14 @@ groups:
           summary: "A certificate or revocation list expires soon: {{ $labels.subject }}"
           description: "Renew it, for example with 'craton-hsm certificate renew --all'."
           runbook: docs/operate/alerts/certificate-expiring.md
-      - alert: CratonApiTokenExpiring
-        expr: craton:alert_start_timestamp_seconds:min{id="api-token-expiring"}
+      - alert: CratonCredentialExpiring
+        expr: craton:alert_start_timestamp_seconds:min{id="credential-expiring"}
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "An API token expires soon or has expired: {{ $labels.subject }}"
-          description: "Run 'craton-admin application api-token create', and give the application the new token."
-          runbook: docs/operate/alerts/api-token-expiring.md
+          summary: "An API token or access key expires soon or has expired: {{ $labels.subject }}"
+          description: "Run 'craton-admin application api-token create' or 'access-key create', and deploy the new one."
+          runbook: docs/operate/alerts/credential-expiring.md
       - alert: CratonKeyScheduleOverdue
         expr: craton:alert_start_timestamp_seconds:min{id="key-schedule-overdue"}
         for: 5m

@@ -1,6 +1,8 @@
 @import com.fasterxml.jackson.databind.JsonNode
 @import io.craton.hsm.core.access.Right
 @import io.craton.hsm.core.admin.AdminOperation
+@import io.craton.hsm.core.application.Credential
+@import io.craton.hsm.core.application.SecretKind
 @import io.craton.hsm.ops.console.ApplicationLinks
 @import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
@@ -20,9 +22,9 @@
 !{boolean revoked = application.path("state").asText().equals("revoked");}
 !{boolean editable = !revoked && application.has("changedAt");}
 !{boolean wildcard = application.path("wildcard").asBoolean();}
-!{Function<String, List<JsonNode>> exceptApiTokens = field -> application.path(field).valueStream().filter(it -> !it.path("text").asText().startsWith("token:")).toList();}
-!{List<JsonNode> credentials = exceptApiTokens.apply("credentials");}
-!{List<JsonNode> blocked = exceptApiTokens.apply("blockedCredentials");}
+!{Function<String, List<JsonNode>> exceptGenerated = field -> application.path(field).valueStream().filter(it -> !(Credential.decode(it.path("text").asText()) instanceof Credential.Generated)).toList();}
+!{List<JsonNode> credentials = exceptGenerated.apply("credentials");}
+!{List<JsonNode> blocked = exceptGenerated.apply("blockedCredentials");}
 !{UnaryOperator<String> value = limit -> application.path("limits").path(limit).asInt() == 0 ? "" : application.path("limits").path(limit).asText();}
 !{BinaryOperator<String> shown = (limit, unit) -> !value.apply(limit).isEmpty() ? Format.count(application.path("limits").path(limit).asLong()) + unit : limit.endsWith("Second") ? "No limit" : "Default of the node";}
 @template.layout(frame = frame, lead = application.path("description").asText(), actions = @`
@@ -102,7 +104,11 @@
   @endif
 </section>
 @if(!revoked && !wildcard)
-  @template.application-api-tokens(frame = frame, name = name, tokens = application.path("apiTokens"), editable = editable)
+  <div class="columns">
+  @for(SecretKind kind : SecretKind.values())
+    @template.application-secrets(frame = frame, name = name, kind = kind, entries = application.path(kind.field()), editable = editable)
+  @endfor
+  </div>
 @endif
 <div class="columns">
 <section aria-labelledby="credentials">

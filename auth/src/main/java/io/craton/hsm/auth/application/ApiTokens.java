@@ -1,13 +1,10 @@
 package io.craton.hsm.auth.application;
 
-import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.application.Credential;
-import java.nio.charset.StandardCharsets;
+import io.craton.hsm.core.application.SecretKind;
+import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.time.Instant;
-import java.util.Arrays;
-import java.util.HexFormat;
-import java.util.Optional;
 
 /**
  * The text of API tokens: {@code craton_api_}, a public ID, an underscore, and 256 random bits, both in hexadecimal. That
@@ -17,45 +14,32 @@ public final class ApiTokens {
     /** Lets secret scanners find a token. */
     static final String PREFIX = "craton_api_";
 
-    private static final int SECRET_BYTES = 32;
-    private static final int ID_END = PREFIX.length() + Credential.ApiToken.ID_CHARS;
-
-    /** @param credential what the cluster stores */
-    public record Issued(String token, Credential.ApiToken credential) {
-        @Override
-        public String toString() {
-            return credential.text();
-        }
-    }
+    private static final int ID_BYTES = 8;
+    private static final int ID_END = PREFIX.length() + 2 * ID_BYTES;
 
     private ApiTokens() {}
 
-    public static Issued issue(SecureRandom random, Instant expires) {
-        String id = hex(random, Credential.ApiToken.ID_CHARS / 2);
-        String token = PREFIX + id + "_" + hex(random, SECRET_BYTES);
-        return new Issued(
+    public static IssuedSecret issue(SecureRandom random, Instant expires) {
+        String id = IssuedSecret.hex(random, ID_BYTES);
+        String token = PREFIX + id + "_" + IssuedSecret.hex(random, IssuedSecret.RANDOM_BYTES);
+        return new IssuedSecret(
                 token,
-                new Credential.ApiToken(
-                        id, Sha256.hex(token.getBytes(StandardCharsets.UTF_8)), expires.toEpochMilli()));
-    }
-
-    private static String hex(SecureRandom random, int length) {
-        byte[] bytes = new byte[length];
-        random.nextBytes(bytes);
-        String text = HexFormat.of().formatHex(bytes);
-        Arrays.fill(bytes, (byte) 0);
-        return text;
+                new Credential.Generated(
+                        SecretKind.API_TOKEN, id, BearerCredentials.digest(token), expires.toEpochMilli()));
     }
 
     /** Empty unless the text has the prefix and the length of a token. */
-    static Optional<String> idOf(String token) {
-        return token.startsWith(PREFIX) && token.length() == ID_END + 1 + 2 * SECRET_BYTES
-                ? Optional.of(token.substring(PREFIX.length(), ID_END))
-                : Optional.empty();
+    static String idOf(String token) {
+        return token.startsWith(PREFIX) && token.length() == ID_END + 1 + 2 * IssuedSecret.RANDOM_BYTES
+                ? token.substring(PREFIX.length(), ID_END)
+                : "";
     }
 
     /** Compares in constant time. */
-    static boolean matches(String token, Credential.ApiToken credential) {
-        return Sha256.matches(token.getBytes(StandardCharsets.UTF_8), credential.digest());
+    static void verify(Credential.Generated stored, String token) throws InvalidProof {
+        if (!MessageDigest.isEqual(
+                BearerCredentials.digest(token).toByteArray(), stored.verifier().toByteArray())) {
+            throw new InvalidProof("wrong secret for the " + stored.describe());
+        }
     }
 }

@@ -57,7 +57,7 @@ public interface ApplicationAuthenticator {
 
     /**
      * @param address the client's IP address
-     * @throws Refusal WRONG_SECRET for a wrong signature with a valid access key, NOT_SIGNED_IN whatever else is wrong
+     * @throws Refusal WRONG_SECRET for a wrong signature with a known access key, NOT_SIGNED_IN whatever else is wrong
      *     with the proof, TOO_MANY_ATTEMPTS after many failures, and UNAVAILABLE if this node may have missed a revocation
      */
     Authenticated authenticate(Proof proof, String address);

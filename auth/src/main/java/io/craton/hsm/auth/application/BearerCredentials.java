@@ -6,6 +6,7 @@ import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.JwtIssuer;
 import io.craton.hsm.core.application.RegisteredApplication;
+import io.craton.hsm.core.application.SecretKind;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The part of an {@link AllowList} for API tokens and JWTs. Immutable. */
+/** The part of an {@link AllowList} for API tokens, access keys and JWTs. Immutable. */
 final class BearerCredentials {
     /**
      * A credential and its application.
@@ -23,8 +24,13 @@ final class BearerCredentials {
      */
     record Held(Credential credential, RegisteredApplication application, Octets binding) {}
 
+    /** Checks that the client knows the secret. */
+    interface SecretCheck {
+        void verify(Credential.Generated stored) throws InvalidProof;
+    }
+
     private final List<JwtIssuer> issuers;
-    private final Map<String, Held> apiTokens = new HashMap<>();
+    private final Map<String, Held> generatedById = new HashMap<>();
     private final Map<Octets, Held> byBinding = new HashMap<>();
 
     /** By the name of the issuer. Includes those of revoked applications, which must not fall back to a wider match. */
@@ -36,8 +42,9 @@ final class BearerCredentials {
         issuers.forEach(issuer -> generations.put(issuer.name(), issuer.generation()));
         for (RegisteredApplication application : applications) {
             for (Credential credential : application.revoked() ? application.blocked() : application.credentials()) {
-                if (credential instanceof Credential.ApiToken token) {
-                    apiTokens.put(token.id(), hold(token, application, token.digest()));
+                if (credential instanceof Credential.Generated it) {
+                    generatedById.put(
+                            it.id(), hold(it, application, it.verifier().toHex()));
                 } else if (credential instanceof Credential.Jwt jwt && generations.containsKey(jwt.issuer())) {
                     String basis = generations.get(jwt.issuer()) + "\n" + application.unblockings();
                     jwts.computeIfAbsent(jwt.issuer(), _ -> new ArrayList<>()).add(hold(jwt, application, basis));
@@ -65,16 +72,14 @@ final class BearerCredentials {
         return issuers;
     }
 
-    Held ofApiToken(String token, Instant now) throws InvalidProof {
-        Held held = ApiTokens.idOf(token).map(apiTokens::get).orElse(null);
-        if (held == null || !(held.credential() instanceof Credential.ApiToken stored)) {
-            throw new InvalidProof("the API token is unknown or revoked");
+    Held ofGenerated(SecretKind kind, String id, SecretCheck check, Instant now) throws InvalidProof {
+        Held held = generatedById.get(id);
+        if (held == null || !(held.credential() instanceof Credential.Generated stored) || stored.kind() != kind) {
+            throw new InvalidProof("the " + kind.noun() + " is unknown or revoked");
         }
-        if (!ApiTokens.matches(token, stored)) {
-            throw new InvalidProof("wrong secret for the API token " + stored.id());
-        }
+        check.verify(stored);
         if (stored.isExpired(now.toEpochMilli())) {
-            throw new InvalidProof(held.application().name(), "the API token " + stored.id() + " has expired");
+            throw new InvalidProof(held.application().name(), "the " + stored.describe() + " has expired");
         }
         return held;
     }

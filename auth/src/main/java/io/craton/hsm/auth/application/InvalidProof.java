@@ -1,8 +1,17 @@
 package io.craton.hsm.auth.application;
 
 /** Why a proof is refused. The message is for the audit log, never for the client, and has no part of a secret. */
-final class InvalidProof extends Exception {
+sealed class InvalidProof extends Exception {
     private static final long serialVersionUID = 1;
+
+    /** The client is told this much, because AWS clients expect it. */
+    static final class WrongSignature extends InvalidProof {
+        private static final long serialVersionUID = 1;
+
+        WrongSignature(String reason) {
+            super(reason);
+        }
+    }
 
     private final String application;
 

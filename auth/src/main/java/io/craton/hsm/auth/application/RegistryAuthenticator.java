@@ -4,6 +4,7 @@ import io.craton.hsm.auth.application.BearerCredentials.Held;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
+import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.Peer;
@@ -29,6 +30,7 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
 
     private final AdmissionControl admission;
     private final SignInTokens signInTokens;
+    private final AccessKeys accessKeys;
     private final CheckedChains chains;
     private final JwtVerifier jwts;
     private final FailureThrottle throttle;
@@ -43,12 +45,14 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
     public RegistryAuthenticator(
             AdmissionControl admission,
             SignInTokens signInTokens,
+            AccessKeys accessKeys,
             X509TrustManager clients,
             BiConsumer<String, String> failures,
             Consumer<String> warnings,
             InstantSource clock) {
         this.admission = admission;
         this.signInTokens = signInTokens;
+        this.accessKeys = accessKeys;
         this.chains = new CheckedChains(clients);
         this.jwts = new JwtVerifier(clock, warnings);
         this.throttle = new FailureThrottle(clock);
@@ -80,10 +84,18 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
         try {
             return switch (proof) {
                 case Proof.Certificate(List<X509Certificate> chain) -> ofCertificate(chain, address);
-                case Proof.SignedRequest _ -> throw new InvalidProof("the access key is unknown or revoked");
+                case Proof.SignedRequest request ->
+                    ofGenerated(
+                            SecretKind.ACCESS_KEY,
+                            request.accessKeyId(),
+                            it -> accessKeys.verify(it, request),
+                            address);
                 case Proof.Bearer(String token)
                 when token.length() > MAX_TOKEN_CHARS -> throw new InvalidProof("the token is too long");
-                case Proof.Bearer(String token) when token.startsWith(ApiTokens.PREFIX) -> ofApiToken(token, address);
+                case Proof.Bearer(String token)
+                when token.startsWith(ApiTokens.PREFIX) ->
+                    ofGenerated(
+                            SecretKind.API_TOKEN, ApiTokens.idOf(token), it -> ApiTokens.verify(it, token), address);
                 case Proof.Bearer bearer when bearer.isSignInToken() -> ofSignIn(bearer.token(), address);
                 case Proof.Bearer(String token) -> ofJwt(token, address);
             };
@@ -95,8 +107,11 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
     private Refusal refused(InvalidProof invalid, String address) {
         admission.refused(invalid.application());
         failures.accept(address, String.valueOf(invalid.getMessage()));
-        return throttle.failed(address)
-                ? FailureThrottle.refusal()
+        if (throttle.failed(address)) {
+            return FailureThrottle.refusal();
+        }
+        return invalid instanceof InvalidProof.WrongSignature
+                ? new Refusal(ProblemKind.WRONG_SECRET, "The signature is wrong. Check the secret access key.")
                 : new Refusal(
                         ProblemKind.NOT_SIGNED_IN,
                         "The credential is invalid, expired or revoked. The node's audit log has the reason.");
@@ -110,9 +125,10 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
         return admission.list();
     }
 
-    private Proven ofApiToken(String token, String address) throws InvalidProof {
-        Held held = list().bearers().ofApiToken(token, clock.instant());
-        Instant expires = Instant.ofEpochMilli(((Credential.ApiToken) held.credential()).expiresMillis());
+    private Proven ofGenerated(SecretKind kind, String id, BearerCredentials.SecretCheck check, String address)
+            throws InvalidProof {
+        Held held = list().bearers().ofGenerated(kind, id, check, clock.instant());
+        Instant expires = Instant.ofEpochMilli(((Credential.Generated) held.credential()).expiresMillis());
         return proven(held, address, expires, expires);
     }
 

@@ -48,14 +48,16 @@ class RegistryAuthenticatorTest {
 
     @Test
     void storesOnlyTheDigestOfAnApiTokenAndAcceptsNothingElse() {
-        ApiTokens.Issued issued = registry.apiToken("web", DAY);
-        String token = issued.token();
+        IssuedSecret issued = registry.apiToken("web", DAY);
+        String token = issued.secret();
         String secret = token.substring(token.lastIndexOf('_') + 1);
 
         assertThat(token).matches("craton_api_[0-9a-f]{16}_[0-9a-f]{64}");
-        assertThat(issued.credential().digest()).isEqualTo(Sha256.hex(token.getBytes(StandardCharsets.UTF_8)));
+        assertThat(issued.credential().verifier().toHex())
+                .isEqualTo(Sha256.hex(token.getBytes(StandardCharsets.UTF_8)));
         assertThat(registry.nameOf(token)).isEqualTo("web");
-        registry.assertRefused(token.replace(secret, issued.credential().digest()), "wrong secret");
+        registry.assertRefused(
+                token.replace(secret, issued.credential().verifier().toHex()), "wrong secret");
         registry.assertRefused(token + "0", "unknown");
         registry.assertRefused(ApiTokens.PREFIX, "unknown");
         registry.assertRefused("", "neither");
@@ -66,7 +68,7 @@ class RegistryAuthenticatorTest {
 
     @Test
     void anApiTokenEndsAtItsExpiryAndSoDoesItsSignIn() {
-        String token = registry.apiToken("web", Duration.ofMinutes(5)).token();
+        String token = registry.apiToken("web", Duration.ofMinutes(5)).secret();
         String signIn = registry.signIn(new Proof.Bearer(token));
 
         registry.pass(Duration.ofMinutes(5).minus(MOMENT));
@@ -79,22 +81,22 @@ class RegistryAuthenticatorTest {
 
     @Test
     void revokingOneOfTwoApiTokensEndsOnlyItsOwnSignIns() {
-        ApiTokens.Issued old = registry.apiToken("web", DAY);
-        String next = registry.apiToken("web", DAY).token();
-        String ofOld = registry.signIn(new Proof.Bearer(old.token()));
+        IssuedSecret old = registry.apiToken("web", DAY);
+        String next = registry.apiToken("web", DAY).secret();
+        String ofOld = registry.signIn(new Proof.Bearer(old.secret()));
         String ofNext = registry.signIn(new Proof.Bearer(next));
         String ofCertificate = registry.signIn(certificate);
 
         registry.remove("web", old.credential().text());
 
-        registry.assertRefused(old.token(), "unknown or revoked");
+        registry.assertRefused(old.secret(), "unknown or revoked");
         registry.assertRefused(ofOld, "removed");
         assertThat(List.of(next, ofNext, ofCertificate)).map(registry::nameOf).containsOnly("web");
     }
 
     @Test
     void aLaterApplicationOfTheSameNameAcceptsNoEarlierToken() {
-        String token = registry.apiToken("web", DAY).token();
+        String token = registry.apiToken("web", DAY).secret();
         List<String> all = List.of(token, registry.signIn(new Proof.Bearer(token)), registry.signIn(certificate));
 
         registry.change(new ApplicationCommand.Revoke("web"));
@@ -126,7 +128,7 @@ class RegistryAuthenticatorTest {
     @Test
     void refusesASignInTokenWithAnyByteChangedOrCut() {
         String token =
-                registry.signIn(new Proof.Bearer(registry.apiToken("web", DAY).token()));
+                registry.signIn(new Proof.Bearer(registry.apiToken("web", DAY).secret()));
         byte[] bytes = Base64.getUrlDecoder().decode(token.substring(SignInTokens.PREFIX.length()));
 
         for (int i = 0; i < bytes.length; i++) {
@@ -144,7 +146,7 @@ class RegistryAuthenticatorTest {
     void aCertificateThatIsAddedAgainDoesNotBringBackItsSignIns() {
         String signIn = registry.signIn(certificate);
         String ofApiToken =
-                registry.signIn(new Proof.Bearer(registry.apiToken("web", DAY).token()));
+                registry.signIn(new Proof.Bearer(registry.apiToken("web", DAY).secret()));
 
         registry.remove("web", "cn:web");
         registry.assertRefused(signIn, "removed");
@@ -217,7 +219,7 @@ class RegistryAuthenticatorTest {
 
     @Test
     void throttlesTheFailuresOfAnAddressButNeverAValidCredential() {
-        String token = registry.apiToken("web", DAY).token();
+        String token = registry.apiToken("web", DAY).secret();
         for (int i = 0; i < FailureThrottle.MAX_FAILURES; i++) {
             assertFails(() -> registry.nameOf("wrong"), ProblemKind.NOT_SIGNED_IN);
         }
@@ -248,7 +250,7 @@ class RegistryAuthenticatorTest {
 
     @Test
     void aNodeThatIsCutOffRefusesRequestsOnceItsListIsASecondOld() {
-        Proof token = new Proof.Bearer(registry.apiToken("web", DAY).token());
+        Proof token = new Proof.Bearer(registry.apiToken("web", DAY).secret());
         Proof signIn = new Proof.Bearer(registry.signIn(token));
         AdmissionControl cutOff = new AdmissionControl(registry.list(), () -> true, () -> {}, _ -> {});
         ApplicationAuthenticator node = registry.node("the cluster key", cutOff);
@@ -262,7 +264,7 @@ class RegistryAuthenticatorTest {
 
     @Test
     void aRequestThatFindsAnOldListIsDecidedByTheNextOne() {
-        ApiTokens.Issued issued = registry.apiToken("web", DAY);
+        IssuedSecret issued = registry.apiToken("web", DAY);
         AtomicReference<Runnable> read = new AtomicReference<>(() -> {});
         AdmissionControl behind = new AdmissionControl(
                 registry.list(), () -> false, () -> Thread.startVirtualThread(read.get()), _ -> {});
@@ -275,7 +277,7 @@ class RegistryAuthenticatorTest {
 
         assertThat(behind.confirmationInterval()).isEmpty();
         assertFails(
-                () -> registry.node("the cluster key", behind).authenticate(new Proof.Bearer(issued.token()), ADDRESS),
+                () -> registry.node("the cluster key", behind).authenticate(new Proof.Bearer(issued.secret()), ADDRESS),
                 ProblemKind.NOT_SIGNED_IN);
         assertThat(behind.confirmationInterval()).contains(Duration.ofMillis(250));
     }

@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
@@ -42,6 +43,15 @@ final class TestRegistry implements X509TrustManager {
     final List<X509Certificate> revokedByList = new ArrayList<>();
     volatile Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
 
+    /** How often a sealed secret was opened. */
+    int openings;
+
+    /** Stores secrets as they are. The tests of the cluster cover the sealing. */
+    private final AccessKeys accessKeys = new AccessKeys((secret, _) -> Octets.wrap(secret), (stored, _) -> {
+        openings++;
+        return Optional.of(stored.toByteArray());
+    });
+
     private final AdmissionControl admission = AdmissionControl.fixed(new AllowList(List.of()));
     private ApplicationRegistry registry =
             ApplicationRegistry.BLANK.after(new ApplicationEvent.Imported(List.of(), Octets.ofHex("00")));
@@ -57,7 +67,7 @@ final class TestRegistry implements X509TrustManager {
                 message -> mac(clusterKey, message),
                 (message, tag) -> MessageDigest.isEqual(mac(clusterKey, message), tag));
         return new RegistryAuthenticator(
-                control, tokens, this, (_, reason) -> failures.add(reason), warnings::add, () -> now);
+                control, tokens, accessKeys, this, (_, reason) -> failures.add(reason), warnings::add, () -> now);
     }
 
     private static byte[] mac(String key, byte[] message) {
@@ -98,8 +108,15 @@ final class TestRegistry implements X509TrustManager {
         change(new ApplicationCommand.Change(name, Settings.of(List.of(), List.of(Credential.parse(credential)))));
     }
 
-    ApiTokens.Issued apiToken(String name, Duration lifetime) {
-        ApiTokens.Issued issued = ApiTokens.issue(new SecureRandom(), now.plus(lifetime));
+    IssuedSecret apiToken(String name, Duration lifetime) {
+        return add(name, ApiTokens.issue(new SecureRandom(), now.plus(lifetime)));
+    }
+
+    IssuedSecret accessKey(String name, Duration lifetime) {
+        return add(name, accessKeys.issue(new SecureRandom(), now.plus(lifetime)));
+    }
+
+    private IssuedSecret add(String name, IssuedSecret issued) {
         change(new ApplicationCommand.Change(name, Settings.of(List.of(issued.credential()), List.of())));
         return issued;
     }

@@ -473,6 +473,14 @@ public enum AdminOperation {
             "Create an API token for an application, which is shown once",
             Trait.APPROVAL,
             Trait.RETURNS_SECRET),
+    ACCESS_KEY_CREATE(
+            "access-key.create",
+            POST,
+            "/api/v1/applications/{name}/access-keys",
+            MANAGE_APPLICATIONS,
+            "Create an access key for an application's AWS clients, which is shown once",
+            Trait.APPROVAL,
+            Trait.RETURNS_SECRET),
     JWT_ISSUER_LIST(
             "jwt-issuer.list", GET, "/api/v1/jwt-issuers", VIEW_STATUS, "List the issuers of applications' JWTs"),
     JWT_ISSUER_SET(

@@ -15,8 +15,8 @@ import java.util.List;
 
 /**
  * The persisted form of the {@link ApplicationRegistry} and its events, as {@link SmallRecord}s. Lists start with a
- * two-byte count. Credentials and grants are stored as their text; an API token also has its digest and expiry. Equal
- * values encode to equal bytes. Invalid input throws {@link CorruptRecordException}. Stateless.
+ * two-byte count. Credentials and grants are stored as their text; a generated one also has its verifier and expiry.
+ * Equal values encode to equal bytes. Invalid input throws {@link CorruptRecordException}. Stateless.
  */
 public final class ApplicationCodec {
     private static final int VERSION = 1;
@@ -126,16 +126,16 @@ public final class ApplicationCodec {
 
     private static void write(DataOutputStream out, Credential credential) throws IOException {
         out.writeUTF(credential.text());
-        if (credential instanceof Credential.ApiToken token) {
-            out.writeUTF(token.digest());
-            out.writeLong(token.expiresMillis());
+        if (credential instanceof Credential.Generated it) {
+            out.writeUTF(it.verifier().toHex());
+            out.writeLong(it.expiresMillis());
         }
     }
 
     private static Credential credential(DataInputStream in) throws IOException {
         Credential credential = Credential.decode(in.readUTF());
-        return credential instanceof Credential.ApiToken token
-                ? new Credential.ApiToken(token.id(), in.readUTF(), in.readLong())
+        return credential instanceof Credential.Generated it
+                ? new Credential.Generated(it.kind(), it.id(), Octets.ofHex(in.readUTF()), in.readLong())
                 : credential;
     }
 

@@ -134,17 +134,21 @@ public final class ApplicationMachine {
         }
         List<Credential> credentials = union(without(application.credentials(), removed), added);
         List<Credential> blocked = without(union(application.blocked(), removed), added);
-        if (added.stream().anyMatch(Credential.ApiToken.class::isInstance)) {
-            credentials = credentials.stream()
-                    .filter(it -> !(it instanceof Credential.ApiToken token && token.isExpired(author.atMillis())))
-                    .toList();
-        }
-        if (credentials.stream().filter(Credential.ApiToken.class::isInstance).count()
-                > Credential.ApiToken.MAX_VALID) {
-            return new Decision.Refused(
-                    Reason.CONFLICT,
-                    "The application " + application.name() + " already has " + Credential.ApiToken.MAX_VALID
-                            + " valid API tokens. Revoke one with 'craton-admin application api-token revoke'.");
+        for (SecretKind kind : SecretKind.values()) {
+            if (kind.in(added).findAny().isPresent()) {
+                credentials = without(
+                        credentials,
+                        kind.in(credentials)
+                                .filter(it -> it.isExpired(author.atMillis()))
+                                .toList());
+            }
+            if (kind.in(credentials).count() > Credential.Generated.MAX_VALID) {
+                return new Decision.Refused(
+                        Reason.CONFLICT,
+                        "The application " + application.name() + " already has " + Credential.Generated.MAX_VALID
+                                + " valid " + kind.noun() + "s. Revoke one with 'craton-admin application "
+                                + kind.command() + " revoke'.");
+            }
         }
         if (credentials.size() > 1 && credentials.stream().anyMatch(Credential::isWildcard)) {
             throw new IllegalArgumentException("a wildcard must be the only credential of its application");
@@ -191,10 +195,9 @@ public final class ApplicationMachine {
 
     private Optional<Decision> checkBearers(List<Credential> added) {
         for (Credential credential : added) {
-            if (credential instanceof Credential.ApiToken token
-                    && token.digest().isEmpty()) {
-                throw new IllegalArgumentException(
-                        "create an API token with 'craton-admin application api-token create'");
+            if (credential instanceof Credential.Generated it && it.verifier().isEmpty()) {
+                throw new IllegalArgumentException("create an " + it.kind().noun() + " with 'craton-admin application "
+                        + it.kind().command() + " create'");
             }
             if (credential instanceof Credential.Jwt jwt
                     && registry.issuer(jwt.issuer()).isEmpty()) {
@@ -374,8 +377,8 @@ public final class ApplicationMachine {
         return Stream.concat(some.stream(), more.stream()).distinct().toList();
     }
 
-    /** Compares texts, because a request names an API token only by its ID. */
-    private static List<Credential> without(List<Credential> some, List<Credential> removed) {
+    /** Compares texts, because a request names a generated credential only by its ID. */
+    private static List<Credential> without(List<Credential> some, List<? extends Credential> removed) {
         List<String> texts = removed.stream().map(Credential::text).toList();
         return some.stream().filter(it -> !texts.contains(it.text())).toList();
     }

@@ -1,5 +1,6 @@
 package io.craton.hsm.core.application;
 
+import io.craton.hsm.core.Octets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -35,23 +36,19 @@ public sealed interface Credential {
     record AnyLocalUser() implements Credential {}
 
     /**
-     * A bearer token that the cluster has generated. Its {@linkplain #text text} has only the ID.
+     * A secret that the cluster has generated. Its {@linkplain #text text} has only the ID.
      *
-     * @param digest the SHA-256 of the token in hexadecimal; empty in a mere reference, as {@link #parse} returns it
+     * @param verifier the stored form of the secret; empty in a mere reference, as {@link #parse} returns it
      */
-    record ApiToken(String id, String digest, long expiresMillis) implements Credential {
-        public static final int ID_CHARS = 16;
-
-        /** For each application: the token in use, and its successor. */
+    record Generated(SecretKind kind, String id, Octets verifier, long expiresMillis) implements Credential {
+        /** For each application and kind: the one in use, and its successor. */
         public static final int MAX_VALID = 2;
 
         /** How long before the expiry operators are told to create a successor. */
         public static final Duration WARNING = Duration.ofDays(14);
 
-        public ApiToken {
-            if (!id.matches("[0-9a-f]{" + ID_CHARS + "}")) {
-                throw new IllegalArgumentException("the ID of an API token has " + ID_CHARS + " hexadecimal digits");
-            }
+        public Generated {
+            kind.requireId(id);
         }
 
         public boolean isExpired(long nowMillis) {
@@ -119,13 +116,15 @@ public sealed interface Credential {
             case "certificate:" -> new Enrolled(value);
             case "user:" -> new UnixUser(value);
             case "group:" -> new UnixGroup(value);
-            case "token:" -> new ApiToken(value, "", 0);
+            case "token:" -> new Generated(SecretKind.API_TOKEN, value, Octets.EMPTY, 0);
+            case "access-key:" -> new Generated(SecretKind.ACCESS_KEY, value, Octets.EMPTY, 0);
             case "jwt:" -> Jwt.decode(value);
             case "any-certificate" -> new AnyCertificate();
             case "any-local-user" -> new AnyLocalUser();
             default ->
                 throw new IllegalArgumentException("a credential is cn:NAME, subject:SUBJECT, user:NAME, group:NAME,"
-                        + " certificate:SHA256, jwt:ISSUER,CLAIM=VALUE, token:ID, any-certificate or any-local-user");
+                        + " certificate:SHA256, jwt:ISSUER,CLAIM=VALUE, token:ID, access-key:ID, any-certificate"
+                        + " or any-local-user");
         };
     }
 
@@ -145,7 +144,7 @@ public sealed interface Credential {
             case Enrolled(String fingerprint) -> "certificate:" + fingerprint;
             case UnixUser(String user) -> "user:" + user;
             case UnixGroup(String group) -> "group:" + group;
-            case ApiToken token -> "token:" + token.id();
+            case Generated it -> it.kind().prefix() + it.id();
             case Jwt jwt -> "jwt:" + jwt.issuer() + "," + jwt.join(",");
             case AnyCertificate _ -> "any-certificate";
             case AnyLocalUser _ -> "any-local-user";
@@ -160,7 +159,7 @@ public sealed interface Credential {
             case Enrolled(String fingerprint) -> "self-signed certificate with SHA-256 " + fingerprint;
             case UnixUser(String user) -> "Unix user " + user;
             case UnixGroup(String group) -> "Unix group " + group;
-            case ApiToken token -> "API token " + token.id();
+            case Generated it -> it.kind().noun() + " " + it.id();
             case Jwt jwt -> "JWT from " + jwt.issuer() + " with " + jwt.join(" and ");
             case AnyCertificate _ -> "any other valid client certificate";
             case AnyLocalUser _ -> "any other process of root, the node's user or the node's group";
@@ -168,8 +167,8 @@ public sealed interface Credential {
     }
 
     /** Whether only the KMS listener accepts it. */
-    default boolean isBearer() {
-        return this instanceof ApiToken || this instanceof Jwt;
+    default boolean isOnlyForKms() {
+        return this instanceof Generated || this instanceof Jwt;
     }
 
     default boolean isWildcard() {

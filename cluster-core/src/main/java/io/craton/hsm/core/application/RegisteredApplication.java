@@ -1,7 +1,9 @@
 package io.craton.hsm.core.application;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * An entry of the {@link ApplicationRegistry}. Immutable.
@@ -32,9 +34,9 @@ public record RegisteredApplication(
 
     public RegisteredApplication {
         credentials = List.copyOf(credentials);
-        // No wildcard admits an API token.
+        // No wildcard admits a generated credential.
         blocked = blocked.stream()
-                .filter(it -> !(it instanceof Credential.ApiToken))
+                .filter(it -> !(it instanceof Credential.Generated))
                 .toList();
         if (name.isEmpty()
                 || (revoked && !(credentials.isEmpty() && policy.slots().isEmpty()))) {
@@ -61,23 +63,31 @@ public record RegisteredApplication(
     }
 
     /** Including expired ones, which stay until the next one is created. */
-    public List<Credential.ApiToken> apiTokens() {
-        return credentials.stream()
-                .filter(Credential.ApiToken.class::isInstance)
-                .map(Credential.ApiToken.class::cast)
-                .toList();
+    public List<Credential.Generated> generated(SecretKind kind) {
+        return kind.in(credentials).toList();
     }
 
-    /** Whether it has API tokens, and even the last of them has expired or expires soon. */
-    public boolean needsNewApiToken(long nowMillis) {
-        List<Credential.ApiToken> tokens = apiTokens();
-        return !tokens.isEmpty()
-                && tokens.stream().allMatch(it -> it.isExpired(nowMillis + Credential.ApiToken.WARNING.toMillis()));
+    /** Whether it has credentials of this kind, and even the last of them has expired or expires soon. */
+    public boolean needsNew(SecretKind kind, long nowMillis) {
+        List<Credential.Generated> all = generated(kind);
+        return !all.isEmpty()
+                && all.stream().allMatch(it -> it.isExpired(nowMillis + Credential.Generated.WARNING.toMillis()));
     }
 
     /** Whether it admits callers that no other application names. */
     public boolean isWildcard() {
         return credentials.stream().anyMatch(Credential::isWildcard);
+    }
+
+    /** Replaces the stored forms of its generated credentials, and changes nothing else. */
+    public RegisteredApplication withVerifiers(Function<Credential.Generated, Octets> verifier) {
+        return withCredentials(
+                credentials.stream()
+                        .map(credential -> credential instanceof Credential.Generated it
+                                ? new Credential.Generated(it.kind(), it.id(), verifier.apply(it), it.expiresMillis())
+                                : credential)
+                        .toList(),
+                blocked);
     }
 
     RegisteredApplication withCredentials(List<Credential> admitted, List<Credential> refused) {

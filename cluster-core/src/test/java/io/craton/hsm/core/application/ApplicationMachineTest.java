@@ -96,8 +96,8 @@ class ApplicationMachineTest {
     }
 
     private static Change addApiToken(int id, long millisLeft) {
-        Credential token =
-                new Credential.ApiToken("%016x".formatted(id), "ab".repeat(32), ANNE.atMillis() + millisLeft);
+        Credential token = new Credential.Generated(
+                SecretKind.API_TOKEN, "%016x".formatted(id), Octets.ofHex("ab"), ANNE.atMillis() + millisLeft);
         return new Change("web", Settings.of(List.of(token), List.of()));
     }
 
@@ -116,14 +116,32 @@ class ApplicationMachineTest {
         accept(new Change("web", Settings.of(List.of(), credentials("token:0000000000000002"))));
         accept(addApiToken(4, 1));
 
-        assertThat(web().apiTokens())
-                .extracting(Credential.ApiToken::id)
+        assertThat(web().generated(SecretKind.API_TOKEN))
+                .extracting(Credential.Generated::id)
                 .containsExactly("0000000000000003", "0000000000000004");
         assertThat(web().blocked()).isEmpty();
     }
 
     @Test
-    void anApiTokenCannotBeAddedByItsId() {
+    void accessKeysAreCountedApartFromApiTokens() {
+        accept(create("web"));
+        accept(addApiToken(1, 1));
+        accept(addApiToken(2, 1));
+
+        accept(addAccessKey("A"));
+        accept(addAccessKey("B"));
+        assertRefused(addAccessKey("C"), Reason.CONFLICT);
+    }
+
+    private static Change addAccessKey(String letter) {
+        Credential key =
+                new Credential.Generated(SecretKind.ACCESS_KEY, letter.repeat(20), Octets.ofHex("ab"), Long.MAX_VALUE);
+        return new Change("web", Settings.of(List.of(key), List.of()));
+    }
+
+    @Test
+    void aGeneratedCredentialCannotBeAddedByItsId() {
+        assertRefused(create("web", "access-key:" + "A".repeat(20)), Reason.INVALID);
         assertRefused(create("web", "token:0000000000000001"), Reason.INVALID);
     }
 

@@ -12,7 +12,8 @@ public enum Purpose {
     BACKUP(8),
     RING(9),
     ATTESTATION(12),
-    APPLICATION_SIGN_IN(13);
+    APPLICATION_SIGN_IN(13),
+    ACCESS_KEY(14);
 
     private final byte id;
 

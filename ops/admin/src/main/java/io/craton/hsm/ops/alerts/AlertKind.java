@@ -155,13 +155,13 @@ public enum AlertKind {
             NONE,
             "A certificate or revocation list expires soon",
             "Renew it, for example with 'craton-hsm certificate renew --all'."),
-    API_TOKEN_EXPIRING(
-            "api-token-expiring",
+    CREDENTIAL_EXPIRING(
+            "credential-expiring",
             WARNING,
             APPLICATION,
             NONE,
-            "An API token expires soon or has expired",
-            "Run 'craton-admin application api-token create', and give the application the new token."),
+            "An API token or access key expires soon or has expired",
+            "Run 'craton-admin application api-token create' or 'access-key create', and deploy the new one."),
     KEY_SCHEDULE_OVERDUE(
             "key-schedule-overdue",
             WARNING,

@@ -191,7 +191,7 @@ public final class AlertMonitor implements AutoCloseable {
         found.addAll(expiry.check(now));
         node.clientCertificates().ifPresent(clients -> found.addAll(expiry.check(clients, now)));
         node.applications()
-                .ifPresent(it -> found.addAll(ApiTokenCheck.of(it.current().applications(), now)));
+                .ifPresent(it -> found.addAll(CredentialCheck.of(it.current().applications(), now)));
         if (settings.plainKeyFile()
                 && node.keyProtection()
                         .filter(KeyProtectionService::hasPlainFile)

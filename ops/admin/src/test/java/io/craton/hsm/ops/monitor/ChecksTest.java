@@ -7,10 +7,12 @@ import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.admin.NodeDescription.Role;
 import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.actors.view.TokenDetails;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.ResourceLimits;
+import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.hsm.TokenView.PinStanding;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -89,19 +91,36 @@ class ChecksTest {
 
     private static RegisteredApplication withApiTokens(String name, int... daysLeft) {
         List<Credential> tokens = IntStream.of(daysLeft)
-                .<Credential>mapToObj(days -> new Credential.ApiToken(
-                        "%016d".formatted(days), "digest", Duration.ofDays(days).toMillis()))
+                .<Credential>mapToObj(days -> new Credential.Generated(
+                        SecretKind.API_TOKEN,
+                        "%016d".formatted(days),
+                        Octets.EMPTY,
+                        Duration.ofDays(days).toMillis()))
                 .toList();
+        return with(name, tokens);
+    }
+
+    private static RegisteredApplication with(String name, List<Credential> credentials) {
         return new RegisteredApplication(
                 name,
                 1,
                 "",
-                tokens,
+                credentials,
                 List.of(),
                 AccessPolicy.NONE,
                 ResourceLimits.DEFAULT,
                 false,
                 new RegisteredApplication.Author("anne", 0));
+    }
+
+    @Test
+    void anApiTokenIsNoSuccessorOfAnAccessKey() {
+        Credential token = withApiTokens("web", 90).credentials().getFirst();
+        Credential key = new Credential.Generated(SecretKind.ACCESS_KEY, "A".repeat(20), Octets.EMPTY, 1_000);
+
+        assertThat(CredentialCheck.of(List.of(with("web", List.of(token, key))), Instant.EPOCH))
+                .map(it -> it.detail())
+                .containsExactly("Its last access key, AAAAAAAAAAAAAAAAAAAA, expires at 1970-01-01T00:00:01Z.");
     }
 
     @Test
@@ -112,17 +131,17 @@ class ChecksTest {
                 withApiTokens("rotated", 1, 15),
                 withApiTokens("due", 14, 1));
 
-        assertThat(ApiTokenCheck.of(applications, Instant.EPOCH))
+        assertThat(CredentialCheck.of(applications, Instant.EPOCH))
                 .map(it -> it.subject() + ": " + it.detail())
                 .containsExactly(
                         "due: Its last API token, 0000000000000014, expires at 1970-01-15T00:00:00Z.",
                         "expired: Its last API token, 0000000000000000, expired at 1970-01-01T00:00:00Z.");
-        assertThat(ApiTokenCheck.of(
-                        IntStream.rangeClosed(0, ApiTokenCheck.MAX_APPLICATIONS)
+        assertThat(CredentialCheck.of(
+                        IntStream.rangeClosed(0, CredentialCheck.MAX_APPLICATIONS)
                                 .mapToObj(i -> withApiTokens("web" + i, 1))
                                 .toList(),
                         Instant.EPOCH))
-                .hasSize(ApiTokenCheck.MAX_APPLICATIONS);
+                .hasSize(CredentialCheck.MAX_APPLICATIONS);
     }
 
     @Test

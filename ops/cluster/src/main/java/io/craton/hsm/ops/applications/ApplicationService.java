@@ -9,11 +9,15 @@ import io.craton.hsm.actors.agreed.RevisionActor;
 import io.craton.hsm.actors.journal.PersistedType;
 import io.craton.hsm.actors.message.Consensus;
 import io.craton.hsm.actors.system.NodeSystem;
+import io.craton.hsm.auth.application.AccessKeys;
 import io.craton.hsm.auth.application.AdmissionControl;
+import io.craton.hsm.auth.application.ApiTokens;
 import io.craton.hsm.auth.application.Application;
 import io.craton.hsm.auth.application.ApplicationAuthenticator;
+import io.craton.hsm.auth.application.IssuedSecret;
 import io.craton.hsm.auth.application.RegistryAuthenticator;
 import io.craton.hsm.auth.application.SignInTokens;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.application.ApplicationCodec;
 import io.craton.hsm.core.application.ApplicationCommand;
@@ -21,20 +25,27 @@ import io.craton.hsm.core.application.ApplicationEvent;
 import io.craton.hsm.core.application.ApplicationMachine;
 import io.craton.hsm.core.application.ApplicationMachine.Decision;
 import io.craton.hsm.core.application.ApplicationRegistry;
+import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.RegisteredApplication.Author;
+import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
+import io.craton.hsm.crypto.seal.Sealer;
 import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.ops.members.AgreedJournal;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.net.ssl.X509TrustManager;
 import org.slf4j.LoggerFactory;
 
@@ -65,6 +76,9 @@ public final class ApplicationService implements AutoCloseable {
     /** How long a change waits for a node to confirm it. A healthy node needs milliseconds. */
     private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(2);
 
+    /** Keeps one change small. The replacement of the cluster key repeats it until nothing is left. */
+    private static final int MAX_RESEALED = 64;
+
     /** The result of {@link #change}. */
     public sealed interface Result {
         /**
@@ -82,6 +96,8 @@ public final class ApplicationService implements AutoCloseable {
     private final RegistryFollower follower;
     private final RevisionActor revisions;
     private final Runnable unsubscribe;
+    private final ClusterKey key;
+    private final AccessKeys accessKeys;
     private final Clock clock;
 
     /**
@@ -96,11 +112,15 @@ public final class ApplicationService implements AutoCloseable {
             NodeSystem system,
             Consensus consensus,
             AgreedStates agreed,
+            ClusterKey key,
             List<Application> configured,
             Function<Runnable, Runnable> subscribe,
             Consumer<String> refused,
             Clock clock) {
         this.state = agreed.state(KIND);
+        this.key = key;
+        Sealer sealer = key.sealer(Purpose.ACCESS_KEY);
+        this.accessKeys = new AccessKeys(sealer::seal, sealer::open);
         this.clock = clock;
         RegistrySource registry = new RegistrySource(state, configured, consensus.self(), clock);
         this.source = registry;
@@ -116,6 +136,32 @@ public final class ApplicationService implements AutoCloseable {
         return IntStream.rangeClosed(1, consensus.tokenGroups()).allMatch(consensus::isWithoutMajority);
     }
 
+    public static AgreedJournal<ApplicationRegistry, ApplicationEvent> journal(AgreedStates agreed, ClusterKey key) {
+        Sealer sealer = key.sealer(Purpose.ACCESS_KEY);
+        return new AgreedJournal<>(
+                agreed.state(KIND), KIND, registry -> reseal(registry, sealer), _ -> new ApplicationEvent.Renewed());
+    }
+
+    private static List<ApplicationEvent> reseal(ApplicationRegistry registry, Sealer sealer) {
+        Function<Credential.Generated, Octets> again = it -> it.kind() == SecretKind.ACCESS_KEY
+                        && sealer.isFormer(it.verifier())
+                ? sealer.sealAgain(it.verifier(), AccessKeys.context(it.id())).orElse(it.verifier())
+                : it.verifier();
+        return registry.applications().stream()
+                .flatMap(before -> Stream.of(before.withVerifiers(again)).filter(after -> !after.equals(before)))
+                .limit(MAX_RESEALED)
+                .<ApplicationEvent>map(ApplicationEvent.Stored::new)
+                .toList();
+    }
+
+    /** A new secret. It is valid once a {@link #change} has added its credential to an application. */
+    public IssuedSecret issue(SecretKind kind, Instant expires) {
+        return switch (kind) {
+            case API_TOKEN -> ApiTokens.issue(ModuleRandom.secure(), expires);
+            case ACCESS_KEY -> accessKeys.issue(ModuleRandom.secure(), expires);
+        };
+    }
+
     public AdmissionControl admission() {
         return follower.admission();
     }
@@ -125,12 +171,13 @@ public final class ApplicationService implements AutoCloseable {
      *
      * @param clients checks chains against the listener's current CAs and revocation lists
      */
-    public ApplicationAuthenticator authenticator(ClusterKey key, X509TrustManager clients, OperatorTrail trail) {
+    public ApplicationAuthenticator authenticator(X509TrustManager clients, OperatorTrail trail) {
         return new RegistryAuthenticator(
                 admission(),
                 new SignInTokens(
                         message -> key.authenticate(Purpose.APPLICATION_SIGN_IN, message),
                         (message, tag) -> key.verify(Purpose.APPLICATION_SIGN_IN, message, tag)),
+                accessKeys,
                 clients,
                 (address, reason) -> trail.refusedAnonymous(
                         address, Act.of("AuthenticateApplication"), "INVALID_CREDENTIAL", reason, ""),

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.console;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
@@ -37,9 +38,6 @@ final class ApplicationPages implements Area {
     private static final List<String> LIMITS =
             List.of("signaturesPerSecond", "operationsPerSecond", "connections", "sessions", "requestMegabytes");
 
-    private static final Change API_TOKEN = Change.of(ONE + "/api-tokens", AdminOperation.API_TOKEN_CREATE, ONE, "")
-            .with(List.of("days"), List.of("days"));
-
     private final RouteCaller api;
     private final PageWriter writer;
 
@@ -59,9 +57,13 @@ final class ApplicationPages implements Area {
                 .withBody(form -> Map.of("addCredentials", List.of(credential(form, "")))));
         routes.change(Change.of(ONE + "/credentials/remove", AdminOperation.APPLICATION_SET, ONE, "Credential removed.")
                 .withBody(form -> Map.of("removeCredentials", List.of(form.text("credential")))));
-        routes.form(API_TOKEN.path(), this::createApiToken);
-        routes.change(Change.of(ONE + "/api-tokens/revoke", AdminOperation.APPLICATION_SET, ONE, "API token revoked.")
-                .withBody(form -> Map.of("removeCredentials", List.of("token:" + form.text("id")))));
+        for (SecretKind kind : SecretKind.values()) {
+            String path = ONE + "/" + kind.command() + "s";
+            Change creation = Change.of(path, kind.creation(), ONE, "").with(List.of("days"), List.of("days"));
+            routes.form(path, (request, parameters) -> createSecret(kind, creation, request, parameters));
+            routes.change(Change.of(path + "/revoke", AdminOperation.APPLICATION_SET, ONE, kind.title() + " revoked.")
+                    .withBody(form -> Map.of("removeCredentials", List.of(kind.prefix() + form.text("id")))));
+        }
         routes.change(Change.of(ONE + "/grant", AdminOperation.APPLICATION_GRANT, ONE, "Access granted.")
                 .withBody(form -> Map.of("grant", canonical(grant(form)))));
         routes.change(Change.of(ONE + "/ungrant", AdminOperation.APPLICATION_UNGRANT, ONE, "Grant removed.")
@@ -162,19 +164,20 @@ final class ApplicationPages implements Area {
                 .toList();
     }
 
-    /** The token is only in the response to the form, and never in the session or at an address. */
-    private FormResult createApiToken(SignedInRequest request, PageRequest parameters) {
-        Reply reply = API_TOKEN.ask(api, request, parameters.path());
+    /** The secret is only in the response to the form, and never in the session or at an address. */
+    private FormResult createSecret(SecretKind kind, Change creation, SignedInRequest request, PageRequest parameters) {
+        Reply reply = creation.ask(api, request, parameters.path());
         if (!(reply instanceof Reply.Answered(JsonNode created))) {
-            return API_TOKEN.result(reply, parameters.path());
+            return creation.result(reply, parameters.path());
         }
         String name = parameters.pathParam("name");
         Frame frame = writer.frame(
                 request,
                 Section.APPLICATIONS,
-                "New API token of " + name,
-                ApplicationLinks.command("api-token create", name));
-        return new FormResult.Shown(writer.page("api-token.jte", frame, Map.of("name", name, "created", created)));
+                "New " + kind.noun() + " of " + name,
+                ApplicationLinks.command(kind.command() + " create", name));
+        return new FormResult.Shown(
+                writer.page("new-credential.jte", frame, Map.of("kind", kind, "name", name, "created", created)));
     }
 
     private FormResult create(SignedInRequest request) {

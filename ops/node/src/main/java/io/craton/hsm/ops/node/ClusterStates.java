@@ -8,7 +8,6 @@ import io.craton.hsm.actors.journal.SealingSetup;
 import io.craton.hsm.actors.memory.HeapExchange;
 import io.craton.hsm.auth.approval.ApprovalEvent;
 import io.craton.hsm.auth.state.SignInEvent;
-import io.craton.hsm.core.application.ApplicationEvent;
 import io.craton.hsm.core.audit.AuditTreeEvent;
 import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.keyring.ClusterKeyEvent;
@@ -107,11 +106,7 @@ final class ClusterStates {
                         AuditTreeUpdater.KIND,
                         _ -> List.of(),
                         _ -> new AuditTreeEvent.Renewed("")),
-                new AgreedJournal<>(
-                        agreed.state(ApplicationService.KIND),
-                        ApplicationService.KIND,
-                        _ -> List.of(),
-                        _ -> new ApplicationEvent.Renewed()),
+                ApplicationService.journal(agreed, clusterKey),
                 new AgreedJournal<>(
                         agreed.state(AgreedApprovals.KIND),
                         AgreedApprovals.KIND,

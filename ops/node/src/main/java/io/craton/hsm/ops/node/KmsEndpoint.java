@@ -39,9 +39,7 @@ final class KmsEndpoint {
         tls.alsoTrust(certificate -> applications.admission().list().isEnrolled(certificate));
         KmsAccess access = new KmsAccess(
                 applications.authenticator(
-                        foundation.clusterKey(),
-                        tls.trustManager(),
-                        foundation.audit().operators()),
+                        tls.trustManager(), foundation.audit().operators()),
                 audited,
                 time);
         return Optional.of(KmsListener.start(

@@ -253,6 +253,7 @@ final class ServingParts implements AutoCloseable {
                     system,
                     consensus,
                     agreed,
+                    clusterKey,
                     configuration.gateway().applications(),
                     listener -> raft.addChangeListener(GroupId.META, listener),
                     node.traffic()::denied,

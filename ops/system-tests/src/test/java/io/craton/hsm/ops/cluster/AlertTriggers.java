@@ -116,7 +116,7 @@ final class AlertTriggers {
             case KEY_SCHEDULE_OVERDUE -> new Caused(cluster.token(), scheduleStagedRotation());
             case CALLS_REJECTED -> new Caused("", sendWrongPins(3));
             case KEY_USAGE_LIMIT -> new Caused(cluster.token(), useUpKey());
-            case API_TOKEN_EXPIRING -> new Caused("short-lived", createApiTokenForOneDay());
+            case CREDENTIAL_EXPIRING -> new Caused("short-lived", createApiTokenForOneDay());
             case NODE_LAGGING -> new Caused(victim, slowDownDiskUnderLoad());
             case PLAIN_KEY_FILE -> new Caused(victim, reportPlainKeyFile());
             case MEMORY_LOW -> new Caused(victim, fillSessions());

@@ -67,9 +67,10 @@ final class ConsoleActions {
             entry("/slots/*/keys/*(/certificates/*)?/destroy", AdminOperation.OBJECT_DESTROY),
             entry("/applications", AdminOperation.APPLICATION_CREATE),
             entry(
-                    "/applications/*/(settings|credentials|credentials/remove|api-tokens/revoke)",
+                    "/applications/*/(settings|credentials|credentials/remove|api-tokens/revoke|access-keys/revoke)",
                     AdminOperation.APPLICATION_SET),
             entry("/applications/*/api-tokens", AdminOperation.API_TOKEN_CREATE),
+            entry("/applications/*/access-keys", AdminOperation.ACCESS_KEY_CREATE),
             entry("/jwt-issuers", AdminOperation.JWT_ISSUER_SET),
             entry("/jwt-issuers/*/remove", AdminOperation.JWT_ISSUER_REMOVE),
             entry("/applications/*/grant", AdminOperation.APPLICATION_GRANT),

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** An application that has a grant for the token of {@code cluster}, and an API token for the KMS listener. */
 record KmsApplication(TestCluster cluster, String name, String apiToken) {
@@ -36,6 +37,15 @@ record KmsApplication(TestCluster cluster, String name, String apiToken) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Creates an access key, of which it can have two: AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. */
+    Map<String, String> accessKey() {
+        return admin(cluster)
+                .done("application access-key create " + name)
+                .lines()
+                .map(line -> line.split("=", 2))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
     }
 
     /** What Vault's clients need to use {@code node}. */

@@ -11,16 +11,19 @@ import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
+import io.craton.hsm.auth.application.AccessKeys;
 import io.craton.hsm.auth.application.AdmissionControl;
 import io.craton.hsm.auth.application.AllowList;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Proof;
 import io.craton.hsm.auth.application.RegistryAuthenticator;
 import io.craton.hsm.auth.application.SignInTokens;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.JwtIssuer;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.ResourceLimits;
+import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import java.security.GeneralSecurityException;
@@ -31,6 +34,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
@@ -55,7 +59,8 @@ public final class CredentialFuzz {
             throw new IllegalStateException(e);
         }
         List<Credential> credentials = List.of(
-                new Credential.ApiToken("0".repeat(16), "0".repeat(64), Long.MAX_VALUE),
+                new Credential.Generated(
+                        SecretKind.API_TOKEN, "0".repeat(16), Octets.wrap(new byte[32]), Long.MAX_VALUE),
                 new Credential.Jwt("ci", Map.of("sub", "web*")),
                 new Credential.Jwt("ci", Map.of("/k8s/namespace", "shop")));
         var author = new RegisteredApplication.Author("anne", 0);
@@ -101,6 +106,7 @@ public final class CredentialFuzz {
         RegistryAuthenticator authenticator = new RegistryAuthenticator(
                 AdmissionControl.fixed(APPLICATIONS),
                 new SignInTokens(_ -> new byte[32], (_, _) -> true),
+                new AccessKeys((_, _) -> Octets.EMPTY, (_, _) -> Optional.empty()),
                 CLIENTS,
                 (_, _) -> {},
                 _ -> {},

@@ -6,6 +6,7 @@ import io.craton.hsm.core.access.Rates;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.ResourceLimits;
+import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.ops.route.NodeAccess;
 import java.time.Instant;
 import java.util.List;
@@ -28,7 +29,8 @@ public record ApplicationEntry(
         boolean imported,
         boolean wildcard,
         List<Rule> credentials,
-        List<ApiTokenEntry> apiTokens,
+        List<GeneratedEntry> apiTokens,
+        List<GeneratedEntry> accessKeys,
         List<Rule> blockedCredentials,
         List<Rule> grants,
         Limits limits,
@@ -42,7 +44,7 @@ public record ApplicationEntry(
     public record Rule(String text, String words) {}
 
     /** @param state {@code valid}, {@code expiring} (within two weeks, and without a successor) or {@code expired} */
-    public record ApiTokenEntry(String id, String state, String expiresAt) {}
+    public record GeneratedEntry(String id, String state, String expiresAt) {}
 
     /** 0 means no limit for the rates, and the node's default for the others. */
     public record Limits(
@@ -65,7 +67,8 @@ public record ApplicationEntry(
                 application.isImported(),
                 application.isWildcard(),
                 rules(application.credentials()),
-                apiTokens(application, System.currentTimeMillis()),
+                generated(SecretKind.API_TOKEN, application),
+                generated(SecretKind.ACCESS_KEY, application),
                 rules(application.blocked()),
                 grants.stream()
                         .map(it -> new Rule(it.text(), tokens.describe(it)))
@@ -80,10 +83,11 @@ public record ApplicationEntry(
                 changedMillis == 0 ? null : Instant.ofEpochMilli(changedMillis).toString());
     }
 
-    private static List<ApiTokenEntry> apiTokens(RegisteredApplication application, long nowMillis) {
-        String ifValid = application.needsNewApiToken(nowMillis) ? "expiring" : "valid";
-        return application.apiTokens().stream()
-                .map(it -> new ApiTokenEntry(
+    private static List<GeneratedEntry> generated(SecretKind kind, RegisteredApplication application) {
+        long nowMillis = System.currentTimeMillis();
+        String ifValid = application.needsNew(kind, nowMillis) ? "expiring" : "valid";
+        return application.generated(kind).stream()
+                .map(it -> new GeneratedEntry(
                         it.id(),
                         it.isExpired(nowMillis) ? "expired" : ifValid,
                         Instant.ofEpochMilli(it.expiresMillis()).toString()))

@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.route.application;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.craton.hsm.auth.application.ApiTokens;
+import io.craton.hsm.auth.application.IssuedSecret;
 import io.craton.hsm.auth.application.IssuerKeys;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.ApplicationCommand;
@@ -9,9 +9,9 @@ import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.JwtIssuer;
 import io.craton.hsm.core.application.RegisteredApplication;
+import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.tls.CertificatesPem;
-import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.ops.api.Digested;
 import io.craton.hsm.ops.api.NotCached;
 import io.craton.hsm.ops.api.Nothing;
@@ -31,23 +31,23 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** API tokens and JWT issuers. An API token is revoked like every credential, through {@link RegistryResource}. */
+/** API tokens, access keys and JWT issuers. All credentials are revoked through {@link RegistryResource}. */
 public final class CredentialResource {
     static final int DEFAULT_DAYS = 90;
     static final int MAX_DAYS = 3_650;
 
     private static final String NAME = "name";
 
-    /** @param days how long the token is valid; 90 by default */
-    record ApiTokenRequest(@Nullable Integer days) implements OnRecord {}
+    /** @param days how long it is valid; 90 by default */
+    record SecretLifetime(@Nullable Integer days) implements OnRecord {}
 
     /**
-     * @param token the cluster keeps only its digest
+     * @param secret the API token or the secret access key, which no other response has
      * @param kmsUrl the KMS listener of the node that answers; absent if it has none
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record NewApiToken(
-            @Unrecorded String token,
+    record NewCredential(
+            @Unrecorded String secret,
             String id,
             String expiresAt,
             @Unrecorded @Nullable String kmsUrl,
@@ -102,8 +102,8 @@ public final class CredentialResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(AdminOperation.API_TOKEN_CREATE, ApiTokenRequest.class, NewApiToken.class, this::create)
-                        .describedBy(this::describe),
+                creation(SecretKind.API_TOKEN),
+                creation(SecretKind.ACCESS_KEY),
                 new Route<>(AdminOperation.JWT_ISSUER_LIST, Nothing.class, JwtIssuers.class, _ -> issuers()),
                 registry.change(AdminOperation.JWT_ISSUER_SET, JwtIssuerRequest.class, CredentialResource::setIssuer),
                 registry.change(
@@ -112,11 +112,16 @@ public final class CredentialResource {
                         call -> new ApplicationCommand.RemoveIssuer(call.parameter(NAME))));
     }
 
-    private NewApiToken create(ApiCall<ApiTokenRequest> call) {
-        ApiTokens.Issued issued = issue(call);
+    private Route<?, ?> creation(SecretKind kind) {
+        return new Route<>(kind.creation(), SecretLifetime.class, NewCredential.class, call -> create(kind, call))
+                .describedBy(call -> describe(kind, call));
+    }
+
+    private NewCredential create(SecretKind kind, ApiCall<SecretLifetime> call) {
+        IssuedSecret issued = issue(kind, call);
         ApplicationChanged changed = registry.execute(adding(issued, call), call);
-        return new NewApiToken(
-                issued.token(),
+        return new NewCredential(
+                issued.secret(),
                 issued.credential().id(),
                 Instant.ofEpochMilli(issued.credential().expiresMillis()).toString(),
                 access.kmsUrl().orElse(null),
@@ -124,27 +129,26 @@ public final class CredentialResource {
                 changed.words());
     }
 
-    /** The token that is checked here is never stored. */
-    private ChangeSummary describe(ApiCall<ApiTokenRequest> call) {
-        return RegistryWords.ofApiToken(
-                registry.accepting(adding(issue(call), call)), call.parameter(NAME), days(call));
+    /** The secret that is checked here is never stored. */
+    private ChangeSummary describe(SecretKind kind, ApiCall<SecretLifetime> call) {
+        return RegistryWords.ofGenerated(
+                kind, registry.accepting(adding(issue(kind, call), call)), call.parameter(NAME), days(call));
     }
 
-    private static ApiTokens.Issued issue(ApiCall<ApiTokenRequest> call) {
-        return ApiTokens.issue(
-                ModuleRandom.secure(),
-                Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(Duration.ofDays(days(call))));
+    private IssuedSecret issue(SecretKind kind, ApiCall<SecretLifetime> call) {
+        Instant expires = Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(Duration.ofDays(days(call)));
+        return registry.serve(service -> service.issue(kind, expires));
     }
 
-    private static int days(ApiCall<ApiTokenRequest> call) {
+    private static int days(ApiCall<SecretLifetime> call) {
         int days = Objects.requireNonNullElse(call.request().days(), DEFAULT_DAYS);
         if (days < 1 || days > MAX_DAYS) {
-            throw Refusal.malformed("An API token is valid for 1 to " + MAX_DAYS + " days.");
+            throw Refusal.malformed("A credential is valid for 1 to " + MAX_DAYS + " days.");
         }
         return days;
     }
 
-    private static ApplicationCommand adding(ApiTokens.Issued issued, ApiCall<?> call) {
+    private static ApplicationCommand adding(IssuedSecret issued, ApiCall<?> call) {
         return new ApplicationCommand.Change(
                 call.parameter(NAME), ApplicationCommand.Settings.of(List.of(issued.credential()), List.of()));
     }

@@ -49,10 +49,10 @@ final class GrantHint {
         }
     }
 
-    /** A warning if the application has an API token, a JWT credential or none at all, and the grant names a token that needs a PIN. */
+    /** A warning if the application has a credential that is only for the KMS listener, or none at all, and the grant names a token that needs a PIN. */
     static Optional<String> ofAttendedToken(NodeAccess node, RegisteredApplication application, Grant grant) {
         List<Credential> credentials = application.credentials();
-        if (!credentials.isEmpty() && credentials.stream().noneMatch(Credential::isBearer)) {
+        if (!credentials.isEmpty() && credentials.stream().noneMatch(Credential::isOnlyForKms)) {
             return Optional.empty();
         }
         long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
@@ -67,7 +67,7 @@ final class GrantHint {
                                 : Stream.empty())
                 .filter(TokenView::initialized)
                 .findFirst()
-                .map(token -> "API tokens and JWTs work only with unattended tokens, and "
+                .map(token -> "API tokens, access keys and JWTs work only with unattended tokens, and "
                         + Wording.token(token.label(), token.slot().value())
                         + " is not. Run 'craton-admin token unattended on --slot "
                         + token.slot().value() + "'.");

@@ -10,6 +10,7 @@ import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.JwtIssuer;
 import io.craton.hsm.core.application.RegisteredApplication;
+import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotId;
@@ -77,12 +78,12 @@ final class RegistryWords {
         };
     }
 
-    /** The new token has no ID yet, and gets all grants of the application. */
-    static ChangeSummary ofApiToken(ApplicationRegistry registry, String name, int days) {
+    /** The new credential has no ID yet, and gets all grants of the application. */
+    static ChangeSummary ofGenerated(SecretKind kind, ApplicationRegistry registry, String name, int days) {
         return aboutHolders(
                 registry,
                 name,
-                "Give the requester an API token of application " + quote(name) + ", valid for "
+                "Give the requester an " + kind.noun() + " of application " + quote(name) + ", valid for "
                         + Wording.count(days, "day"));
     }
 

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.route.operator;
 
+import static io.craton.hsm.core.admin.AdminOperation.ACCESS_KEY_CREATE;
 import static io.craton.hsm.core.admin.AdminOperation.API_TOKEN_CREATE;
 import static io.craton.hsm.core.admin.AdminOperation.APPLICATION_CREATE;
 import static io.craton.hsm.core.admin.AdminOperation.APPLICATION_EVICT;
@@ -158,11 +159,24 @@ final class ApprovalGuards {
             like(APPLICATION_EVICT, SESSION_CLOSE),
             like(SESSION_CLOSE, APPLICATION_EVICT),
             // A new credential gets all grants of the application.
-            like(APPLICATION_SET, APPLICATION_GRANT, APPLICATION_CREATE, API_TOKEN_CREATE, JWT_ISSUER_SET)
+            like(
+                            APPLICATION_SET,
+                            APPLICATION_GRANT,
+                            APPLICATION_CREATE,
+                            API_TOKEN_CREATE,
+                            ACCESS_KEY_CREATE,
+                            JWT_ISSUER_SET)
                     .when(Proposal::addsCredential),
-            like(API_TOKEN_CREATE, APPLICATION_SET, APPLICATION_GRANT, APPLICATION_CREATE),
+            like(API_TOKEN_CREATE, APPLICATION_SET, APPLICATION_GRANT, APPLICATION_CREATE, ACCESS_KEY_CREATE),
+            like(ACCESS_KEY_CREATE, APPLICATION_SET, APPLICATION_GRANT, APPLICATION_CREATE, API_TOKEN_CREATE),
             // Whoever chooses the keys of an issuer can act as its applications, or lock them out.
-            like(JWT_ISSUER_SET, APPLICATION_SET, APPLICATION_GRANT, APPLICATION_CREATE, API_TOKEN_CREATE),
+            like(
+                    JWT_ISSUER_SET,
+                    APPLICATION_SET,
+                    APPLICATION_GRANT,
+                    APPLICATION_CREATE,
+                    API_TOKEN_CREATE,
+                    ACCESS_KEY_CREATE),
             like(JWT_ISSUER_SET, JWT_ISSUER_REMOVE, APPLICATION_UNGRANT, APPLICATION_REVOKE),
             like(JWT_ISSUER_REMOVE, APPLICATION_SET, APPLICATION_UNGRANT, APPLICATION_REVOKE),
             like(APPLICATION_SET, APPLICATION_UNGRANT, APPLICATION_REVOKE).when(Proposal::removesCredential),

@@ -32,6 +32,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.token.SlotView;
@@ -107,6 +108,7 @@ class RegistryResourceTest {
                 node.system(),
                 node.consensus(),
                 node.states(),
+                ClusterKey.of(new byte[ClusterKey.BYTES]),
                 List.of(new Application(
                         configured, Set.of("www"), Set.of(), SlotSet.of(List.of(0)), EnumSet.allOf(Right.class))),
                 listener -> {

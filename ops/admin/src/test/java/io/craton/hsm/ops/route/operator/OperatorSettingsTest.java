@@ -286,6 +286,11 @@ class OperatorSettingsTest {
 
         Record any = new Nothing();
         assertThat(needed("token.init", AdminOperation.TOKEN_DESTROY, any)).isEqualTo(2);
+        for (String rule : List.of("application.grant", "application.set", "api-token.create")) {
+            assertThat(needed(rule, AdminOperation.ACCESS_KEY_CREATE, any)).isEqualTo(2);
+        }
+        assertThat(needed("access-key.create", AdminOperation.API_TOKEN_CREATE, any))
+                .isEqualTo(2);
         assertThat(needed("token.force-init", AdminOperation.TOKEN_DESTROY, any))
                 .isEqualTo(2);
         assertThat(needed("token.destroy", AdminOperation.TOKEN_INIT, any)).isEqualTo(2);

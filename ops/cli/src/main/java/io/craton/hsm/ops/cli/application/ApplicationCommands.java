@@ -38,7 +38,8 @@ import picocli.CommandLine.Parameters;
             ApplicationCommands.Create.class,
             ApplicationCommands.Change.class,
             ClientCertificateCommands.EnrolApplication.class,
-            ApiTokenCommands.class,
+            CredentialCommands.ApiTokens.class,
+            CredentialCommands.AccessKeys.class,
             JwtIssuerCommands.class,
             ApplicationCommands.AddGrant.class,
             ApplicationCommands.RemoveGrant.class,
@@ -193,7 +194,8 @@ public final class ApplicationCommands {
                 names = "--credential",
                 paramLabel = "CREDENTIAL",
                 description = CREDENTIALS
-                        + " Default: cn: and the name of the application. Use none if it gets only API tokens.")
+                        + " Default: cn: and the name of the application. Use none if it gets only API tokens"
+                        + " or access keys.")
         private List<String> credentials = new ArrayList<>();
 
         @Mixin

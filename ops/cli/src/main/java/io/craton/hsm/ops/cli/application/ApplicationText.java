@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.cli.application;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.ops.cli.client.PlainText;
 import io.craton.hsm.ops.cli.command.TextTable;
 import java.util.ArrayList;
@@ -38,8 +39,10 @@ final class ApplicationText {
         table.row("Description:", application.path("description").asText());
         table.row("State:", application.path("state").asText());
         rows(table, "Credentials:", rules(application.path("credentials")), "none");
-        if (!application.path("apiTokens").isEmpty()) {
-            rows(table, "API tokens:", apiTokens(application.path("apiTokens")), "");
+        for (SecretKind kind : SecretKind.values()) {
+            if (!application.path(kind.field()).isEmpty()) {
+                rows(table, kind.title() + "s:", generated(application.path(kind.field())), "");
+            }
         }
         if (!application.path("blockedCredentials").isEmpty()) {
             rows(table, "Blocked:", rules(application.path("blockedCredentials")), "");
@@ -59,8 +62,8 @@ final class ApplicationText {
         return table.toString();
     }
 
-    private static List<String> apiTokens(JsonNode tokens) {
-        return tokens.valueStream()
+    private static List<String> generated(JsonNode entries) {
+        return entries.valueStream()
                 .map(it -> it.path("id").asText() + "  (" + it.path("state").asText() + "; expiry "
                         + it.path("expiresAt").asText() + ")")
                 .toList();

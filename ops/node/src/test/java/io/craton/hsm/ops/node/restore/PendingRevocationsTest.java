@@ -33,6 +33,7 @@ import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.token.Unattended;
+import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.audit.AuditedHsm;
 import io.craton.hsm.ops.audit.KeyUses;
@@ -151,6 +152,7 @@ class PendingRevocationsTest {
                 node.system(),
                 node.consensus(),
                 node.states(),
+                ClusterKey.of(new byte[ClusterKey.BYTES]),
                 List.of(new Application("web", Set.of("www"), Set.of(), SlotSet.of(List.of(0)), Right.USE)),
                 _ -> () -> {},
                 _ -> {},

@@ -1,0 +1,89 @@
+package io.craton.hsm.auth.application;
+
+import io.craton.hsm.auth.application.ApplicationAuthenticator.Proof;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.core.application.SecretKind;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Issues access keys, and verifies the requests that are signed with them. The ID is {@code CRAT} and 16 characters of
+ * Base32, and the secret has 256 random bits in hexadecimal. AWS accepts both for an external key store. Thread-safe.
+ */
+public final class AccessKeys {
+    /** Only keys that have verified a request are kept. At the limit, all are dropped. */
+    static final int MAX_SIGNING_KEYS = 4_096;
+
+    /** Bounds the bytes that are kept for a signing key, and the work to derive it. */
+    private static final Pattern SCOPE = Pattern.compile("[0-9]{8}/[^/]{0,128}/[^/]{1,64}/aws4_request");
+
+    private static final String BASE32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
+    private static final int RANDOM_ID_CHARS = 16;
+
+    private record Scoped(String id, String scope) {}
+
+    private final BiFunction<byte[], byte[], Octets> seal;
+    private final BiFunction<Octets, byte[], Optional<byte[]>> open;
+    private final Map<Scoped, SigningKey> signingKeys = new ConcurrentHashMap<>();
+
+    /**
+     * @param seal encrypts a secret with its {@link #context} under a key that all nodes have
+     * @param open the reverse
+     */
+    public AccessKeys(BiFunction<byte[], byte[], Octets> seal, BiFunction<Octets, byte[], Optional<byte[]>> open) {
+        this.seal = seal;
+        this.open = open;
+    }
+
+    /** Binds a sealed secret to its ID. */
+    public static byte[] context(String id) {
+        return id.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    public IssuedSecret issue(SecureRandom random, Instant expires) {
+        String id = random.ints(RANDOM_ID_CHARS, 0, BASE32.length())
+                .mapToObj(digit -> BASE32.substring(digit, digit + 1))
+                .collect(Collectors.joining("", "CRAT", ""));
+        String secret = IssuedSecret.hex(random, IssuedSecret.RANDOM_BYTES);
+        Octets sealed = seal.apply(secret.getBytes(StandardCharsets.US_ASCII), context(id));
+        return new IssuedSecret(
+                secret, new Credential.Generated(SecretKind.ACCESS_KEY, id, sealed, expires.toEpochMilli()));
+    }
+
+    void verify(Credential.Generated key, Proof.SignedRequest request) throws InvalidProof {
+        Scoped scoped = new Scoped(key.id(), request.scope());
+        SigningKey known = signingKeys.get(scoped);
+        SigningKey signingKey = known == null ? derive(key, request.scope()) : known;
+        if (!signingKey.verifies(request.stringToSign(), request.signature())) {
+            throw new InvalidProof.WrongSignature("wrong signature for the " + key.describe());
+        }
+        if (known == null) {
+            if (signingKeys.size() >= MAX_SIGNING_KEYS) {
+                signingKeys.clear();
+            }
+            signingKeys.put(scoped, signingKey);
+        }
+    }
+
+    private SigningKey derive(Credential.Generated key, String scope) throws InvalidProof {
+        if (!SCOPE.matcher(scope).matches()) {
+            throw new InvalidProof.WrongSignature("malformed scope for the " + key.describe());
+        }
+        byte[] secret = open.apply(key.verifier(), context(key.id()))
+                .orElseThrow(() -> new InvalidProof("this node's cluster key does not open the " + key.describe()));
+        try {
+            return new SigningKey(secret, scope);
+        } finally {
+            Arrays.fill(secret, (byte) 0);
+        }
+    }
+}
