@@ -33,3 +33,16 @@
     ${reason}
   `)
 @endif
+!{var record = shown.details().stateRecord();}
+@if(record != null && !record.holds().isEmpty() && frame.may(AdminOperation.KEY_ENABLE))
+  @template.ui.dialog(frame = frame, label = "Enable", about = label, action = shown.forms() + "/enable", cli = "craton-admin key enable" + options, content = @`
+    <p class="muted">The key returns to its other state, unless it is waiting for its deletion.</p>
+    @template.ui.field(label = "Reason", name = "reason", required = true, hint = "The audit log keeps it.")
+  `)
+@endif
+@if(record != null && !record.holds().contains("operator") && frame.may(AdminOperation.KEY_DISABLE))
+  @template.ui.dialog(frame = frame, label = "Disable", about = label, action = shown.forms() + "/disable", cli = "craton-admin key disable" + options, content = @`
+    <p class="muted">Applications cannot use any version, not even to decrypt, until an operator enables the key.</p>
+    @template.ui.field(label = "Reason", name = "reason", required = true, hint = "The audit log keeps it.")
+  `)
+@endif

@@ -658,6 +658,20 @@ public enum AdminOperation {
             MANAGE_OBJECTS,
             "End the suspension of a key, or activate it before its start date",
             Trait.APPROVAL),
+    KEY_DISABLE(
+            "key.disable",
+            POST,
+            "/api/v1/slots/{slot}/keys/{key}/disable",
+            MANAGE_OBJECTS,
+            "Stop every use of a key or secret, including decryption",
+            Trait.APPROVAL),
+    KEY_ENABLE(
+            "key.enable",
+            POST,
+            "/api/v1/slots/{slot}/keys/{key}/enable",
+            MANAGE_OBJECTS,
+            "Enable a key or secret that an operator or application has disabled",
+            Trait.APPROVAL),
     KEY_DEACTIVATE(
             "key.deactivate",
             POST,

@@ -1,11 +1,15 @@
 package io.craton.hsm.core.codec;
 
+import io.craton.hsm.core.codec.proto.HoldChangedProto;
 import io.craton.hsm.core.codec.proto.KeyStateProto;
 import io.craton.hsm.core.codec.proto.KeyStatesChangedProto;
 import io.craton.hsm.core.codec.proto.StateChangeProto;
 import io.craton.hsm.core.codec.proto.StateEffectProto;
 import io.craton.hsm.core.codec.proto.TokenStateProto;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.VersionLedger;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.lifecycle.StateChange;
@@ -31,6 +35,7 @@ final class KeyStateRecords {
             record.last().ifPresent(change -> entry.setLast(write(change)));
             record.earlyStartMillis().ifPresent(entry::setEarlyStartMillis);
             record.scheduledEnd().ifPresent(change -> entry.setScheduledEnd(write(change)));
+            record.holds().forEach(hold -> entry.addHolds(hold.ordinal()));
             proto.addKeyStates(entry);
         });
     }
@@ -56,7 +61,33 @@ final class KeyStateRecords {
                 proto.hasEarlyStartMillis()
                         ? Optional.of(Check.within(0, UsageLimits.MAX_MILLIS, proto.getEarlyStartMillis(), "time"))
                         : Optional.empty(),
-                proto.hasScheduledEnd() ? Optional.of(read(proto.getScheduledEnd())) : Optional.empty());
+                proto.hasScheduledEnd() ? Optional.of(read(proto.getScheduledEnd())) : Optional.empty(),
+                proto.getHoldsList().stream()
+                        .map(KeyStateRecords::hold)
+                        .distinct()
+                        .sorted()
+                        .toList());
+    }
+
+    private static KeyHold hold(int ordinal) {
+        return KeyHold.values()[(int) Check.within(0, KeyHold.values().length - 1, ordinal, "hold")];
+    }
+
+    static HoldChangedProto write(TokenEvent.HoldChanged it) {
+        return HoldChangedProto.newBuilder()
+                .addAllObjects(it.objects().stream().map(ObjectHandle::value).toList())
+                .setHold(it.hold().ordinal())
+                .setIsPlaced(it.isPlaced())
+                .build();
+    }
+
+    static TokenEvent read(HoldChangedProto proto) {
+        Check.known(proto);
+        Check.within(1, VersionLedger.MAX_VERSIONS * Key.MAX_PARTS, proto.getObjectsCount(), "objects of a hold");
+        return new TokenEvent.HoldChanged(
+                proto.getObjectsList().stream().map(SharedRecords::objectHandle).toList(),
+                hold(proto.getHold()),
+                proto.getIsPlaced());
     }
 
     static KeyStatesChangedProto write(TokenEvent.KeyStatesChanged it) {

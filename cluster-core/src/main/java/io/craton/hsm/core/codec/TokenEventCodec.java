@@ -124,6 +124,7 @@ public final class TokenEventCodec {
                         .setObject(it.object().value()));
             case TokenEvent.Duplicated it -> proto.setDuplicated(DuplicateRecords.write(it));
             case TokenEvent.Restoring it -> proto.setRestoring(RestoreRecords.write(it));
+            case TokenEvent.HoldChanged it -> proto.setHoldChanged(KeyStateRecords.write(it));
             case TokenEvent.KeyStatesChanged it -> proto.setKeyStatesChanged(KeyStateRecords.write(it));
             case TokenEvent.UsesReported it -> proto.setUsesReported(UsageRecords.write(it.report()));
             case TokenEvent.SealedAgain it -> proto.setSealedAgain(proto(it));
@@ -245,6 +246,7 @@ public final class TokenEventCodec {
             case SESSION_EVICTED -> event(proto.getSessionEvicted());
             case DUPLICATED -> DuplicateRecords.read(proto.getDuplicated());
             case RESTORING -> RestoreRecords.read(proto.getRestoring());
+            case HOLD_CHANGED -> KeyStateRecords.read(proto.getHoldChanged());
             case KEY_STATES_CHANGED -> KeyStateRecords.read(proto.getKeyStatesChanged());
             case USES_REPORTED -> UsageRecords.read(proto.getUsesReported());
             case SEALED_AGAIN -> event(proto.getSealedAgain());

@@ -14,6 +14,8 @@ public enum ProblemKind {
     CONFLICT("Not possible in the current state"),
     AMBIGUOUS_NAME("Several keys have this name"),
     NAME_TAKEN("The name is taken"),
+    KEY_DISABLED("The key is disabled"),
+    KEY_DELETED("The key is waiting for its deletion"),
     TOO_LARGE("The request is too large"),
     WRONG_CONTENT_TYPE("Unsupported content type"),
     KEY_REUSED("The idempotency key belongs to another request"),
@@ -54,7 +56,7 @@ public enum ProblemKind {
             case CROSS_ORIGIN, NOT_ALLOWED -> 403;
             case NOT_FOUND -> 404;
             case METHOD_NOT_ALLOWED -> 405;
-            case CONFLICT, AMBIGUOUS_NAME, NAME_TAKEN -> 409;
+            case CONFLICT, AMBIGUOUS_NAME, NAME_TAKEN, KEY_DISABLED, KEY_DELETED -> 409;
             case TOO_LARGE -> 413;
             case WRONG_CONTENT_TYPE -> 415;
             case KEY_REUSED, REFUSED, PASSWORD_NEEDED, WRONG_PIN, WRONG_SECRET -> 422;

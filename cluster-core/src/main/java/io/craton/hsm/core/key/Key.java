@@ -2,6 +2,7 @@ package io.craton.hsm.core.key;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.StateChange;
@@ -181,6 +182,20 @@ public record Key(
             return status.record().last().map(StateChange::atMillis).orElse(0L);
         }
 
+        public List<KeyHold> holds() {
+            return status.record().holds();
+        }
+
+        /** Whether this version is disabled by itself, whatever applies to the whole key. */
+        public boolean isDisabled() {
+            return holds().stream().anyMatch(hold -> !hold.isOnWholeKey());
+        }
+
+        /** The state that it has if it is not disabled. */
+        public KeyState stateIfEnabled(long nowMillis) {
+            return state == KeyState.DISABLED ? status.validity().stateAt(nowMillis) : state;
+        }
+
         /** Its end date or the end of its overlap, if that is still to come. */
         public Optional<Long> endMillis() {
             return Optional.of(status.validity().endMillis())
@@ -237,6 +252,16 @@ public record Key(
     /** The state of the current version. */
     public KeyState state() {
         return current().state();
+    }
+
+    /** Whether an operator or an application has disabled the whole key. */
+    public boolean isDisabled() {
+        return current().holds().contains(KeyHold.OPERATOR) || current().holds().contains(KeyHold.APPLICATION);
+    }
+
+    /** Whether the key is disabled until its {@link #deletion}. */
+    public boolean isSoftDeleted() {
+        return current().holds().contains(KeyHold.DELETION);
     }
 
     /** The overlap of a rotation whose caller chooses none. */

@@ -1,5 +1,6 @@
 package io.craton.hsm.core.key;
 
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.limit.LimitChange;
@@ -45,8 +46,18 @@ public sealed interface KeyChange {
     /** Idempotent. */
     record RemoveSchedule() implements KeyChange {}
 
-    /** Destroys all versions after a delay, and replaces an earlier schedule. Until then the key works as before. */
-    record ScheduleDeletion(long delayMillis) implements KeyChange {}
+    /**
+     * Places or lifts a hold on the named version, or on the {@linkplain KeyHold#isOnWholeKey whole key}. Idempotent. The
+     * result lists the main parts that it covers. {@link KeyHold#DELETION} changes only with a deletion.
+     */
+    record SetHold(KeyHold hold, boolean isPlaced) implements KeyChange {}
+
+    /**
+     * Destroys all versions after a delay, and replaces an earlier schedule.
+     *
+     * @param disables whether to place {@link KeyHold#DELETION}; otherwise the key works as before until then
+     */
+    record ScheduleDeletion(long delayMillis, boolean disables) implements KeyChange {}
 
     /** Idempotent. */
     record CancelDeletion() implements KeyChange {}

@@ -1,6 +1,8 @@
 package io.craton.hsm.core.key;
 
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.lifecycle.KeyHold;
+import java.util.List;
 
 /** Why a token refuses a request about a key. The texts are for operators. */
 public enum KeyRefusal {
@@ -36,7 +38,9 @@ public enum KeyRefusal {
     DELETION_HELD("The key was restored after its deletion was scheduled. Cancel the deletion, or schedule it again."),
     AMBIGUOUS_LABEL(
             "The label of the key ends like the suffix of the staged version, which would confuse grants. Rename the key."),
-    NO_LIMITS("The staged version lacks usage limits of the current one. Set them, or force the completion (--force).");
+    NO_LIMITS("The staged version lacks usage limits of the current one. Set them, or force the completion (--force)."),
+    DISABLED("The key or secret is disabled. Enable it first."),
+    DELETED("The key or secret is waiting for its deletion. Cancel the deletion first.");
 
     private final Fault fault;
     private final String text;
@@ -57,5 +61,10 @@ public enum KeyRefusal {
 
     public String text() {
         return text;
+    }
+
+    /** Why a key with these holds is refused. */
+    public static KeyRefusal of(List<KeyHold> holds) {
+        return holds.contains(KeyHold.DELETION) ? DELETED : DISABLED;
     }
 }

@@ -12,7 +12,9 @@ public enum KeyState {
     SUSPENDED(3),
     DEACTIVATED(4),
     COMPROMISED(5),
-    DESTROYED(6);
+    DESTROYED(6),
+    /** Not in the standard. It hides the other state of a key while that has a {@link KeyHold}, and permits nothing. */
+    DISABLED(7);
 
     private final int id;
 
@@ -39,7 +41,7 @@ public enum KeyState {
         return switch (this) {
             case ACTIVE -> true;
             case SUSPENDED, DEACTIVATED, COMPROMISED -> processesProtectedData(operation);
-            case PRE_ACTIVE, DESTROYED -> false;
+            case PRE_ACTIVE, DESTROYED, DISABLED -> false;
         };
     }
 
@@ -53,7 +55,7 @@ public enum KeyState {
     /** The transitions of figure 3 of the standard. */
     public boolean mayBecome(KeyState next) {
         return switch (next) {
-            case PRE_ACTIVE -> false;
+            case PRE_ACTIVE, DISABLED -> false;
             case ACTIVE -> this == PRE_ACTIVE || this == SUSPENDED;
             case SUSPENDED -> this == ACTIVE;
             case DEACTIVATED -> this == ACTIVE || this == SUSPENDED;

@@ -4,20 +4,21 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import java.util.List;
+import java.util.function.Function;
 import org.pcollections.PSortedMap;
 import org.pcollections.PSortedSet;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * The states that operators and rotations gave to the keys of a token. Immutable.
+ * The recorded states and holds of the keys of a token. Immutable.
  *
  * @param destroyed the keys in {@code records} that no longer exist; their copies still follow their records
  */
 public record KeyStates(PSortedMap<ObjectHandle, StateRecord> records, PSortedSet<ObjectHandle> destroyed) {
     public static final KeyStates EMPTY = new KeyStates(TreePMap.empty(), TreePSet.empty());
 
-    /** Beyond this, the record of the oldest destroyed key is dropped. Applications cannot create records. */
+    /** Beyond this, the record of the oldest destroyed key is dropped. */
     public static final int MAX_DESTROYED = 16_384;
 
     /** A key pair with its copies. */
@@ -36,6 +37,16 @@ public record KeyStates(PSortedMap<ObjectHandle, StateRecord> records, PSortedSe
         return new KeyStates(changed, destroyed);
     }
 
+    /** Places or lifts a hold. */
+    public KeyStates with(List<ObjectHandle> objects, KeyHold hold, boolean isPlaced) {
+        PSortedMap<ObjectHandle, StateRecord> changed = records;
+        for (ObjectHandle object : objects) {
+            StateRecord next = of(object).with(hold, isPlaced);
+            changed = next.equals(StateRecord.NONE) ? changed.minus(object) : changed.plus(object, next);
+        }
+        return new KeyStates(changed, destroyed);
+    }
+
     /** Adds the record of the key to its stored attributes, where {@link KeyValidity#of} finds it. */
     public Attributes overlay(ObjectHandle key, Attributes stored) {
         StateRecord record = records.get(key);
@@ -44,9 +55,20 @@ public record KeyStates(PSortedMap<ObjectHandle, StateRecord> records, PSortedSe
 
     /** Like {@link #overlay}, and includes the records of the keys that this one was copied from. */
     public Attributes overlayWithOriginals(ObjectHandle key, Attributes stored) {
-        KeyValidity recorded = of(key).validity();
+        return overlayWithOriginals(key, stored, StateRecord::validity);
+    }
+
+    /** What the state of the key would follow from if it were enabled. Changes of state apply to this. */
+    public KeyValidity validityWithoutHolds(ObjectHandle key, Attributes stored) {
+        return KeyValidity.of(overlayWithOriginals(
+                key, stored, record -> record.withoutHolds().validity()));
+    }
+
+    private Attributes overlayWithOriginals(
+            ObjectHandle key, Attributes stored, Function<StateRecord, KeyValidity> validity) {
+        KeyValidity recorded = validity.apply(of(key));
         for (ObjectHandle original : KeyCopies.originals(stored)) {
-            recorded = recorded.and(of(original).validity());
+            recorded = recorded.and(validity.apply(of(original)));
         }
         return recorded.addedTo(started(of(key), stored));
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * Everything that the state of a key depends on, except the time.
  *
- * @param recorded active, suspended, deactivated or compromised
+ * @param recorded active, suspended, deactivated, compromised or disabled
  * @param startMillis the start of the active period, since the epoch
  * @param endMillis the first millisecond after it
  */
@@ -43,6 +43,10 @@ public record KeyValidity(KeyState recorded, long startMillis, long endMillis) {
         return (endsEarlier ? all.put(AttributeType.VENDOR_DEACTIVATION_TIME, endMillis) : all).build();
     }
 
+    public boolean isDisabled() {
+        return recorded == KeyState.DISABLED;
+    }
+
     public boolean dependsOnTime() {
         return startMillis != Long.MIN_VALUE || endMillis != Long.MAX_VALUE;
     }
@@ -56,7 +60,7 @@ public record KeyValidity(KeyState recorded, long startMillis, long endMillis) {
     }
 
     public KeyState stateAt(long millis) {
-        if (recorded == KeyState.COMPROMISED || recorded == KeyState.DEACTIVATED) {
+        if (recorded == KeyState.COMPROMISED || recorded == KeyState.DEACTIVATED || isDisabled()) {
             return recorded;
         }
         if (millis >= endMillis) {
@@ -96,6 +100,7 @@ public record KeyValidity(KeyState recorded, long startMillis, long endMillis) {
             case SUSPENDED -> Optional.of(KeyRule.KEY_SUSPENDED);
             case DEACTIVATED, DESTROYED -> Optional.of(KeyRule.KEY_DEACTIVATED);
             case COMPROMISED -> Optional.of(KeyRule.KEY_COMPROMISED);
+            case DISABLED -> Optional.of(KeyRule.KEY_DISABLED);
         };
     }
 }

@@ -27,7 +27,7 @@ public record StateChange(KeyState to, String reason, UserAndTime by) {
 
     /** @throws IllegalArgumentException if the state or the reason cannot be recorded */
     public static void check(KeyState to, String reason) {
-        if (to == KeyState.PRE_ACTIVE || to == KeyState.DESTROYED) {
+        if (to == KeyState.PRE_ACTIVE || to == KeyState.DESTROYED || to == KeyState.DISABLED) {
             throw new IllegalArgumentException("the state " + to.word() + " is not recorded");
         }
         if (reason.getBytes(StandardCharsets.UTF_8).length > MAX_REASON_BYTES) {

@@ -1,18 +1,25 @@
 package io.craton.hsm.core.lifecycle;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a token has recorded about the state of one key.
  *
  * @param earlyStartMillis when an operator activated the key before its start date
  * @param scheduledEnd the earliest scheduled deactivation
+ * @param holds in their natural order
  */
 public record StateRecord(
-        Optional<StateChange> last, Optional<Long> earlyStartMillis, Optional<StateChange> scheduledEnd) {
-    public static final StateRecord NONE = new StateRecord(Optional.empty(), Optional.empty(), Optional.empty());
+        Optional<StateChange> last,
+        Optional<Long> earlyStartMillis,
+        Optional<StateChange> scheduledEnd,
+        List<KeyHold> holds) {
+    public static final StateRecord NONE =
+            new StateRecord(Optional.empty(), Optional.empty(), Optional.empty(), List.of());
 
-    /** The state without regard to any date. */
+    /** The state without regard to any date or hold. */
     public KeyState state() {
         return last.map(StateChange::to).orElse(KeyState.ACTIVE);
     }
@@ -20,7 +27,9 @@ public record StateRecord(
     /** The restrictions that do not depend on the attributes of the key. */
     public KeyValidity validity() {
         return new KeyValidity(
-                state(), Long.MIN_VALUE, scheduledEnd.map(StateChange::atMillis).orElse(Long.MAX_VALUE));
+                holds.isEmpty() ? state() : KeyState.DISABLED,
+                Long.MIN_VALUE,
+                scheduledEnd.map(StateChange::atMillis).orElse(Long.MAX_VALUE));
     }
 
     /** Ignores a change that is not a transition, so nothing revives a deactivated or compromised key. */
@@ -28,15 +37,29 @@ public record StateRecord(
         boolean isTransition = state().mayBecome(change.to());
         return switch (effect) {
             case IMMEDIATE ->
-                isTransition ? new StateRecord(Optional.of(change), earlyStartMillis, scheduledEnd) : this;
+                isTransition ? new StateRecord(Optional.of(change), earlyStartMillis, scheduledEnd, holds) : this;
             case EARLY_START ->
                 isTransition || state() == KeyState.ACTIVE
-                        ? new StateRecord(Optional.of(change), Optional.of(change.atMillis()), scheduledEnd)
+                        ? new StateRecord(Optional.of(change), Optional.of(change.atMillis()), scheduledEnd, holds)
                         : this;
             case SCHEDULED_END ->
                 change.atMillis() < validity().endMillis()
-                        ? new StateRecord(last, earlyStartMillis, Optional.of(change))
+                        ? new StateRecord(last, earlyStartMillis, Optional.of(change), holds)
                         : this;
         };
+    }
+
+    StateRecord with(KeyHold hold, boolean isPlaced) {
+        return new StateRecord(
+                last,
+                earlyStartMillis,
+                scheduledEnd,
+                Stream.of(KeyHold.values())
+                        .filter(it -> it == hold ? isPlaced : holds.contains(it))
+                        .toList());
+    }
+
+    StateRecord withoutHolds() {
+        return new StateRecord(last, earlyStartMillis, scheduledEnd, List.of());
     }
 }

@@ -25,7 +25,22 @@ public final class KeyTags {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._:/-]{0," + (MAX_NAME_BYTES - 1) + "}");
 
+    /** Begins the names of the tags in which key management protocols keep their settings. */
+    public static final String RESERVED = "kms:";
+
+    private static final int MAX_SETTINGS = 12;
+    private static final int MAX_SETTING_BYTES = 40;
+
     private KeyTags() {}
+
+    /** The short reserved tags. A key has them for every version, because they can mark one as deleted. */
+    public static String settings(String text) {
+        return Stream.of(text.split(",", -1))
+                .map(String::strip)
+                .filter(tag -> tag.startsWith(RESERVED) && bytes(tag) <= MAX_SETTING_BYTES)
+                .limit(MAX_SETTINGS)
+                .collect(Collectors.joining(","));
+    }
 
     /** The text of an object's tags; empty if it has none. */
     public static String of(Attributes object) {

@@ -42,6 +42,7 @@ public sealed interface KeyCommand {
                             KeyChange.ScheduleDeletion _,
                             KeyChange.DestroyIfDue _ -> true;
                     case KeyChange.RemoveSchedule _,
+                            KeyChange.SetHold _,
                             KeyChange.CancelDeletion _,
                             KeyChange.Destroy _,
                             KeyChange.RepeatState _ -> false;

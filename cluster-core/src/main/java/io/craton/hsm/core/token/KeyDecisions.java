@@ -13,6 +13,7 @@ import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.key.VersionRecord;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.ObjectRules;
@@ -90,6 +91,7 @@ final class KeyDecisions {
             case KeyChange.SetState it ->
                 access.refusal(version(), Right.LIFECYCLE).orElseGet(() -> setState(it));
             case KeyChange.RepeatState it -> new KeyStateDecisions(keys).repeat(key, it.change());
+            case KeyChange.SetHold it -> setHold(it);
             case KeyChange.SetLimits it ->
                 access.refusal(version(), Right.LIFECYCLE).orElseGet(() -> setLimits(it));
             case KeyChange.CompleteRotation it -> rotation().complete(key, it);
@@ -130,6 +132,33 @@ final class KeyDecisions {
                         other -> access.permits(Right.LIFECYCLE, keys.mainOf(other)));
     }
 
+    private Decision<TokenEvent> setHold(KeyChange.SetHold it) {
+        if (it.hold() == KeyHold.DELETION) {
+            return Decision.refused(Fault.ARGUMENTS_BAD);
+        }
+        List<ObjectHandle> mains = it.hold().isOnWholeKey() ? allVersions() : version();
+        Stream<KeyHold> holds = it.isPlaced()
+                ? Stream.of(it.hold())
+                : Stream.of(KeyHold.values()).filter(it.hold()::lifts);
+        return access.refusal(mains, Right.LIFECYCLE)
+                .orElseGet(() -> canBeDisabled()
+                        ? covering(
+                                mains,
+                                holds.flatMap(hold -> new KeyStateDecisions(keys).hold(mains, hold, it.isPlaced())))
+                        : refused(KeyRefusal.NOT_A_KEY));
+    }
+
+    /** An operator can disable an object that the token cannot read without the PIN. */
+    private boolean canBeDisabled() {
+        return keys.part(keys.mainOf(key))
+                .map(main -> main.isKey() || main.is(ObjectClass.DATA))
+                .orElse(true);
+    }
+
+    private static Decision<TokenEvent> covering(List<ObjectHandle> mains, Stream<TokenEvent> events) {
+        return new Decision.Accepted<>(events.toList(), new Result.Objects(mains));
+    }
+
     /** The limit rules need the attributes, but an operator can limit a key that is only known to hold key material. */
     private Decision<TokenEvent> setLimits(KeyChange.SetLimits it) {
         boolean isKey = keys.part(key)
@@ -154,18 +183,25 @@ final class KeyDecisions {
             return refused(KeyRefusal.NOT_DESTROYABLE);
         }
         ScheduledDeletion deletion = new ScheduledDeletion(clock.millis() + it.delayMillis(), now(), clock.epoch());
-        return new Decision.Accepted<>(
-                List.of(
-                        RotationDecisions.recording(version),
-                        new TokenEvent.DeletionScheduled(version.series(), Optional.of(deletion))),
-                Result.NOTHING);
+        List<ObjectHandle> disabled = it.disables() && canBeDisabled() ? allVersions() : List.of();
+        return covering(
+                disabled,
+                Stream.concat(
+                        Stream.of(
+                                RotationDecisions.recording(version),
+                                new TokenEvent.DeletionScheduled(version.series(), Optional.of(deletion))),
+                        new KeyStateDecisions(keys).hold(disabled, KeyHold.DELETION, true)));
     }
 
     private Decision<TokenEvent> cancelDeletion() {
         ObjectHandle series = keys.versionOf(key).series();
         return keys.versions().deletionOf(series).isEmpty()
                 ? Decision.unchanged()
-                : Decision.accepted(new TokenEvent.DeletionScheduled(series, Optional.empty()), Result.NOTHING);
+                : covering(
+                        allVersions(),
+                        Stream.concat(
+                                Stream.of(new TokenEvent.DeletionScheduled(series, Optional.empty())),
+                                new KeyStateDecisions(keys).hold(allVersions(), KeyHold.DELETION, false)));
     }
 
     private Decision<TokenEvent> destroyIfDue() {

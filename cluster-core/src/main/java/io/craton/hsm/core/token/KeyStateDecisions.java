@@ -4,6 +4,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.lifecycle.Duplicates;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.lifecycle.KeyStatus;
@@ -125,14 +126,21 @@ final class KeyStateDecisions {
                 : Decision.unchanged();
     }
 
+    /** The event that places or lifts a hold on the keys of these versions, if that changes any. Copies follow them. */
+    Stream<TokenEvent> hold(List<ObjectHandle> mains, KeyHold hold, boolean isPlaced) {
+        List<ObjectHandle> changed = mains.stream()
+                .flatMap(keys::keysOf)
+                .filter(part -> states().of(part).holds().contains(hold) != isPlaced)
+                .toList();
+        return changed.isEmpty() ? Stream.empty() : Stream.of(new TokenEvent.HoldChanged(changed, hold, isPlaced));
+    }
+
     private KeyStates states() {
         return state.lifecycles().states();
     }
 
     private static KeyValidity validity(KeyStates states, ObjectHandle key, Optional<Attributes> attributes) {
-        return attributes
-                .map(it -> KeyValidity.of(states.overlayWithOriginals(key, it)))
-                .orElseGet(() -> states.of(key).validity());
+        return states.validityWithoutHolds(key, attributes.orElse(Attributes.NONE));
     }
 
     private boolean isSuspendedAfter(ObjectHandle key, long millis) {

@@ -28,6 +28,7 @@ import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.core.usage.KeyTotals;
 import io.craton.hsm.core.usage.UseCount;
 import java.math.BigInteger;
@@ -177,7 +178,10 @@ public final class KeyViews {
                         .map(part -> shown(part, part.handle().equals(main.handle()), isDetailed))
                         .toList(),
                 validity.stateAt(clock.millis()),
-                new KeyStatus(true, state.lifecycles().states().of(main.handle()), validity),
+                new KeyStatus(
+                        true,
+                        state.lifecycles().states().of(main.handle()),
+                        validity.isDisabled() ? keys.validityWithoutHolds(main.handle()) : validity),
                 new KeyTotals(state.usage().of(main.handle()).totals().created(), used),
                 duplicates.copied().contains(main.handle()),
                 isInBackup(main, duplicates.backedUpTo())));
@@ -223,6 +227,11 @@ public final class KeyViews {
                 shown.put(type, value);
             }
         });
+        all.bytes(AttributeType.VENDOR_TAGS)
+                .filter(it -> it.length() > longest)
+                .ifPresent(_ -> shown.put(
+                        AttributeType.VENDOR_TAGS,
+                        Octets.wrap(KeyTags.settings(KeyTags.of(all)).getBytes(StandardCharsets.UTF_8))));
         all.bytes(AttributeType.MODULUS)
                 .ifPresent(
                         it -> shown.put(AttributeType.MODULUS_BITS, new BigInteger(1, it.toByteArray()).bitLength()));
@@ -374,6 +383,8 @@ public final class KeyViews {
                 .toList();
         Stream<DueKeys.Due> rotations = scheduled.stream()
                 .filter(it -> it.dueMillis().filter(clock::hasReached).isPresent())
+                // The schedule of a disabled key rests, and is not overdue.
+                .filter(it -> state.lifecycles().states().of(it.key()).holds().isEmpty())
                 .map(it -> due(it.key(), false, obstacle(it.key())));
         Stream<DueKeys.Due> deletions = ledger.deletions().entrySet().stream()
                 .filter(it -> clock.hasReached(it.getValue().dueMillis()))

@@ -19,6 +19,7 @@ import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.key.VersionTerms;
 import io.craton.hsm.core.lifecycle.KeyCopies;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.limit.KeyLimits;
@@ -130,7 +131,11 @@ final class RotationDecisions {
         if (terms.isEmpty() && version.dueMillis().filter(clock::hasReached).isEmpty()) {
             return Optional.of(KeyRefusal.NOT_DUE);
         }
-        if (terms.isEmpty() ? stateOf(version) != KeyState.ACTIVE : isOnHold(version)) {
+        List<KeyHold> holds = state.lifecycles().states().of(version.key()).holds();
+        if (holds.stream().anyMatch(KeyHold::isOnWholeKey)) {
+            return Optional.of(KeyRefusal.of(holds));
+        }
+        if (terms.isEmpty() ? stateOf(version) != KeyState.ACTIVE : isPaused(version)) {
             return Optional.of(KeyRefusal.WRONG_STATE);
         }
         if (keys.seriesOf(version.key()).size() >= VersionLedger.MAX_VERSIONS) {
@@ -150,8 +155,8 @@ final class RotationDecisions {
     }
 
     /** An active successor would undo a suspension, or a start date in the future. */
-    private boolean isOnHold(VersionRecord version) {
-        KeyState present = stateOf(version);
+    private boolean isPaused(VersionRecord version) {
+        KeyState present = keys.validityWithoutHolds(version.key()).stateAt(clock.millis());
         return present == KeyState.SUSPENDED || present == KeyState.PRE_ACTIVE;
     }
 
@@ -289,7 +294,7 @@ final class RotationDecisions {
 
     private Decision<TokenEvent> complete(Optional<Member> current, Member staged, KeyChange.CompleteRotation it) {
         if (stateOf(staged.version()) != KeyState.ACTIVE
-                || current.filter(one -> isOnHold(one.version())).isPresent()) {
+                || current.filter(one -> isPaused(one.version())).isPresent()) {
             return KeyDecisions.refused(KeyRefusal.WRONG_STATE);
         }
         if (current.filter(one -> isLabelTaken(one, one.version().number())).isPresent()) {

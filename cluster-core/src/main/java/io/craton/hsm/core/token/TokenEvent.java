@@ -10,6 +10,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.PartRecord;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.VersionRecord;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.limit.LimitEvent;
 import io.craton.hsm.core.usage.UsageReport;
@@ -196,6 +197,14 @@ public sealed interface TokenEvent {
         @Override
         public List<ObjectHandle> revoked() {
             return keys;
+        }
+    }
+
+    /** A hold was placed on existing keys or data objects, or lifted. */
+    record HoldChanged(List<ObjectHandle> objects, KeyHold hold, boolean isPlaced) implements KeyEvent {
+        @Override
+        public List<ObjectHandle> revoked() {
+            return objects;
         }
     }
 

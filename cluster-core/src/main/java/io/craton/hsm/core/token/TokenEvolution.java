@@ -198,6 +198,8 @@ final class TokenEvolution {
             case TokenEvent.PartsDestroyed it -> without(state, it.objects());
             case TokenEvent.KeyRotated it -> keyRotated(state, it);
             case TokenEvent.KeyStatesChanged it -> KeyStateDecisions.evolve(state, it);
+            case TokenEvent.HoldChanged it ->
+                state.withLifecycles(keys.with(keys.states().with(it.objects(), it.hold(), it.isPlaced())));
             case TokenEvent.LimitsChanged it -> LimitDecisions.evolve(state, it.change());
             case TokenEvent.DeletionScheduled it ->
                 state.withLifecycles(keys.with(keys.versions().withDeletion(it.series(), it.deletion())));

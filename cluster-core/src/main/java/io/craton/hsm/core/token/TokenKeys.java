@@ -168,6 +168,12 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
                         part.handle(), state.lifecycles().limits().shown(part.handle(), part.attributes()));
     }
 
+    KeyValidity validityWithoutHolds(ObjectHandle key) {
+        return state.lifecycles()
+                .states()
+                .validityWithoutHolds(key, part(key).map(Part::attributes).orElse(Attributes.NONE));
+    }
+
     /** Ignores the dates of a key that is not readable. */
     KeyState stateOf(ObjectHandle key, long nowMillis) {
         return KeyValidity.of(effective(part(key).orElseGet(() -> new Part(key, Attributes.NONE))))
@@ -206,7 +212,7 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
 
     /**
      * The cluster time from which searches no longer find a certificate, because its version is not current and is
-     * deactivated or compromised. Programs that choose among all certificates would pick a key that cannot sign.
+     * deactivated, compromised or disabled. Programs that choose among all certificates would pick a key that cannot sign.
      *
      * @return {@link Long#MAX_VALUE} for every other object
      */

@@ -16,6 +16,7 @@ import io.craton.hsm.core.key.PartRecord;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.VersionRecord;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.limit.BlockRequest;
@@ -159,6 +160,7 @@ final class Samples {
             new TokenEvent.PartsDestroyed(List.of(OBJECT.handle(), ObjectHandle.ofToken(6))),
             new TokenEvent.DeletionScheduled(OBJECT.handle(), Optional.of(new ScheduledDeletion(3_000, BY, 2))),
             new TokenEvent.DeletionScheduled(OBJECT.handle(), Optional.empty()),
+            new TokenEvent.HoldChanged(List.of(OBJECT.handle()), KeyHold.MINIMUM_VERSION, true),
             new TokenEvent.KeyRequestDone(CAUSE, List.of(OBJECT.handle())));
 
     static final TokenState TOKEN_STATE = new TokenState(

@@ -92,6 +92,7 @@ record TokenHistory(TokenState state, PMap<Object, Long> epochs) {
                     TokenEvent.LoginSpent _,
                     TokenEvent.EncryptionsReserved _,
                     TokenEvent.KeyStatesChanged _,
+                    TokenEvent.HoldChanged _,
                     TokenEvent.Restoring _,
                     TokenEvent.LimitsChanged _,
                     TokenEvent.Duplicated _,

@@ -150,7 +150,7 @@ final class KeyDecisionsTest {
 
         assertThat(change(own, stop)).isEqualTo(objects(own));
         assertThat(change(used, stop)).isEqualTo(refused(KeyRefusal.NOT_GRANTED));
-        assertThat(change(own, new KeyChange.ScheduleDeletion(DAY))).isEqualTo(refused(KeyRefusal.NOT_GRANTED));
+        assertThat(change(own, new KeyChange.ScheduleDeletion(DAY, false))).isEqualTo(refused(KeyRefusal.NOT_GRANTED));
         assertThat(change(foreign, stop)).isEqualTo(refused(KeyRefusal.NO_SUCH_KEY));
         assertThat(list()).extracting(Key::name).containsExactly("own", "used");
     }
@@ -237,7 +237,7 @@ final class KeyDecisionsTest {
     @Test
     void answersARetryWithItsFirstResultEvenAfterALaterChange() {
         ObjectHandle key = create(privateKey("www"));
-        KeyCommand schedule = new KeyCommand.Apply(inSession(), key, new KeyChange.ScheduleDeletion(DAY));
+        KeyCommand schedule = new KeyCommand.Apply(inSession(), key, new KeyChange.ScheduleDeletion(DAY, false));
         KeyCommand destroy = new KeyCommand.Apply(inSession(), key, new KeyChange.Destroy(true));
         done(schedule);
         change(key, new KeyChange.CancelDeletion());
@@ -252,8 +252,8 @@ final class KeyDecisionsTest {
     void destroysAllVersionsWhenTheDeletionIsDueAndWasNotCancelled() {
         ObjectHandle first = create(secret("db"));
         ObjectHandle kept = create(secret("kept"));
-        change(first, new KeyChange.ScheduleDeletion(DAY));
-        change(kept, new KeyChange.ScheduleDeletion(DAY));
+        change(first, new KeyChange.ScheduleDeletion(DAY, false));
+        change(kept, new KeyChange.ScheduleDeletion(DAY, false));
         addVersion(first, 1, secret("db"));
         change(kept, new KeyChange.CancelDeletion());
         assertThat(destroyIfDue(first)).isEqualTo(refused(KeyRefusal.NOT_DUE));
@@ -271,11 +271,11 @@ final class KeyDecisionsTest {
     @Test
     void holdsADeletionAfterARestoreUntilItIsScheduledAgain() {
         ObjectHandle key = create(secret("db"));
-        change(key, new KeyChange.ScheduleDeletion(0));
+        change(key, new KeyChange.ScheduleDeletion(0, false));
         clock = new KeyClock(DAY, true, 1);
 
         assertThat(destroyIfDue(key)).isEqualTo(refused(KeyRefusal.DELETION_HELD));
-        change(key, new KeyChange.ScheduleDeletion(0));
+        change(key, new KeyChange.ScheduleDeletion(0, false));
         assertThat(destroyIfDue(key)).isEqualTo(objects(key));
     }
 
@@ -287,7 +287,8 @@ final class KeyDecisionsTest {
                 .build());
 
         assertThat(change(key, new KeyChange.Destroy(false))).isEqualTo(refused(KeyRefusal.NOT_DESTROYABLE));
-        assertThat(change(key, new KeyChange.ScheduleDeletion(DAY))).isEqualTo(refused(KeyRefusal.NOT_DESTROYABLE));
+        assertThat(change(key, new KeyChange.ScheduleDeletion(DAY, false)))
+                .isEqualTo(refused(KeyRefusal.NOT_DESTROYABLE));
     }
 
     @Test
@@ -315,7 +316,7 @@ final class KeyDecisionsTest {
     void keepsPartsAndDeletionsInSnapshotsAndTokenBackups() {
         ObjectHandle certificate = create(certificate("www"));
         ObjectHandle key = create(privateKey("www"));
-        change(key, new KeyChange.ScheduleDeletion(DAY));
+        change(key, new KeyChange.ScheduleDeletion(DAY, false));
         TokenState state = token.state();
         UnaryOperator<ObjectHandle> moved = handle -> new ObjectHandle(handle.value() + 100);
 

@@ -20,6 +20,7 @@ import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.VersionTerms;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
@@ -205,8 +206,9 @@ final class TokenMachineTableTest {
                                 Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty()))));
-        commands.put("ChangeKey(schedule deletion)", changeKey(session, new KeyChange.ScheduleDeletion(1_000)));
+        commands.put("ChangeKey(schedule deletion)", changeKey(session, new KeyChange.ScheduleDeletion(1_000, false)));
         commands.put("ChangeKey(cancel deletion)", changeKey(session, new KeyChange.CancelDeletion()));
+        commands.put("ChangeKey(disable)", changeKey(session, new KeyChange.SetHold(KeyHold.APPLICATION, true)));
         commands.put("ChangeKey(destroy)", changeKey(session, new KeyChange.Destroy(true)));
         commands.put("ChangeKey(destroy if due)", changeKey(Optional.empty(), new KeyChange.DestroyIfDue()));
         return commands;

@@ -17,10 +17,9 @@ import java.util.regex.Pattern;
  * {@code kms:} are reserved for settings and notes. Characters that a tag cannot contain are percent-encoded. Thread-safe.
  */
 public final class ApplicationTags {
-    static final String RESERVED = "kms:";
 
     /** Followed by a name that needs encoding, with an underscore for each percent sign. */
-    private static final String ENCODED = RESERVED + "tag:";
+    private static final String ENCODED = KeyTags.RESERVED + "tag:";
 
     private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._:/-]*");
     private static final Pattern UNFIT_IN_NAME = Pattern.compile("[^A-Za-z0-9.:/-]");
@@ -37,7 +36,7 @@ public final class ApplicationTags {
         stored(version).forEach((name, value) -> {
             if (name.startsWith(ENCODED)) {
                 tags.put(decoded(name.substring(ENCODED.length()).replace('_', '%')), decoded(value));
-            } else if (!name.startsWith(RESERVED)) {
+            } else if (!name.startsWith(KeyTags.RESERVED)) {
                 tags.put(name, decoded(value));
             }
         });
@@ -46,7 +45,7 @@ public final class ApplicationTags {
 
     /** The text in the tag {@code kms:NAME}, such as a description. */
     public static Optional<String> note(Key.Version version, String name) {
-        return Optional.ofNullable(stored(version).get(RESERVED + name)).map(ApplicationTags::decoded);
+        return Optional.ofNullable(stored(version).get(KeyTags.RESERVED + name)).map(ApplicationTags::decoded);
     }
 
     /**
@@ -58,10 +57,10 @@ public final class ApplicationTags {
      */
     public static String changed(String before, Map<String, String> tags, Map<String, String> notes) {
         Map<String, String> all = KeyTags.parse(before);
-        all.keySet().removeIf(name -> name.startsWith(ENCODED) || !name.startsWith(RESERVED));
+        all.keySet().removeIf(name -> name.startsWith(ENCODED) || !name.startsWith(KeyTags.RESERVED));
         tags.forEach((name, value) -> all.put(storedName(name), encoded(value, UNFIT_IN_VALUE)));
         notes.forEach((name, text) ->
-                all.compute(RESERVED + name, (_, _) -> text.isEmpty() ? null : encoded(text, UNFIT_IN_VALUE)));
+                all.compute(KeyTags.RESERVED + name, (_, _) -> text.isEmpty() ? null : encoded(text, UNFIT_IN_VALUE)));
         return KeyTags.changed("", SecretSettings.text(all), "");
     }
 
@@ -70,8 +69,8 @@ public final class ApplicationTags {
     }
 
     private static String storedName(String name) {
-        if (name.isEmpty() || name.startsWith(RESERVED)) {
-            throw Refusal.malformed("The name of a tag must not be empty, or begin with " + RESERVED);
+        if (name.isEmpty() || name.startsWith(KeyTags.RESERVED)) {
+            throw Refusal.malformed("The name of a tag must not be empty, or begin with " + KeyTags.RESERVED);
         }
         return PLAIN_NAME.matcher(name).matches()
                 ? name

@@ -12,11 +12,10 @@ import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
-import io.craton.hsm.core.lifecycle.MinimumVersion;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.usage.UserAndTime;
@@ -28,8 +27,8 @@ import java.util.stream.Stream;
 
 /**
  * The life of a key that applications manage through its {@link KeySettings}: previous versions stay active until a
- * minimum version passes them. They are then suspended, and marked if they must not decrypt either. The token enforces both for PKCS#11 too, and
- * both can be undone.
+ * minimum version passes them. They are then suspended, and disabled if they must not decrypt either. The token enforces
+ * both for PKCS#11 too, and both can be undone.
  *
  * <p>A method can make several changes. If its outcome is unknown, calling it again completes them. Methods block, and
  * throw a {@link Refusal}. Not thread-safe.
@@ -58,9 +57,14 @@ public record KeyConfiguration(KeyService keys) {
         return key.schedule().map(it -> Duration.ofMillis(it.overlapMillis())).orElse(MAX_PERIOD);
     }
 
-    /** Whether the version is suspended because it is below a minimum version. */
-    public static boolean isRetired(Key.Version version) {
-        return version.state() == KeyState.SUSPENDED
+    /** Whether the version would be active if it were not below a minimum version. */
+    public boolean isRetired(Key.Version version) {
+        return isSuspendedByMinimum(version)
+                && (version.state() == KeyState.SUSPENDED || version.holds().equals(List.of(KeyHold.MINIMUM_VERSION)));
+    }
+
+    private boolean isSuspendedByMinimum(Key.Version version) {
+        return version.stateIfEnabled(keys.time().millis()) == KeyState.SUSPENDED
                 && version.status()
                         .record()
                         .last()
@@ -190,28 +194,20 @@ public record KeyConfiguration(KeyService keys) {
         keys.properties().set(key, KeyProperty.TAGS, tags);
     }
 
-    /** Suspends the versions below the minimum, and ends these suspensions of the others. */
+    /** Suspends and disables the versions below the minimums, and undoes that for the others. */
     void retire(Key key, KeySettings settings) {
         for (Key.Version version : key.versions()) {
             boolean isBelow = version.number() < settings.oldestActive();
-            if (isBelow && version.state() == KeyState.ACTIVE) {
+            if (isBelow && version.stateIfEnabled(keys.time().millis()) == KeyState.ACTIVE) {
                 keys.states().set(key.selecting(version), KeyState.SUSPENDED, BELOW_MINIMUM);
             }
-            if (version.stage() == Key.Stage.PREVIOUS && (isBelow || version.state() != KeyState.ACTIVE)) {
-                mark(version, settings.minDecryptionVersion());
+            boolean isExcluded = version.number() < settings.minDecryptionVersion();
+            if (isExcluded != version.holds().contains(KeyHold.MINIMUM_VERSION)) {
+                keys.states().setHold(key.selecting(version), KeyHold.MINIMUM_VERSION, isExcluded);
             }
-            if (!isBelow && isRetired(version)) {
+            if (!isBelow && isSuspendedByMinimum(version)) {
                 keys.states().set(key.selecting(version), KeyState.ACTIVE, "The minimum version was lowered");
             }
-        }
-    }
-
-    /** Gives a previous version the {@link MinimumVersion} if that starts or ends to exclude it. */
-    private void mark(Key.Version version, int minimum) {
-        Attributes key = keys.object(version.handle()).attributes();
-        if (MinimumVersion.excludes(key) != (version.number() < minimum)) {
-            String tags = KeyTags.changed(KeyTags.of(key), MinimumVersion.TAG + "=" + minimum, "");
-            keys.properties().set(version.handle(), KeyProperty.TAGS, tags);
         }
     }
 

@@ -25,6 +25,7 @@ import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.Successor;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
@@ -319,7 +320,26 @@ public final class KeyService {
 
     /** Has all versions destroyed after a waiting period, in which the key stays usable. */
     public Key scheduleDeletion(Key key, Duration delay) {
-        return after(change(key.selected(), new KeyChange.ScheduleDeletion(delay.toMillis())));
+        return after(change(key.selected(), new KeyChange.ScheduleDeletion(delay.toMillis(), false)));
+    }
+
+    /** As {@link #scheduleDeletion}, and disables the key or secret until then. {@link #cancelDeletion} undoes both. */
+    public Key softDelete(Key key, Duration delay) {
+        return after(change(key.selected(), new KeyChange.ScheduleDeletion(delay.toMillis(), true)));
+    }
+
+    /**
+     * Stops or resumes every use of a key or secret, on behalf of an application.
+     *
+     * @throws Refusal NOT_ALLOWED to enable what an operator has disabled
+     */
+    public Key setEnabled(Key key, boolean isEnabled) {
+        return states().setEnabled(key, KeyHold.APPLICATION, isEnabled);
+    }
+
+    /** As {@link #setEnabled}, for the selected version. */
+    public Key setVersionEnabled(Key key, boolean isEnabled) {
+        return states().setEnabled(key, KeyHold.VERSION, isEnabled);
     }
 
     public Key cancelDeletion(Key key) {

@@ -4,7 +4,6 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyProperty;
-import io.craton.hsm.core.lifecycle.MinimumVersion;
 import io.craton.hsm.core.object.KeyTags;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -28,7 +27,7 @@ public record KeySettings(
         boolean isBackupAllowed) {
     public static final KeySettings DEFAULT = new KeySettings(1, 0, false, true);
 
-    private static final String MIN_DECRYPTION = MinimumVersion.TAG;
+    private static final String MIN_DECRYPTION = "kms:min-decryption-version";
     private static final String MIN_ENCRYPTION = "kms:min-encryption-version";
     private static final String DELETION = "kms:deletion-allowed";
     private static final String ROTATION = "kms:rotation-allowed";
@@ -49,7 +48,7 @@ public record KeySettings(
     /** @throws Refusal if someone has given one of the tags a malformed value */
     public static KeySettings of(Key key) {
         String text = KeyProperty.TAGS.of(key);
-        if (!text.contains("kms:")) {
+        if (!text.contains(KeyTags.RESERVED)) {
             return DEFAULT;
         }
         Map<String, String> tags = KeyTags.parse(text);

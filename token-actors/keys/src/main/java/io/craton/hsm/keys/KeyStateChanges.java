@@ -7,6 +7,7 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.StateChange;
@@ -65,6 +66,21 @@ public final class KeyStateChanges {
         }
     }
 
+    /** Places or lifts a hold, and returns the key when that is in force on all nodes. */
+    public Key setHold(Key key, KeyHold hold, boolean isPlaced) {
+        return KeyService.after(
+                token.ask(new KeyRequest.Change(token.scope(), key.selected(), new KeyChange.SetHold(hold, isPlaced))));
+    }
+
+    Key setEnabled(Key key, KeyHold hold, boolean isEnabled) {
+        if (isEnabled && key.current().holds().contains(KeyHold.OPERATOR)) {
+            throw new Refusal(
+                    ProblemKind.NOT_ALLOWED,
+                    "An operator has disabled this key or secret. Only an operator can enable it, with \"key enable\".");
+        }
+        return setHold(key, hold, !isEnabled);
+    }
+
     private static Refusal explained(Refusal refusal, KeyState to) {
         if (refusal.is(Fault.OBJECT_HANDLE_INVALID)) {
             return Refusal.of(Fault.OBJECT_HANDLE_INVALID, "There is no such key.");
@@ -77,7 +93,7 @@ public final class KeyStateChanges {
         }
         if (refusal.is(Fault.ACTION_PROHIBITED)) {
             String from = Stream.of(KeyState.values())
-                    .filter(state -> state.mayBecome(to))
+                    .filter(state -> state != KeyState.DISABLED && state.mayBecome(to))
                     .map(KeyState::word)
                     .collect(Collectors.joining(" or "));
             return Refusal.of(

@@ -31,7 +31,7 @@ public record SecretSettings(int maxVersions, boolean needsVersion, Duration lif
     public static final int MAX_TAG_BYTES = 1_800;
 
     private static final Duration MAX_LIFETIME = Duration.ofDays(36_500);
-    private static final String RESERVED = "kms:";
+
     private static final String MAX_VERSIONS = "kms:max-versions";
     private static final String NEEDS_VERSION = "kms:cas-required";
     private static final String LIFETIME = "kms:lifetime-millis";
@@ -39,7 +39,7 @@ public record SecretSettings(int maxVersions, boolean needsVersion, Duration lif
     static SecretSettings of(Key secret) {
         Map<String, String> tags = KeyTags.parse(KeyProperty.TAGS.of(secret));
         Map<String, String> own = new TreeMap<>(tags);
-        own.keySet().removeIf(name -> name.startsWith(RESERVED));
+        own.keySet().removeIf(name -> name.startsWith(KeyTags.RESERVED));
         return new SecretSettings(
                 Math.clamp(number(tags, MAX_VERSIONS), 0, MAX_KEPT),
                 tags.containsKey(NEEDS_VERSION),
@@ -64,7 +64,7 @@ public record SecretSettings(int maxVersions, boolean needsVersion, Duration lif
         String text = text(tags);
         if (tags.size() > MAX_TAGS
                 || KeyWords.utf8(text).length() > MAX_TAG_BYTES
-                || tags.keySet().stream().anyMatch(name -> name.startsWith(RESERVED))
+                || tags.keySet().stream().anyMatch(name -> name.startsWith(KeyTags.RESERVED))
                 || tags.values().stream().anyMatch(value -> value.contains(","))
                 || !KeyTags.parse(text).equals(tags)) {
             throw Refusal.malformed("The metadata of a secret are tags: at most " + MAX_TAGS + " with " + MAX_TAG_BYTES

@@ -13,6 +13,7 @@ import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.limit.LimitedOperation;
@@ -20,6 +21,7 @@ import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.rules.KeyRule;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
@@ -114,6 +116,9 @@ final class VersionInUse {
         if (call.access().denial().equals(Optional.of(Denial.USE_NOT_GRANTED))) {
             Right missing = call.access().missingRight().orElse(Right.of(operation));
             return TokenRefusals.notGranted(fault, KeyWords.word(operation) + " with " + key(), missing.text());
+        }
+        if (call.rules().violated().equals(Optional.of(KeyRule.KEY_DISABLED))) {
+            return TokenAccess.refusal(KeyRefusal.of(version.holds()));
         }
         boolean isStopped =
                 call.rules().keyState().filter(it -> !it.permits(operation)).isPresent();

@@ -12,12 +12,15 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyProperty;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import java.util.List;
@@ -204,7 +207,7 @@ public final class VersionedSecrets {
         return secret.map(it -> it.key().current().handle());
     }
 
-    /** @throws Refusal CONFLICT if the version is deleted or destroyed */
+    /** @throws Refusal CONFLICT if the version is deleted or destroyed; KEY_DISABLED or KEY_DELETED if it has a hold */
     public Octets read(Key.Version version) {
         ObjectHandle handle = requireSecret(version).handle();
         if (!SecretVersion.of(version).isReadableAt(keys.time().instant())) {
@@ -215,14 +218,16 @@ public final class VersionedSecrets {
         if (answer instanceof AttributeAnswer.Value(AttributeValue.Bytes(Octets value))) {
             return value;
         }
-        throw TokenRefusals.notGranted(Fault.ATTRIBUTE_SENSITIVE, "read this secret", Right.EXPORT.text());
+        throw version.state() == KeyState.DISABLED
+                ? TokenAccess.refusal(KeyRefusal.of(version.holds()))
+                : TokenRefusals.notGranted(Fault.ATTRIBUTE_SENSITIVE, "read this secret", Right.EXPORT.text());
     }
 
     /** Marks versions as deleted, so that {@link #read} refuses them. Unknown numbers are skipped. */
     public void delete(StoredSecret secret, List<Integer> numbers) {
         for (Key.Version version : secret.withValues(numbers)) {
             if (SecretVersion.of(version).isReadableAt(keys.time().instant())) {
-                Map<String, String> tags = SecretVersion.of(version).tags();
+                Map<String, String> tags = allTags(version);
                 tags.put(SecretVersion.DELETED, millisFromNow(0));
                 setTags(version, SecretSettings.text(tags));
             }
@@ -232,7 +237,7 @@ public final class VersionedSecrets {
     /** Undoes {@link #delete}, and also a deletion that is still to come. */
     public void undelete(StoredSecret secret, List<Integer> numbers) {
         for (Key.Version version : secret.withValues(numbers)) {
-            Map<String, String> tags = SecretVersion.of(version).tags();
+            Map<String, String> tags = allTags(version);
             if (tags.keySet().removeAll(Set.of(SecretVersion.DELETED, SecretVersion.EXPIRES))) {
                 setTags(version, SecretSettings.text(tags));
             }
@@ -308,6 +313,11 @@ public final class VersionedSecrets {
 
     private static SecretSettings settingsOf(Optional<StoredSecret> secret) {
         return secret.map(StoredSecret::settings).orElse(SecretSettings.DEFAULT);
+    }
+
+    /** A key has only the short tags of its previous versions. */
+    private Map<String, String> allTags(Key.Version version) {
+        return KeyTags.parse(KeyTags.of(keys.object(version.handle()).attributes()));
     }
 
     private void setTags(Key.Version version, String tags) {

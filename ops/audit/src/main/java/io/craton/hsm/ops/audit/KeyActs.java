@@ -46,7 +46,14 @@ final class KeyActs {
                         detail("overlap_millis", it.overlapMillis()));
             case KeyChange.RemoveSchedule _ -> Act.of("RemoveRotationSchedule");
             case KeyChange.ScheduleDeletion it ->
-                Act.of("ScheduleKeyDeletion", detail("delay_millis", it.delayMillis()));
+                Act.of(
+                        "ScheduleKeyDeletion",
+                        detail("delay_millis", it.delayMillis()),
+                        detail("disables", it.disables()));
+            case KeyChange.SetHold it ->
+                Act.of(
+                        it.isPlaced() ? "DisableKey" : "EnableKey",
+                        detail("hold", it.hold().word()));
             case KeyChange.CancelDeletion _ -> Act.of("CancelKeyDeletion");
             case KeyChange.Destroy it -> Act.of("DestroyKey", detail("all_versions", it.allVersions()));
             case KeyChange.DestroyIfDue _ -> Act.of("DestroyKey", detail("all_versions", true));

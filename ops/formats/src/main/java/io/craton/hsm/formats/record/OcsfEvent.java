@@ -39,6 +39,8 @@ final class OcsfEvent {
             "SetPIN",
             "SetAttributeValue",
             "SetKeyState",
+            "DisableKey",
+            "EnableKey",
             "RepeatKeyState",
             "SetKeyLimits",
             "RemoveKeyLimits",

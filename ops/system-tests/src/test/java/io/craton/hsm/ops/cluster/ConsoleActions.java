@@ -52,6 +52,8 @@ final class ConsoleActions {
             entry("/attestation/csr", AdminOperation.ATTESTATION_KEY_CSR),
             entry("/attestation/certify", AdminOperation.ATTESTATION_KEY_CERTIFY),
             entry("/slots/*/keys/*/suspend", AdminOperation.KEY_SUSPEND),
+            entry("/slots/*/keys/*/disable", AdminOperation.KEY_DISABLE),
+            entry("/slots/*/keys/*/enable", AdminOperation.KEY_ENABLE),
             entry("/slots/*/keys/*/activate", AdminOperation.KEY_ACTIVATE),
             entry("/slots/*/keys/*/deactivate", AdminOperation.KEY_DEACTIVATE),
             entry("/slots/*/keys/*/compromise", AdminOperation.KEY_COMPROMISE),

@@ -151,7 +151,7 @@ public final class GrpcAdapter implements KmsAdapter {
             case CROSS_ORIGIN, NOT_ALLOWED -> Code.PERMISSION_DENIED;
             case NOT_FOUND -> Code.NOT_FOUND;
             case METHOD_NOT_ALLOWED -> Code.UNIMPLEMENTED;
-            case CONFLICT, AMBIGUOUS_NAME, PIN_LOCKED -> Code.FAILED_PRECONDITION;
+            case CONFLICT, AMBIGUOUS_NAME, KEY_DISABLED, KEY_DELETED, PIN_LOCKED -> Code.FAILED_PRECONDITION;
             case NAME_TAKEN -> Code.ALREADY_EXISTS;
             case TOO_LARGE, TOO_MANY_REQUESTS, TOO_MANY_ATTEMPTS, FULL -> Code.RESOURCE_EXHAUSTED;
             case DEFECT -> Code.INTERNAL;

@@ -30,6 +30,7 @@ import io.craton.hsm.kms.rpc.v1.ListKeysResponse;
 import io.craton.hsm.kms.rpc.v1.PublicKey;
 import io.craton.hsm.kms.rpc.v1.RotateKeyRequest;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 
@@ -150,7 +151,8 @@ final class KeyMethods {
     private static Message jwks(RpcCall call, GetJwksRequest request) {
         Jwks.Builder response = Jwks.newBuilder();
         call.keys().publicKeys(call.find(request.getName())).reversed().stream()
-                .filter(key -> key.state() != KeyState.COMPROMISED && key.state() != KeyState.SUSPENDED)
+                .filter(key -> EnumSet.of(KeyState.PRE_ACTIVE, KeyState.ACTIVE, KeyState.DEACTIVATED)
+                        .contains(key.state()))
                 .flatMap(key -> key.jwk().stream())
                 .forEach(members -> response.addKeys(jwk(members)));
         return response.build();

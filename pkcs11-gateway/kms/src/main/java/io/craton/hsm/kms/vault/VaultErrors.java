@@ -17,6 +17,8 @@ public final class VaultErrors {
                     NOT_FOUND,
                     CONFLICT,
                     AMBIGUOUS_NAME,
+                    KEY_DISABLED,
+                    KEY_DELETED,
                     NAME_TAKEN,
                     KEY_REUSED,
                     REFUSED,

@@ -54,6 +54,7 @@ import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.key.VersionTerms;
 import io.craton.hsm.core.lease.Invalidation;
 import io.craton.hsm.core.lease.SearchGrant;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.KeyValidity;
@@ -379,6 +380,8 @@ public final class MessageRegistry {
             new Entry(763, ObjectPage.class),
             new Entry(705, KeyChangeResult.class),
             new Entry(706, KeyRefusal.class),
+            new Entry(709, KeyHold.class),
+            new Entry(710, KeyChange.SetHold.class),
             new Entry(707, DueKeys.class),
             new Entry(708, DueKeys.Due.class));
 

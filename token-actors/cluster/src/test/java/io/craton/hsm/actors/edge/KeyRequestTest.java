@@ -294,8 +294,8 @@ class KeyRequestTest {
     void carriesOutADeletionThatAnotherLeaderHasScheduled() {
         cluster.consensus().lead("n1");
         Key key = rotate(pair("www"), DAY);
-        done(keys.ask(
-                new KeyRequest.Change(KeyScope.of(session), key.selected(), new KeyChange.ScheduleDeletion(DAY))));
+        done(keys.ask(new KeyRequest.Change(
+                KeyScope.of(session), key.selected(), new KeyChange.ScheduleDeletion(DAY, false))));
         app.logout(session);
 
         cluster.consensus().lead("n3");

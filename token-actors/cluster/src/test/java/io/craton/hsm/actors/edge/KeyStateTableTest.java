@@ -81,7 +81,10 @@ class KeyStateTableTest {
         uses.forEach((name, use) -> {
             Outcome<?> outcome = use.get();
             boolean isPermitted = state == KeyState.ACTIVE
-                    || (state != KeyState.PRE_ACTIVE && state != KeyState.DESTROYED && PROCESSING.contains(name));
+                    || (state != KeyState.PRE_ACTIVE
+                            && state != KeyState.DESTROYED
+                            && state != KeyState.DISABLED
+                            && PROCESSING.contains(name));
             assertThat(outcome.isDone()).as("%s: %s", name, outcome).isEqualTo(isPermitted);
             if (!isPermitted && state != KeyState.DESTROYED) {
                 assertRefused(
@@ -200,7 +203,7 @@ class KeyStateTableTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "DISABLED", mode = EnumSource.Mode.EXCLUDE)
     void makesExactlyTheTransitionsOfTheStandard(KeyState from) {
         for (KeyState to : List.of(KeyState.ACTIVE, KeyState.SUSPENDED, KeyState.DEACTIVATED, KeyState.COMPROMISED)) {
             ObjectHandle key = tokenKey(AttributeType.SIGN);

@@ -17,6 +17,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -137,6 +138,9 @@ public final class StateFixture {
             case ACTIVE -> {}
             case PRE_ACTIVE -> done(set(key, with(AttributeType.START_DATE, day(3))));
             case SUSPENDED, DEACTIVATED, COMPROMISED -> done(change(key, state));
+            case DISABLED ->
+                done(asOperator(
+                        new KeyRequest.Change(KeyScope.of(slot), key, new KeyChange.SetHold(KeyHold.OPERATOR, true))));
             case DESTROYED -> done(ask(new HsmRequest.DestroyObject(session, key)));
         }
     }

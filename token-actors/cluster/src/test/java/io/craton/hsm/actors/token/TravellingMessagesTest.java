@@ -41,6 +41,7 @@ import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.key.VersionTerms;
 import io.craton.hsm.core.lease.Invalidation;
 import io.craton.hsm.core.lease.SearchGrant;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.KeyValidity;
@@ -123,7 +124,7 @@ class TravellingMessagesTest {
             BY.user(), List.of("slot=5 label=web allow=use"), Optional.of(new Requester.InSession(SESSION, CAUSE)));
     private static final KeyStatus STATUS = new KeyStatus(
             true,
-            new StateRecord(Optional.of(SUSPENSION), Optional.of(5L), Optional.empty()),
+            new StateRecord(Optional.of(SUSPENSION), Optional.of(5L), Optional.empty(), List.of(KeyHold.VERSION)),
             KeyValidity.UNRESTRICTED);
     private static final Key KEY = new Key(
             OBJECT,
@@ -186,8 +187,9 @@ class TravellingMessagesTest {
                 new KeyChange.CompleteRotation(1, true),
                 new KeyChange.SetSchedule(3, 2, true, 1),
                 new KeyChange.RemoveSchedule(),
-                new KeyChange.ScheduleDeletion(5),
+                new KeyChange.ScheduleDeletion(5, false),
                 new KeyChange.CancelDeletion(),
+                new KeyChange.SetHold(KeyHold.OPERATOR, true),
                 new KeyChange.Destroy(false),
                 new KeyChange.DestroyIfDue(),
                 new KeyChange.RepeatState(SUSPENSION));

@@ -69,7 +69,7 @@ public final class ReadableKey implements AutoCloseable {
         if (!main.holdsKeyMaterial()) {
             throw refused("the token has only its public key");
         }
-        check(keys, main, KeyConfiguration.isRetired(version) ? KeyState.SUSPENDED : KeyState.ACTIVE);
+        check(keys, main, keys.configuration().isRetired(version) ? version.state() : KeyState.ACTIVE);
         return new ReadableKey(template(keys, main, wanted));
     }
 

@@ -4,6 +4,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperty;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.usage.KeyHistory;
@@ -131,6 +132,7 @@ final class KeyRecords {
                 last.map(StateChange::reason).orElse(null),
                 end.map(it -> time(it.by())).orElse(null),
                 end.map(StateChange::reason).orElse(null),
+                status.record().holds().stream().map(KeyHold::word).toList(),
                 name);
     }
 

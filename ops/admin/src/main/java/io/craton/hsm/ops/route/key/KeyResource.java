@@ -9,6 +9,7 @@ import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.TokenObject;
@@ -198,7 +199,7 @@ final class KeyResource {
                                 .deletion()
                                 .map(it -> " at " + Periods.time(it.dueMillis()))
                                 .orElse("")
-                        + ". It can be used until then."));
+                        + (key.state() == KeyState.DISABLED ? "." : ". It can be used until then.")));
     }
 
     private static Plan<KeyChanged> cancelDeletion(KeyCall<Nothing> call) {

@@ -6,6 +6,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.keys.KeyStateChanges;
@@ -21,6 +22,7 @@ import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.UnknownOutcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /** Shows and changes the states of keys. It needs no token session, so a key can be suspended without the PIN. */
@@ -37,7 +39,42 @@ final class KeyStateResource {
                 route(KeyApi.SUSPEND, KeyState.SUSPENDED, "Suspend ", ""),
                 route(KeyApi.ACTIVATE, KeyState.ACTIVE, "Activate ", ""),
                 route(KeyApi.DEACTIVATE, KeyState.DEACTIVATED, "Deactivate ", " permanently"),
-                route(KeyApi.COMPROMISE, KeyState.COMPROMISED, "Mark ", " as compromised permanently"));
+                route(KeyApi.COMPROMISE, KeyState.COMPROMISED, "Mark ", " as compromised permanently"),
+                holdRoute(KeyApi.DISABLE, true),
+                holdRoute(KeyApi.ENABLE, false));
+    }
+
+    private Route<StateRequest, StateChanged> holdRoute(
+            Endpoint<StateRequest, StateChanged> endpoint, boolean disables) {
+        return route(
+                endpoint,
+                (call, key) -> call.summary(token -> (disables ? "Disable" : "Enable") + " all versions of "
+                                + KeyWords.of(key.selectedVersion()) + " in " + token + ", because "
+                                + Wording.quote(call.request().reason()))
+                        .basedOn(key.id())
+                        .decidedByBasis(),
+                (call, key) -> setHold(call, key, disables));
+    }
+
+    private StateChanged setHold(KeyCall<StateRequest> call, Key key, boolean disables) {
+        UnknownOutcome.checkBy(call.api(), later -> {
+            List<KeyHold> holds = routes.open(later)
+                    .keys()
+                    .states()
+                    .status(key.current().handle())
+                    .record()
+                    .holds();
+            return disables ? holds.contains(KeyHold.OPERATOR) : holds.stream().noneMatch(KeyHold.OPERATOR::lifts);
+        });
+        Key changed = call.keys().states().setHold(key, KeyHold.OPERATOR, disables);
+        return new StateChanged(
+                changed.state().word(),
+                KeyWords.handle(key.current().handle()),
+                KeyWords.capitalized(call.keys().inWords(key)) + " is "
+                        + changed.state().word() + " on all nodes" + (disables ? ", in all versions." : ".")
+                        + (changed.isSoftDeleted()
+                                ? " It is waiting for its deletion; see \"key deletion cancel\"."
+                                : ""));
     }
 
     private static KeyStateView show(KeyCall<Nothing> call) {
@@ -59,14 +96,21 @@ final class KeyStateResource {
      */
     private Route<StateRequest, StateChanged> route(
             Endpoint<StateRequest, StateChanged> endpoint, KeyState to, String verb, String how) {
+        return route(endpoint, (call, key) -> summary(call, key, to, verb, how), (call, key) -> change(call, key, to));
+    }
+
+    private Route<StateRequest, StateChanged> route(
+            Endpoint<StateRequest, StateChanged> endpoint,
+            BiFunction<KeyCall<StateRequest>, Key, ChangeSummary> summary,
+            BiFunction<KeyCall<StateRequest>, Key, StateChanged> change) {
         return routes.direct(endpoint, call -> {
                     Key key = target(call);
-                    call.requireAsApproved(() -> summary(call, key, to, verb, how));
-                    return change(call, key, to);
+                    call.requireAsApproved(() -> summary.apply(call, key));
+                    return change.apply(call, key);
                 })
                 .describedBy(api -> {
                     KeyCall<StateRequest> call = routes.open(api);
-                    return summary(call, target(call), to, verb, how);
+                    return summary.apply(call, target(call));
                 });
     }
 
@@ -90,8 +134,10 @@ final class KeyStateResource {
     /** The key once for each version that the request changes. If none can change, the token says why. */
     private static List<Key> covered(KeyCall<StateRequest> call, Key key, KeyState to) {
         List<Key> all = key.versions().stream()
-                .filter(it ->
-                        isForAll(call) && (it.state().mayBecome(to) || (it.state() == to && to != KeyState.ACTIVE)))
+                .filter(it -> {
+                    KeyState from = it.stateIfEnabled(call.keys().time().millis());
+                    return isForAll(call) && (from.mayBecome(to) || (from == to && to != KeyState.ACTIVE));
+                })
                 .map(key::selecting)
                 .toList();
         return all.isEmpty() ? List.of(key) : all;
@@ -125,7 +171,10 @@ final class KeyStateResource {
         return new StateChanged(
                 to.word(),
                 changed.stream().map(KeyWords::handle).collect(Collectors.joining(",")),
-                name + " is " + to.word() + " on all nodes" + scope(call, key, covered, to));
+                name + " is " + to.word() + " on all nodes" + scope(call, key, covered, to)
+                        + (key.selectedVersion().state() == KeyState.DISABLED
+                                ? " It stays disabled; see \"key enable\"."
+                                : ""));
     }
 
     /** The end of the answer, which must not let anyone believe that a key has stopped while a version still works. */

@@ -27,6 +27,8 @@ import static io.craton.hsm.core.admin.AdminOperation.KEY_DEACTIVATE;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_DELETION_CANCEL;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_DELETION_SET;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_DESTROY;
+import static io.craton.hsm.core.admin.AdminOperation.KEY_DISABLE;
+import static io.craton.hsm.core.admin.AdminOperation.KEY_ENABLE;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_EXPORT;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_GENERATE;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_IMPORT;
@@ -106,8 +108,8 @@ final class ApprovalGuards {
             KEY_LIMIT_REMOVE);
 
     /** Each of these can destroy a key, which also ends its use. */
-    private static final List<AdminOperation> DESTRUCTION =
-            List.of(OBJECT_DESTROY, KEY_DESTROY, KEY_DELETION_SET, KEY_SUSPEND, KEY_DEACTIVATE, KEY_COMPROMISE);
+    private static final List<AdminOperation> DESTRUCTION = List.of(
+            OBJECT_DESTROY, KEY_DESTROY, KEY_DELETION_SET, KEY_DISABLE, KEY_SUSPEND, KEY_DEACTIVATE, KEY_COMPROMISE);
 
     /** They destroy or expose keys without the secret that protects them. */
     private static final List<Guard> NEVER_ALONE = List.of(
@@ -190,6 +192,9 @@ final class ApprovalGuards {
             like(MIGRATION_START, KEY_IMPORT, KEY_GENERATE),
             like(KEY_IMPORT, KEY_GENERATE),
             like(KEY_IMPORT, ROTATION).when(Proposal::importsVersion),
+            like(KEY_DISABLE, KEY_SUSPEND),
+            like(KEY_ENABLE, KEY_ACTIVATE),
+            like(TOKEN_RESTORE, KEY_ENABLE),
             like(KEY_DEACTIVATE, KEY_SUSPEND, KEY_COMPROMISE),
             like(KEY_COMPROMISE, KEY_SUSPEND, KEY_DEACTIVATE),
             // A limit that is used up stops a key.

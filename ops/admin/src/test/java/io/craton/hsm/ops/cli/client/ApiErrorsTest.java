@@ -26,6 +26,8 @@ class ApiErrorsTest {
             case NOT_FOUND,
                     CONFLICT,
                     AMBIGUOUS_NAME,
+                    KEY_DISABLED,
+                    KEY_DELETED,
                     NAME_TAKEN,
                     KEY_REUSED,
                     REFUSED,

@@ -74,6 +74,25 @@ class KeyStateResourceTest {
         assertThat(states()).containsExactly("deactivated", "active", "active");
     }
 
+    @Test
+    void disablesAllVersionsAndKeepsTheirOtherStates() {
+        KeyFixture.done(keys.call(AdminOperation.KEY_ROTATE, "signing", Map.of()));
+        KeyFixture.done(keys.call(AdminOperation.KEY_ROTATE, "signing", Map.of()));
+        KeyFixture.done(keys.call(AdminOperation.KEY_DEACTIVATE, "signing.v1", REASON));
+
+        keys.logOut();
+        KeyFixture.done(keys.call(AdminOperation.KEY_DISABLE, key, REASON));
+        keys.logIn();
+        KeyFixture.done(
+                keys.call(AdminOperation.KEY_SUSPEND, "signing", Map.of("reason", "too", "allVersions", "true")));
+        assertThat(states()).containsOnly("disabled");
+        assertThat(keys.show("signing").at("/stateRecord/holds/0").asText()).isEqualTo("operator");
+        assertThat(keys.list(Map.of("state", "disabled")).path("keys")).isNotEmpty();
+
+        KeyFixture.done(keys.call(AdminOperation.KEY_ENABLE, "signing", REASON));
+        assertThat(states()).containsExactly("deactivated", "suspended", "suspended");
+    }
+
     private List<String> states() {
         return Stream.of("signing.v1", "signing.v2", "signing")
                 .map(name -> keys.show(name).at("/key/state").asText())

@@ -264,7 +264,7 @@ class RotationTest {
     void destroysAKeyWhenItsDeletionIsDueWithoutALogin() {
         String key = keys.generate("ec", "old");
         rotate(key, Map.of());
-        KeyChange deletion = new KeyChange.ScheduleDeletion(TimeUnit.DAYS.toMillis(7));
+        KeyChange deletion = new KeyChange.ScheduleDeletion(TimeUnit.DAYS.toMillis(7), false);
         value(keys.ask(session -> new KeyRequest.Change(KeyScope.of(session), handle(key), deletion)));
         keys.logOut();
         poll();
@@ -281,7 +281,7 @@ class RotationTest {
     @Test
     void saysThatAScheduledDeletionAlsoDestroysTheNewVersion() {
         String key = keys.generate("ec", "old");
-        KeyChange deletion = new KeyChange.ScheduleDeletion(TimeUnit.DAYS.toMillis(1));
+        KeyChange deletion = new KeyChange.ScheduleDeletion(TimeUnit.DAYS.toMillis(1), false);
         value(keys.ask(session -> new KeyRequest.Change(KeyScope.of(session), handle(key), deletion)));
 
         assertThat(KeyFixture.done(keys.call(AdminOperation.KEY_ROTATE, key, Map.of()))

@@ -31,7 +31,9 @@ public final class Cbom {
             "deactivated",
             "deactivated",
             "compromised",
-            "compromised");
+            "compromised",
+            "disabled",
+            "suspended");
 
     private Cbom() {}
 

@@ -40,6 +40,8 @@ public final class KeyApi {
     public static final Endpoint<StateRequest, StateChanged> ACTIVATE = state(AdminOperation.KEY_ACTIVATE);
     public static final Endpoint<StateRequest, StateChanged> DEACTIVATE = state(AdminOperation.KEY_DEACTIVATE);
     public static final Endpoint<StateRequest, StateChanged> COMPROMISE = state(AdminOperation.KEY_COMPROMISE);
+    public static final Endpoint<StateRequest, StateChanged> DISABLE = state(AdminOperation.KEY_DISABLE);
+    public static final Endpoint<StateRequest, StateChanged> ENABLE = state(AdminOperation.KEY_ENABLE);
 
     public static final Endpoint<Nothing, KeyLimitView> SHOW_LIMITS =
             new Endpoint<>(AdminOperation.KEY_LIMIT_SHOW, Nothing.class, KeyLimitView.class);

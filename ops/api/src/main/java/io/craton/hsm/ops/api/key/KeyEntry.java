@@ -58,6 +58,7 @@ public record KeyEntry(
             "suspended",
             "deactivated",
             "compromised",
+            "disabled",
             "no-usage",
             "not-approved",
             "exhausted",

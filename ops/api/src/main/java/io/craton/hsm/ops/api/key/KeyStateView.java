@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.api.key;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param changedTo the state that an operator last gave the key; absent if none did, like the following three fields
  * @param deactivatesAt the time of a scheduled deactivation, which may have passed
  * @param deactivationReason the reason of that deactivation
+ * @param holds why it is disabled: operator, application, deletion, version or minimum-version
  * @param name the key and its token, for messages; absent in the details of a key
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -22,4 +24,5 @@ public record KeyStateView(
         @Nullable String reason,
         @Nullable String deactivatesAt,
         @Nullable String deactivationReason,
+        List<String> holds,
         @Nullable String name) {}

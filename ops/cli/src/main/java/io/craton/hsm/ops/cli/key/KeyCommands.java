@@ -47,6 +47,8 @@ import picocli.CommandLine.Option;
             KeyStateCommands.Activate.class,
             KeyStateCommands.Deactivate.class,
             KeyStateCommands.Compromise.class,
+            KeyStateCommands.Disable.class,
+            KeyStateCommands.Enable.class,
             KeyDeletionCommands.Destroy.class,
             KeyDeletionCommands.class,
             RotationCommands.Rotate.class,

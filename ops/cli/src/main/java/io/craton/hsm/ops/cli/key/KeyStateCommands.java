@@ -26,6 +26,9 @@ final class KeyStateCommands {
     /** A state with the token's record of it, in one line. */
     static String describe(String state, @Nullable KeyStateView record) {
         StringBuilder text = new StringBuilder(state);
+        if (record != null && !record.holds().isEmpty()) {
+            text.append(" (hold: %s)".formatted(String.join(", ", record.holds())));
+        }
         if (record != null && record.changedTo() != null) {
             text.append("; set to %s at %s by %s: %s"
                     .formatted(record.changedTo(), record.changedAt(), record.changedBy(), record.reason()));
@@ -96,6 +99,7 @@ final class KeyStateCommands {
                     it.reason(),
                     it.deactivatesAt(),
                     it.deactivationReason(),
+                    it.holds(),
                     it.name());
             return report(
                     Response.of(shown),
@@ -191,6 +195,45 @@ final class KeyStateCommands {
         int run(Target target) throws CliException {
             confirmation.require(target::finalWarning);
             return change(KeyApi.COMPROMISE, target);
+        }
+    }
+
+    abstract static class HoldChange extends OfKey {
+        @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "Why. The audit log keeps it.")
+        private String reason = "";
+
+        final int change(Endpoint<StateRequest, StateChanged> endpoint, Target target) throws CliException {
+            return report(
+                    target.client().call(endpoint, new StateRequest(reason, null), target.slot(), target.handle()),
+                    StateChanged::words);
+        }
+    }
+
+    @Command(
+            name = "disable",
+            description = {
+                "Stop every use of all versions of a key or secret, including decryption. With --handle, no PIN is needed.",
+                "",
+                "Example: craton-admin key disable --token payments archive --reason 'Contract ended'"
+            })
+    static final class Disable extends HoldChange {
+        @Override
+        int run(Target target) throws CliException {
+            return change(KeyApi.DISABLE, target);
+        }
+    }
+
+    @Command(
+            name = "enable",
+            description = {
+                "Enable a key or secret that an operator or an application has disabled.",
+                "",
+                "Example: craton-admin key enable --token payments archive --reason 'Contract renewed'"
+            })
+    static final class Enable extends HoldChange {
+        @Override
+        int run(Target target) throws CliException {
+            return change(KeyApi.ENABLE, target);
         }
     }
 }

@@ -117,7 +117,7 @@ public final class KeyFormat {
     public static String tone(String state) {
         return switch (state) {
             case "active", "" -> "good";
-            case "compromised", "not-approved", "exhausted", "blocked" -> "bad";
+            case "compromised", "disabled", "not-approved", "exhausted", "blocked" -> "bad";
             default -> "warn";
         };
     }
@@ -128,6 +128,7 @@ public final class KeyFormat {
             case "pre-active" -> "It cannot be used before its start date.";
             case "suspended" -> "It can only verify, decrypt and unwrap until it is activated.";
             case "deactivated", "compromised" -> "It can only verify, decrypt and unwrap.";
+            case "disabled" -> "It cannot be used at all.";
             case "no-usage" -> "All its usages are switched off.";
             case "not-approved" -> "Created outside approved mode, so this node refuses to use it.";
             case "exhausted" -> "A usage limit is used up, so that operation is refused.";

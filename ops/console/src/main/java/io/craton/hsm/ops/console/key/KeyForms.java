@@ -66,6 +66,8 @@ public final class KeyForms implements Area {
             Change.of(KEY + "/unschedule", KeyApi.UNSCHEDULE_ROTATION, VERSIONS, ""),
             Change.of(KEY + "/suspend", KeyApi.SUSPEND, KEY, "Key suspended."),
             Change.of(KEY + "/activate", KeyApi.ACTIVATE, KEY, "Key activated."),
+            Change.of(KEY + "/disable", KeyApi.DISABLE, KEY, ""),
+            Change.of(KEY + "/enable", KeyApi.ENABLE, KEY, ""),
             Change.of(KEY + "/deactivate", KeyApi.DEACTIVATE, KEY, "Key deactivated."),
             Change.of(KEY + "/compromise", KeyApi.COMPROMISE, KEY, "Key marked as compromised."));
 

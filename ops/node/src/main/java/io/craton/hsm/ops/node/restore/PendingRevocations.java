@@ -34,6 +34,7 @@ import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.token.UnattendedChange;
@@ -165,6 +166,7 @@ public record PendingRevocations(
     private void repeat(Revocation revocation, long atMillis, long deadlineNanos) throws UnavailableException {
         switch (revocation) {
             case Revocation.OfKey it -> repeat(it, atMillis, deadlineNanos);
+            case Revocation.OfHold it -> disable(it, deadlineNanos);
             case Revocation.OfAllVersions it -> suspend(it, atMillis);
             case Revocation.OfApplication(String name, boolean isDeleted) ->
                 change(isDeleted ? new ApplicationCommand.Delete(name) : new ApplicationCommand.Revoke(name));
@@ -200,6 +202,18 @@ public record PendingRevocations(
                                         new KeyChange.RepeatState(change)))
                         instanceof Outcome.Refused<KeyChangeResult>(Fault fault)
                 && fault != Fault.SLOT_ID_INVALID) {
+            throw new UnavailableException("slot " + it.slot() + " returned " + fault);
+        }
+    }
+
+    /** A deletion is not scheduled again, because getting the key back may be the reason for the restore. */
+    private void disable(Revocation.OfHold it, long deadlineNanos) throws UnavailableException {
+        Call call = Call.withoutSession(Principal.NODE, deadlineNanos);
+        KeyChange change = new KeyChange.SetHold(it.hold() == KeyHold.DELETION ? KeyHold.APPLICATION : it.hold(), true);
+        if (hsm.ask(call, new KeyRequest.Change(KeyScope.of(new SlotId(it.slot())), it.main(), change))
+                        instanceof Outcome.Refused<KeyChangeResult>(Fault fault)
+                && fault != Fault.SLOT_ID_INVALID
+                && call.rules().keyRefusal().isEmpty()) {
             throw new UnavailableException("slot " + it.slot() + " returned " + fault);
         }
     }

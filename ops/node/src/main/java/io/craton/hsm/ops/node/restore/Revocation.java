@@ -7,6 +7,7 @@ import io.craton.hsm.auth.certificate.CertificateRevocation;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.formats.record.AuditRecord;
 import java.util.List;
@@ -19,6 +20,9 @@ sealed interface Revocation {
 
     /** All versions of the key that has this part were destroyed. */
     record OfAllVersions(int slot, ObjectHandle part) implements Revocation {}
+
+    /** @param main the version, or the oldest one for a hold on the whole key */
+    record OfHold(int slot, ObjectHandle main, KeyHold hold) implements Revocation {}
 
     record OfApplication(String name, boolean isDeleted) implements Revocation {}
 
@@ -61,6 +65,13 @@ sealed interface Revocation {
         if (record.operation().equals("DestroyKey")) {
             return destroyed(record);
         }
+        if (record.operation().equals("DisableKey")) {
+            return holds(record, hold(record).stream());
+        }
+        if (record.operation().equals("ScheduleKeyDeletion")
+                && details.path("disables").asBoolean()) {
+            return holds(record, Stream.of(KeyHold.DELETION));
+        }
         Optional<KeyState> stopped = newState(record).filter(state -> state != KeyState.ACTIVE);
         if (stopped.isPresent()) {
             return keys(record, "objects", stopped.get());
@@ -100,6 +111,15 @@ sealed interface Revocation {
     static List<Revocation> liftedBy(AuditRecord record, boolean isInBackup) {
         JsonNode details = record.details();
         String name = details.path("name").asText();
+        if (record.operation().equals("EnableKey")) {
+            return holds(
+                    record,
+                    hold(record).stream()
+                            .flatMap(it -> Stream.of(KeyHold.values()).filter(it::lifts)));
+        }
+        if (record.operation().equals("CancelKeyDeletion")) {
+            return holds(record, Stream.of(KeyHold.DELETION));
+        }
         if (newState(record).equals(Optional.of(KeyState.ACTIVE))) {
             return keys(record, "objects", KeyState.SUSPENDED);
         }
@@ -137,6 +157,17 @@ sealed interface Revocation {
                         .<Revocation>map(part -> new OfAllVersions(record.slot(), part))
                         .toList()
                 : keys(record, "objects", KeyState.SUSPENDED);
+    }
+
+    private static Optional<KeyHold> hold(AuditRecord record) {
+        return KeyHold.named(record.details().path("hold").asText());
+    }
+
+    private static List<Revocation> holds(AuditRecord record, Stream<KeyHold> holds) {
+        return holds.<Revocation>flatMap(hold -> objects(record, "objects")
+                        .limit(hold.isOnWholeKey() ? 1 : Long.MAX_VALUE)
+                        .map(main -> new OfHold(record.slot(), main, hold)))
+                .toList();
     }
 
     private static List<Revocation> pin(AuditRecord record) {

@@ -31,6 +31,7 @@ import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.VersionLedger;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.token.Unattended;
 import io.craton.hsm.crypto.seal.ClusterKey;
@@ -118,6 +119,35 @@ class PendingRevocationsTest {
 
         assertThat(states("leaked")).containsExactly(KeyState.SUSPENDED, KeyState.ACTIVE, KeyState.COMPROMISED);
         assertThat(states("due")).containsOnly(KeyState.SUSPENDED);
+    }
+
+    @Test
+    void disablesKeysAgainUnlessTheyWereEnabled() throws IOException {
+        loseOnAllVersions("disabled", new KeyChange.SetHold(KeyHold.OPERATOR, true));
+        loseOnAllVersions(
+                "enabled",
+                new KeyChange.SetHold(KeyHold.APPLICATION, true),
+                new KeyChange.SetHold(KeyHold.OPERATOR, false));
+        loseOnAllVersions("deleted", new KeyChange.ScheduleDeletion(1, true));
+        loseOnAllVersions("recovered", new KeyChange.ScheduleDeletion(1, true), new KeyChange.CancelDeletion());
+        ObjectHandle newer = ObjectHandle.ofToken(1_000_000);
+        lose(newer, new KeyChange.SetHold(KeyHold.VERSION, true), changed(List.of(newer)));
+
+        restore();
+
+        assertThat(List.of("disabled", "deleted")).flatMap(this::states).containsOnly(KeyState.DISABLED);
+        assertThat(List.of("enabled", "recovered")).flatMap(this::states).containsOnly(KeyState.ACTIVE);
+        assertThat(find("deleted").deletion()).isEmpty();
+    }
+
+    private void loseOnAllVersions(String name, KeyChange... changes) {
+        Key key = withThreeVersions(name);
+        for (KeyChange change : changes) {
+            lose(
+                    key.selected(),
+                    change,
+                    changed(key.versions().stream().map(Key.Version::handle).toList()));
+        }
     }
 
     @Test

@@ -157,7 +157,7 @@ class TransitKeysTest {
         configure("{'min_decryption_version':2}");
         assertDenied(
                 with("use,create,destroy").post("transit/keys/k/config", "{'min_decryption_version':1}"), "lifecycle");
-        assertThatThrownBy(decrypt).hasMessageContaining("key-below-minimum-version");
+        assertThatThrownBy(decrypt).hasMessageContaining("key-disabled");
 
         configure("{'min_decryption_version':1}");
         assertThatCode(decrypt).doesNotThrowAnyException();

@@ -26,6 +26,7 @@ import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.key.VersionTerms;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -98,6 +99,8 @@ public final class KeyRequestHandler {
                 switch (it.change()) {
                     case KeyChange.DestroyIfDue _, KeyChange.RepeatState _ -> principal.equals(Principal.NODE);
                     case KeyChange.SetState _, KeyChange.SetLimits _ -> mayAsk;
+                    case KeyChange.SetHold change ->
+                        change.hold() == KeyHold.OPERATOR ? !(principal instanceof Principal.Application) : mayAsk;
                     case KeyChange _ -> hasSession;
                 };
             case KeyRequest<?> _ -> mayAsk;

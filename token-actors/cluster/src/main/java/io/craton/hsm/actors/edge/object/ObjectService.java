@@ -17,6 +17,7 @@ import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.AttributeType;
@@ -74,9 +75,15 @@ public final class ObjectService {
     /** The attributes that are not key material. The value of a data object needs the right to export it. */
     public Outcome<Attributes> publicAttributes(Call call, SessionHandle session, ObjectHandle handle) {
         return facts(call, session, handle)
-                .map(object -> isData(object) && !ObjectResolver.mayExport(call, session.slot(), handle, object)
+                .map(object -> isData(object) && !mayRead(call, session, handle, object)
                         ? object.toBuilder().remove(AttributeType.VALUE).build()
                         : object);
+    }
+
+    /** Reading is the only use of a data object, so a disabled one cannot be read. */
+    private static boolean mayRead(Call call, SessionHandle session, ObjectHandle handle, Attributes object) {
+        return ObjectResolver.mayExport(call, session.slot(), handle, object)
+                && !(isData(object) && KeyValidity.of(object).isDisabled());
     }
 
     private Outcome<Attributes> facts(Call call, SessionHandle session, ObjectHandle handle) {
@@ -89,7 +96,7 @@ public final class ObjectService {
         return access.open(call, session, handle)
                 .map(ObjectResolver.Resolved::object)
                 .flatMap(object -> {
-                    boolean mayExport = ObjectResolver.mayExport(call, session.slot(), handle, object.attributes());
+                    boolean mayExport = mayRead(call, session, handle, object.attributes());
                     return stateAnswer(call, session, object, types)
                             .flatMap(state -> counted(call, session, handle, object, types)
                                     .flatMap(shown -> answers(object, shown, types, mayExport, state)));

@@ -13,7 +13,6 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyValidity;
-import io.craton.hsm.core.lifecycle.MinimumVersion;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
@@ -65,11 +64,7 @@ public final class KeyStateGate {
                 .flatMap(_ -> validity(call, slot, key))
                 .flatMap(validity -> {
                     long now = time.millis();
-                    KeyState state = validity.stateAt(now);
-                    call.rules().noteState(state);
-                    if (state != KeyState.ACTIVE && MinimumVersion.excludes(key.attributes())) {
-                        return call.rules().enforce(Optional.of(KeyRule.KEY_BELOW_MINIMUM_VERSION));
-                    }
+                    call.rules().noteState(validity.stateAt(now));
                     return call.rules().enforce(validity.checkUse(operation, use.mechanism(), use.parameters(), now));
                 });
     }
@@ -143,6 +138,10 @@ public final class KeyStateGate {
      * a token copy gets an empty list of them, which still shows that it is a copy.
      */
     public Outcome<Attributes> copied(ObjectHandle source, Attributes copy) {
+        if (KeyValidity.of(copy).isDisabled()) {
+            // The copy of a data object would not follow its original.
+            return Outcome.refused(Fault.ACTION_PROHIBITED);
+        }
         if (source.isSessionObject()
                 && copy.flag(AttributeType.TOKEN)
                 && holdsKeyMaterial(copy)
