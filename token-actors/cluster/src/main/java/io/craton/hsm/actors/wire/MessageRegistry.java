@@ -380,10 +380,10 @@ public final class MessageRegistry {
             new Entry(763, ObjectPage.class),
             new Entry(705, KeyChangeResult.class),
             new Entry(706, KeyRefusal.class),
-            new Entry(709, KeyHold.class),
-            new Entry(710, KeyChange.SetHold.class),
             new Entry(707, DueKeys.class),
-            new Entry(708, DueKeys.Due.class));
+            new Entry(708, DueKeys.Due.class),
+            new Entry(709, KeyHold.class),
+            new Entry(710, KeyChange.SetHold.class));
 
     /** 740 to 759: token backups. */
     private static final List<Entry> BACKUPS = List.of(new Entry(740, TokenMessage.RestoreToken.class));
