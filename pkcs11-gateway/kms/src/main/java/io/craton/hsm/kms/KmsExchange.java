@@ -84,6 +84,10 @@ final class KmsExchange implements AutoCloseable {
             headers.computeIfAbsent(field.getLowerCaseName(), _ -> new ArrayList<>(1))
                     .add(Objects.requireNonNullElse(field.getValue(), ""));
         }
+        // HTTP/2 has the pseudo-header :authority instead.
+        headers.computeIfAbsent(
+                "host",
+                _ -> List.of(Objects.requireNonNullElse(request.getHttpURI().getAuthority(), "")));
         return new KmsRequest(
                 request.getMethod(),
                 Objects.requireNonNullElse(request.getHttpURI().getPath(), ""),

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * An HTTP request of an application. Its text form omits everything that can be secret.
@@ -38,6 +39,7 @@ public record KmsRequest(
     public static final int PAGE_BYTES = 256 << 10;
 
     private static final String BEARER = "Bearer ";
+    private static final Pattern JSON = Pattern.compile("(?i)application/json *(; *charset=\"?utf-8\"?)?");
 
     /**
      * Reserves memory for a result that can be far longer than its request, before that result is made. A further call
@@ -84,6 +86,11 @@ public record KmsRequest(
      * @throws Refusal if one is repeated or malformed
      */
     public Map<String, String> parameters() {
+        return parameters(query);
+    }
+
+    /** As {@link #parameters()}, for any query or form. */
+    public static Map<String, String> parameters(String query) {
         Map<String, String> parameters = new LinkedHashMap<>();
         for (String pair : query.split("&", -1)) {
             String[] parts = pair.split("=", 2);
@@ -115,6 +122,13 @@ public record KmsRequest(
             // Refused below.
         }
         throw Refusal.malformed("The path and query must be percent-encoded UTF-8 without control characters.");
+    }
+
+    /** A web page cannot make a browser send this type, with its client certificate, to another origin. */
+    public void requireJson() {
+        if (!JSON.matcher(header("content-type").orElse("")).matches()) {
+            throw new Refusal(ProblemKind.WRONG_CONTENT_TYPE, "Send the header 'Content-Type: application/json'.");
+        }
     }
 
     public KmsRequest withBody(byte[] received) {

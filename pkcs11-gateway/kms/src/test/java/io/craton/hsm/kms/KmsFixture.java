@@ -4,12 +4,19 @@ import io.craton.hsm.actors.admin.TokenManager;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.auth.application.ApplicationAuthenticator;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
+import io.craton.hsm.auth.application.ApplicationAuthenticator.Proof;
+import io.craton.hsm.auth.application.ApplicationAuthenticator.SignInToken;
 import io.craton.hsm.auth.application.SigningKey;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Rates;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.ForwardingHsm;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SlotId;
@@ -20,6 +27,7 @@ import io.craton.hsm.kms.protocols.Protocols;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -39,6 +47,8 @@ public final class KmsFixture {
 
     public static final KmsNode NODE = new KmsNode("test", "n1", "1.0.0", () -> true);
 
+    private static final ScopedValue<List<String>> REQUESTS = ScopedValue.newInstance();
+
     private final InMemoryNode node;
     private final Map<String, Authenticated> applications = new ConcurrentHashMap<>();
     private final KmsAccess access;
@@ -51,8 +61,16 @@ public final class KmsFixture {
 
     public KmsFixture(InMemoryNode node) {
         this.node = node;
-        this.access =
-                new KmsAccess(new Credentials(), node.service(), node.admin().time());
+        HsmService recording = new ForwardingHsm(node.service()) {
+            @Override
+            public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
+                if (REQUESTS.isBound()) {
+                    REQUESTS.get().add(request.getClass().getSimpleName());
+                }
+                return next.ask(call, request);
+            }
+        };
+        this.access = new KmsAccess(new Credentials(), recording, node.admin().time());
         this.adapters = Protocols.all(access, NODE);
         addUnattendedToken(0, TOKEN);
         application("owner", "slot=0 keys=all allow=use,export,create,destroy,lifecycle");
@@ -88,6 +106,13 @@ public final class KmsFixture {
     /** The signature with {@link #SECRET_ACCESS_KEY}. */
     public static String signature(String scope, String stringToSign) {
         return new SigningKey(SECRET_ACCESS_KEY.getBytes(StandardCharsets.UTF_8), scope).sign(stringToSign);
+    }
+
+    /** The types of the requests that the adapters send to tokens during the work. */
+    public List<String> requestsOf(Runnable work) {
+        List<String> types = new ArrayList<>();
+        ScopedValue.where(REQUESTS, types).run(work);
+        return types;
     }
 
     public InMemoryNode node() {

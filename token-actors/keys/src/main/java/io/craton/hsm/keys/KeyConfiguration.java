@@ -1,5 +1,6 @@
 package io.craton.hsm.keys;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
@@ -132,7 +133,7 @@ public record KeyConfiguration(KeyService keys) {
     }
 
     /** The token checks the right again. This check only keeps a key from being created in part. */
-    void requireLifecycle(String name, KeySpec spec, String purpose) {
+    public void requireLifecycle(String name, KeySpec spec, String purpose) {
         ObjectClass main = spec.type().isSecret() ? ObjectClass.SECRET_KEY : ObjectClass.PRIVATE_KEY;
         Attributes key = spec.template(name, KeyProperties.DEFAULT, main).toBuilder()
                 .put(main)
@@ -234,6 +235,28 @@ public record KeyConfiguration(KeyService keys) {
     public Key rotate(Key key) {
         requireRotation(KeySettings.of(key));
         return keys.rotate(key.selecting(key.current()), overlapOf(key), Staging.IF_NEEDED);
+    }
+
+    /**
+     * As {@link #rotate}, with a value that the caller gives and closes. Two versions with one public key would share
+     * their changes of state, so repeating the import of a key pair adds none.
+     */
+    public Key addVersion(Key key, SuppliedKey material) {
+        Octets publicKey = material.check(
+                        keys.token(), it -> KeyProperties.DEFAULT.attributes(key.name(), it, material.type()))
+                .bytes(AttributeType.PUBLIC_KEY_INFO)
+                .orElse(Octets.EMPTY);
+        Optional<PublishedKey> same = keys.publicKeys(key).reversed().stream()
+                .filter(it -> it.info().equals(publicKey))
+                .findFirst();
+        if (same.isEmpty()) {
+            return keys.addVersion(key.selecting(key.current()), material, overlapOf(key), Staging.IF_NEEDED);
+        }
+        if (same.get().version() != key.versions().getLast().number()) {
+            throw Refusal.conflict(
+                    "The key already has this value, as version " + same.get().version() + ".");
+        }
+        return key;
     }
 
     /** Destroys the versions before {@code oldest}, which must all be below both minimum versions. */

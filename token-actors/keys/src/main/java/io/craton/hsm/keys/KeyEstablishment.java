@@ -2,10 +2,12 @@ package io.craton.hsm.keys;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.EncapsulatedKey;
 import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -42,6 +44,9 @@ public final class KeyEstablishment {
 
     /** More than any wrapped key, ciphertext, public key, salt or context needs. */
     static final int MAX_INPUT_BYTES = 64 * 1024;
+
+    /** The longest input of {@link #wrapData}. It has room for a private key. */
+    public static final int MAX_DATA_KEY_BYTES = 8 * 1024;
 
     private static final int TEMPORARY_AES_BITS = 256;
 
@@ -118,6 +123,50 @@ public final class KeyEstablishment {
                 wrapping(key),
                 (session, use) -> target.unwrapped(session, use, Octets.copyOf(wrapped), ""));
         return keys.find(new KeySelector.WithHandle(created.getFirst()));
+    }
+
+    /**
+     * Wraps a key that the caller holds, with AES-KWP, AES-KW or RSA-OAEP. To the token this is an encryption, with that
+     * usage, right and limit. Secret keys that can wrap keys of the token are refused under every key policy, so that
+     * {@link #unwrapData} cannot reveal those.
+     */
+    public Result wrapData(String name, byte[] value) {
+        KeyOperations.checkLength("key to wrap", value, MAX_DATA_KEY_BYTES);
+        return operations.withChosen(name, version -> {
+            VersionInUse key = operations.inUse(name, version, Operation.ENCRYPT, Purpose.DATA_WRAPPING);
+            byte[] wrapped =
+                    key.ask(wrapping(key), (session, use) -> new HsmRequest.Encrypt(session, use, Input.of(value)));
+            return new Result(key.number(), key.scheme().mechanism(), Octets.wrap(wrapped));
+        });
+    }
+
+    /** The reverse of {@link #wrapData}, which is a decryption to the token. The caller wipes the result. */
+    public byte[] unwrapData(String name, int version, byte[] wrapped) {
+        KeyOperations.checkLength("wrapped key", wrapped, MAX_DATA_KEY_BYTES + Long.BYTES);
+        VersionInUse key =
+                operations.inUse(name, operations.version(name, version), Operation.DECRYPT, Purpose.DATA_WRAPPING);
+        return key.ask(wrapping(key), (session, use) -> new HsmRequest.Decrypt(session, use, Input.of(wrapped)));
+    }
+
+    /**
+     * For protocols without versions: tries them from the newest to the oldest, each as one use.
+     *
+     * @throws Refusal that of the newest version that could not be tried, if there is one
+     */
+    public byte[] unwrapData(String name, byte[] wrapped) {
+        Refusal untried = null;
+        for (Key.Version version : operations.key(name).versions().reversed()) {
+            try {
+                return unwrapData(name, version.number(), wrapped);
+            } catch (Refusal refusal) {
+                if (refusal.kind() == ProblemKind.KEY_DISABLED || refusal.kind() == ProblemKind.CONFLICT) {
+                    untried = untried == null ? refusal : untried;
+                } else if (!refusal.is(Fault.ENCRYPTED_DATA_INVALID)) {
+                    throw refusal;
+                }
+            }
+        }
+        throw untried == null ? VersionInUse.undecryptable() : untried;
     }
 
     private static MechanismParameters wrapping(VersionInUse key) {

@@ -333,7 +333,7 @@ public final class KeyOperations {
         Key.Version whole = mayLackPart
                 ? keys.find(new KeySelector.WithHandle(version.handle())).selectedVersion()
                 : version;
-        return new VersionInUse(keys.token(), name, whole, operation, purpose, choice, context);
+        return new VersionInUse(keys, name, whole, operation, purpose, choice, context);
     }
 
     static void checkLength(String what, byte[] data, int maxBytes) {

@@ -1,5 +1,7 @@
 package io.craton.hsm.keys;
 
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.KeyRequest;
@@ -7,6 +9,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import java.util.stream.Stream;
@@ -37,8 +40,19 @@ public final class KeyPropertyChanges {
         }
     }
 
+    /** The token checks this again. This check only keeps a request with several changes from being done in part. */
+    public void requireChangeable(Key.Version version) {
+        Attributes object = version.main().attributes();
+        if (!token.permits(Right.CREATE, object) || !token.permits(Right.DESTROY, object)) {
+            throw TokenRefusals.notGranted(Fault.ACTION_PROHIBITED, "change this key or secret", "create,destroy");
+        }
+        if (!object.flag(AttributeType.MODIFIABLE)) {
+            throw Refusal.conflict("The key or secret is not modifiable (CKA_MODIFIABLE).");
+        }
+    }
+
     /** Replaces a description of one version of a key or secret. */
-    void set(ObjectHandle version, KeyProperty property, String text) {
+    public void set(ObjectHandle version, KeyProperty property, String text) {
         Attributes change = Attributes.builder()
                 .put(property.attribute(), property.encode(text))
                 .build();

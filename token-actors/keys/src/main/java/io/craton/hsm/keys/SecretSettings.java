@@ -6,6 +6,7 @@ import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.object.KeyTags;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -45,6 +46,11 @@ public record SecretSettings(int maxVersions, boolean needsVersion, Duration lif
                 tags.containsKey(NEEDS_VERSION),
                 Duration.ofMillis(number(tags, LIFETIME)),
                 own);
+    }
+
+    static boolean isInherited(String tag) {
+        return !tag.startsWith(KeyTags.RESERVED)
+                || List.of(MAX_VERSIONS, NEEDS_VERSION, LIFETIME).contains(tag);
     }
 
     /** Zero if the tag is missing, or if a PKCS#11 application has given it another value than a number. */

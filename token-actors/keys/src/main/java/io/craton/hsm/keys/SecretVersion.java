@@ -6,7 +6,6 @@ import io.craton.hsm.core.usage.UserAndTime;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * One number among the versions of a secret.
@@ -26,7 +25,7 @@ public record SecretVersion(int number, Optional<Key.Version> object) {
     static final String NOT_WRITTEN = "not-written";
     static final String DESTROYED = "destroyed";
 
-    static SecretVersion of(Key.Version object) {
+    public static SecretVersion of(Key.Version object) {
         return new SecretVersion(object.number(), Optional.of(object));
     }
 
@@ -60,7 +59,7 @@ public record SecretVersion(int number, Optional<Key.Version> object) {
     /** The tags that concern only this version, and that the next one does not inherit. */
     Map<String, String> marks() {
         Map<String, String> marks = tags();
-        marks.keySet().retainAll(Set.of(DELETED, EXPIRES, NO_VALUE));
+        marks.keySet().removeIf(SecretSettings::isInherited);
         return marks;
     }
 

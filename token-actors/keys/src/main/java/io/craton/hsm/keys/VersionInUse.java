@@ -17,6 +17,7 @@ import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.Attributes;
@@ -37,27 +38,28 @@ final class VersionInUse {
     private final Octets context;
     private final SubkeyUse subkey;
 
-    /** @throws Refusal if no mechanism fits the key and the choice */
+    /** @throws Refusal if no mechanism fits the key and the choice, or the terms of the version forbid the use */
     VersionInUse(
-            TokenAccess token,
+            KeyService keys,
             String name,
             Key.Version version,
             Operation operation,
             Scheme.Purpose purpose,
             MechanismChoice choice,
             Octets context) {
-        this.token = token;
+        VersionDetails details = VersionDetails.of(keys, version);
+        this.token = keys.token();
         this.name = name;
         this.version = version;
         this.operation = operation;
-        // A key has only the short attributes of its other versions.
-        this.attributes = version.stage() == Key.Stage.CURRENT
-                ? version.main().attributes()
-                : token.object(version.handle()).attributes();
+        this.attributes = details.attributes();
         this.choice = choice;
         this.context = context;
         this.subkey = SubkeyUse.of(attributes, choice, context, this::subject);
         this.scheme = Scheme.of(purpose, subkey.attributes(attributes), choice).orElseThrow(() -> unsuitable(purpose));
+        details.obstacle(operation, purpose, keys.time()).ifPresent(reason -> {
+            throw Refusal.of(Fault.KEY_FUNCTION_NOT_PERMITTED, subject() + reason);
+        });
     }
 
     Scheme scheme() {
@@ -142,7 +144,13 @@ final class VersionInUse {
                                         ? ". In approved mode, sign the message instead of its digest. See 'craton-admin mechanism list'."
                                         : " with " + key()
                                                 + ". In approved mode, keys cannot be derived, and HMAC needs a key of its own type."));
-            case DATA_LEN_RANGE -> Refusal.of(fault, "The data is too long for " + key() + ".");
+            case DATA_LEN_RANGE ->
+                Refusal.of(
+                        fault,
+                        (scheme.mechanism().algorithm() == Algorithm.AES_KW
+                                        ? "The data must have 16, 24 or a larger multiple of 8 bytes for "
+                                        : "The data is too long for ")
+                                + key() + ".");
             case ENCRYPTED_DATA_INVALID, ENCRYPTED_DATA_LEN_RANGE -> undecryptable();
             case MECHANISM_PARAM_INVALID ->
                 Refusal.of(fault, "The parameters are not valid for " + scheme.mechanism() + " with " + key() + ".");

@@ -75,7 +75,7 @@ public final class VersionedSecrets {
                 .map(StoredSecret::new);
     }
 
-    private static boolean isSecret(Key key) {
+    public static boolean isSecret(Key key) {
         return key.main().is(ObjectClass.DATA) && key.current().stage() == Key.Stage.CURRENT;
     }
 
@@ -122,9 +122,13 @@ public final class VersionedSecrets {
     }
 
     private Key add(Key secret, Octets value, Map<String, String> marks) {
+        return add(secret, value, SecretSettings.of(secret).withMarks(marks));
+    }
+
+    private Key add(Key secret, Octets value, String tags) {
         Key.Version seen = requireSecret(secret.selectedVersion());
         boolean replaces = SecretVersion.of(seen).isNotWritten() || value.isEmpty();
-        Template next = template(secret.name(), value, SecretSettings.of(secret).withMarks(marks));
+        Template next = template(secret.name(), value, tags);
         KeyChangeResult added = token.inSession(session -> new KeyRequest.AddVersion(
                 session, seen.handle(), seen.number(), 0, replaces ? Staging.REPLACE : Staging.NEVER, List.of(next)));
         ObjectHandle handle = added.objects().getFirst();
@@ -143,6 +147,34 @@ public final class VersionedSecrets {
      * @param value makes the value from the present secret; called again if another write came first
      */
     public Written put(String name, OptionalInt ifVersion, Function<Optional<StoredSecret>, Octets> value) {
+        return put(name, ifVersion, value, UnaryOperator.identity());
+    }
+
+    /**
+     * As {@link #put}, for a version with its own tags and a lasting {@link VersionDetails#fingerprint}. Selects it.
+     *
+     * @param tags makes their text from the inherited one
+     * @param isEnabled if false, a second change disables the version
+     */
+    public Key putDescribed(String name, Octets value, UnaryOperator<String> tags, boolean isEnabled) {
+        if (!isEnabled
+                && !token.permits(
+                        Right.LIFECYCLE, template(name, Octets.EMPTY, "").attributes())) {
+            throw TokenRefusals.notGranted(Fault.ACTION_PROHIBITED, "disable a secret", Right.LIFECYCLE.text());
+        }
+        String id = KeyTags.RESERVED + VersionDetails.ID_NOTE + "="
+                + NewObjects.randomId().toHex();
+        Key written = put(name, OptionalInt.empty(), _ -> value, it -> KeyTags.changed(tags.apply(it), id, ""))
+                .secret()
+                .key();
+        return isEnabled ? written : keys.setVersionEnabled(written, false);
+    }
+
+    private Written put(
+            String name,
+            OptionalInt ifVersion,
+            Function<Optional<StoredSecret>, Octets> value,
+            UnaryOperator<String> tags) {
         NameRules.check(name);
         SecretSettings defaults = defaults();
         Key written = retrying(name, present -> {
@@ -155,9 +187,10 @@ public final class VersionedSecrets {
                     : Map.of(
                             SecretVersion.EXPIRES,
                             millisFromNow(settings.lifetime().toMillis()));
+            String text = tags.apply(settingsOf(present).withMarks(marks));
             return present.isEmpty()
-                    ? create(name, next, SecretSettings.text(marks))
-                    : add(present.get().key(), next, marks);
+                    ? create(name, next, text)
+                    : add(present.get().key(), next, text);
         });
         return new Written(
                 new StoredSecret(written),
@@ -213,6 +246,11 @@ public final class VersionedSecrets {
         if (!SecretVersion.of(version).isReadableAt(keys.time().instant())) {
             throw Refusal.conflict("Version " + version.number() + " of the secret has no value, or is deleted. An"
                     + " application can bring back a deleted version with \"vault kv undelete\".");
+        }
+        if (!VersionDetails.of(keys, version).terms().coversNow(keys.time())) {
+            throw Refusal.of(
+                    Fault.KEY_FUNCTION_NOT_PERMITTED,
+                    "Version " + version.number() + " of the secret has expired or is not valid yet.");
         }
         AttributeAnswer answer = token.secretValue(handle);
         if (answer instanceof AttributeAnswer.Value(AttributeValue.Bytes(Octets value))) {

@@ -3,6 +3,8 @@ package io.craton.hsm.kms.protocols;
 import io.craton.hsm.kms.KmsAccess;
 import io.craton.hsm.kms.KmsAdapter;
 import io.craton.hsm.kms.KmsNode;
+import io.craton.hsm.kms.azure.EkmAdapter;
+import io.craton.hsm.kms.azure.KeyVaultAdapter;
 import io.craton.hsm.kms.rpc.GrpcAdapter;
 import io.craton.hsm.kms.rpc.RestAdapter;
 import io.craton.hsm.kms.vault.adapter.VaultAdapter;
@@ -14,6 +16,11 @@ public final class Protocols {
 
     /** In the order in which they are asked whether they serve a request. */
     public static List<KmsAdapter> all(KmsAccess access, KmsNode node) {
-        return List.of(new GrpcAdapter(access, node), new RestAdapter(access), new VaultAdapter(access, node));
+        return List.of(
+                new GrpcAdapter(access, node),
+                new RestAdapter(access),
+                new VaultAdapter(access, node),
+                new KeyVaultAdapter(access),
+                new EkmAdapter(access, node));
     }
 }

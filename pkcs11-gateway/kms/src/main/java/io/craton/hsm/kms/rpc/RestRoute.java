@@ -4,7 +4,6 @@ import com.google.api.AnnotationsProto;
 import com.google.api.HttpRule;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.kms.KmsRequest;
 import java.util.HashSet;
@@ -23,7 +22,6 @@ import java.util.regex.Pattern;
 record RestRoute(
         RpcMethod method, String verb, String template, Pattern path, List<String> variables, boolean hasBody) {
     private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)(=\\*\\*)?}");
-    private static final Pattern JSON = Pattern.compile("(?i)application/json *(; *charset=\"?utf-8\"?)?");
 
     static RestRoute of(RpcMethod method) {
         HttpRule rule = method.descriptor().getOptions().getExtension(AnnotationsProto.http);
@@ -58,10 +56,7 @@ record RestRoute(
     }
 
     private static void readBody(KmsRequest http, Message.Builder request, SecretArrays arrays) {
-        // A web page cannot make a browser send this type, with its client certificate, to another origin.
-        if (!JSON.matcher(http.header("content-type").orElse("")).matches()) {
-            throw new Refusal(ProblemKind.WRONG_CONTENT_TYPE, "Send the header 'Content-Type: application/json'.");
-        }
+        http.requireJson();
         if (!http.query().isEmpty()) {
             throw Refusal.malformed("This method takes no query. Give its fields in the body.");
         }

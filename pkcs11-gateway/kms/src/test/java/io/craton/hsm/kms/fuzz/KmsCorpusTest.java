@@ -19,6 +19,7 @@ class KmsCorpusTest {
 
     @Test
     void noRequestBreaksAnAdapter() throws IOException {
+        Fuzzers.replay("AzureFuzz", AzureFuzz::fuzzerTestOneInput);
         Fuzzers.replay("GrpcFuzz", GrpcFuzz::fuzzerTestOneInput);
         Fuzzers.replay("RestFuzz", RestFuzz::fuzzerTestOneInput);
         Fuzzers.replay("VaultFuzz", VaultFuzz::fuzzerTestOneInput);

@@ -20,7 +20,14 @@ class KmsFuzzIT {
 
     @ParameterizedTest
     @ValueSource(
-            classes = {GrpcFuzz.class, RestFuzz.class, VaultFuzz.class, CiphertextFuzz.class, CredentialFuzz.class})
+            classes = {
+                AzureFuzz.class,
+                GrpcFuzz.class,
+                RestFuzz.class,
+                VaultFuzz.class,
+                CiphertextFuzz.class,
+                CredentialFuzz.class
+            })
     void noInputBreaksTheListener(Class<?> target) throws Exception {
         Fuzzers.fuzz(target, "--instrumentation_includes=" + PARSERS, "--custom_hook_includes=" + PARSERS);
     }

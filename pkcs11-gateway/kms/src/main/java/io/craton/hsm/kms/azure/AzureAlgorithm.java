@@ -1,0 +1,92 @@
+package io.craton.hsm.kms.azure;
+
+import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.mechanism.Algorithm;
+import io.craton.hsm.core.mechanism.Hash;
+import io.craton.hsm.keys.KeyOperations;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.MechanismChoice;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The table of the algorithms (RFC 7518), with the keys that each one needs. */
+enum AzureAlgorithm {
+    RS256(Algorithm.RSA_PKCS1, Hash.SHA_256, "RSA"),
+    RS384(Algorithm.RSA_PKCS1, Hash.SHA_384, "RSA"),
+    RS512(Algorithm.RSA_PKCS1, Hash.SHA_512, "RSA"),
+    PS256(Algorithm.RSA_PSS, Hash.SHA_256, "RSA"),
+    PS384(Algorithm.RSA_PSS, Hash.SHA_384, "RSA"),
+    PS512(Algorithm.RSA_PSS, Hash.SHA_512, "RSA"),
+    ES256(Algorithm.ECDSA, Hash.SHA_256, "EC P-256"),
+    ES384(Algorithm.ECDSA, Hash.SHA_384, "EC P-384"),
+    ES512(Algorithm.ECDSA, Hash.SHA_512, "EC P-521"),
+    ES256K(Algorithm.ECDSA, Hash.SHA_256, "EC secp256k1"),
+    HS256(Algorithm.HMAC, Hash.SHA_256, "Secret"),
+    HS384(Algorithm.HMAC, Hash.SHA_384, "Secret"),
+    HS512(Algorithm.HMAC, Hash.SHA_512, "Secret"),
+    RSA_OAEP(Algorithm.RSA_OAEP, Hash.SHA_1, "RSA"),
+    RSA_OAEP_256(Algorithm.RSA_OAEP, Hash.SHA_256, "RSA"),
+    A128GCM(Algorithm.AES_GCM, null, "AES 128"),
+    A192GCM(Algorithm.AES_GCM, null, "AES 192"),
+    A256GCM(Algorithm.AES_GCM, null, "AES 256"),
+    A128KW(Algorithm.AES_KW, null, "AES 128"),
+    A192KW(Algorithm.AES_KW, null, "AES 192"),
+    A256KW(Algorithm.AES_KW, null, "AES 256"),
+    A256KWP(Algorithm.AES_KWP, null, "AES 256");
+
+    private static final Map<String, AzureAlgorithm> BY_NAME =
+            Stream.of(values()).collect(Collectors.toMap(AzureAlgorithm::toString, it -> it));
+
+    private final Algorithm algorithm;
+    private final @Nullable Hash hash;
+
+    /** The start of {@link KeySpec#describe}. */
+    private final String keyType;
+
+    AzureAlgorithm(Algorithm algorithm, @Nullable Hash hash, String keyType) {
+        this.algorithm = algorithm;
+        this.hash = hash;
+        this.keyType = keyType;
+    }
+
+    /** The key service refuses an algorithm that does not fit the operation. */
+    static AzureAlgorithm named(@Nullable String name) {
+        String given = AzureCall.required("alg", name);
+        AzureAlgorithm found = BY_NAME.get(given);
+        if (found == null) {
+            throw Refusal.of(
+                    Fault.MECHANISM_INVALID,
+                    "The algorithm " + Printable.shortened(given) + " is not supported. These are: " + List.of(values())
+                            + ".");
+        }
+        return found;
+    }
+
+    boolean is(Algorithm wanted) {
+        return algorithm == wanted;
+    }
+
+    /** @throws Refusal if the version has another type, size or curve */
+    KeyOperations with(KeyService keys, Key.Version version) {
+        String actual = KeySpec.describe(version.main().attributes());
+        if (!actual.startsWith(keyType)) {
+            throw Refusal.of(
+                    Fault.MECHANISM_INVALID,
+                    "The algorithm " + this + " needs a key of the type " + keyType + ", but this one is " + actual
+                            + ".");
+        }
+        return keys.operations().using(new MechanismChoice(algorithm, hash));
+    }
+
+    @Override
+    public String toString() {
+        return name().replace('_', '-');
+    }
+}

@@ -1,0 +1,116 @@
+package io.craton.hsm.kms.azure;
+
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.SecretVersion;
+import io.craton.hsm.keys.VersionDetails;
+import io.craton.hsm.kms.Json;
+import io.craton.hsm.kms.KmsRequest;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An authenticated request, and the key or secret that its path names.
+ *
+ * @param name empty if the path has none
+ * @param versionId empty for the current version
+ */
+record AzureCall(
+        KmsRequest request, VaultAddress address, KeyService keys, ItemKind kind, String name, String versionId) {
+    private static final int NUMBER_DIGITS = 8;
+    private static final Pattern VERSION_ID = Pattern.compile("[0-9a-f]{32}");
+
+    <R> R body(Class<R> type) {
+        return Json.read(request.body(), type);
+    }
+
+    static <T> T required(String field, @Nullable T value) {
+        if (value == null) {
+            throw Refusal.malformed("The field " + field + " is required.");
+        }
+        return value;
+    }
+
+    /** Asks the token. The item may be deleted. */
+    Optional<Key> lookUp() {
+        return keys.lookUp(KeySelector.name(name)).filter(this::isNamed);
+    }
+
+    /** The label of a single version, such as NAME.v1, names no item. */
+    private boolean isNamed(Key key) {
+        return kind.includes(key) && key.name().equals(name);
+    }
+
+    Key live() {
+        return lookUp().filter(it -> !it.isSoftDeleted()).orElseThrow(kind::notFound);
+    }
+
+    Key deleted() {
+        return lookUp().filter(Key::isSoftDeleted)
+                .orElseThrow(() -> new Refusal(
+                        ProblemKind.NOT_FOUND,
+                        "The deleted " + kind.collection()
+                                + " that the application can see do not include this name."));
+    }
+
+    /** As {@link #live}, usually without a message to another node. */
+    Key cached() {
+        Key key = keys.operations().key(name);
+        if (!isNamed(key) || key.isSoftDeleted()) {
+            throw kind.notFound();
+        }
+        return key;
+    }
+
+    VersionDetails details(Key.Version version) {
+        return VersionDetails.of(keys, version);
+    }
+
+    /** The version that the path names. */
+    VersionDetails version(Key key) {
+        if (versionId.isEmpty()) {
+            return details(key.current());
+        }
+        return Optional.of(versionId)
+                .filter(id -> VERSION_ID.matcher(id).matches())
+                .flatMap(id -> key.version(HexFormat.fromHexDigits(id, 0, NUMBER_DIGITS)))
+                .map(this::details)
+                .filter(it -> idOf(it).equals(versionId))
+                .orElseThrow(kind::notFound);
+    }
+
+    /** False for a version of a secret that KV has deleted or destroyed, or that has only settings. */
+    boolean hasValue(VersionDetails details) {
+        return kind == ItemKind.KEY
+                || SecretVersion.of(details.version()).isReadableAt(keys.time().instant());
+    }
+
+    private static String idOf(VersionDetails details) {
+        return HexFormat.of().toHexDigits(details.version().number())
+                + details.fingerprint().toHex();
+    }
+
+    String url(Key key) {
+        return address.url() + "/" + pathOf(key);
+    }
+
+    String url(Key key, VersionDetails version) {
+        return url(key) + "/" + idOf(version);
+    }
+
+    String recoveryUrl(Key key) {
+        return address.url() + "/deleted" + pathOf(key);
+    }
+
+    private String pathOf(Key key) {
+        return kind.collection() + "/"
+                + URLEncoder.encode(key.name(), StandardCharsets.UTF_8).replace("+", "%20");
+    }
+}

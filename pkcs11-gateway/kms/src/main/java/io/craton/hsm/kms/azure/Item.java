@@ -1,0 +1,109 @@
+package io.craton.hsm.kms.azure;
+
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.ScheduledDeletion;
+import io.craton.hsm.core.lifecycle.KeyHold;
+import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.keys.ApplicationTags;
+import io.craton.hsm.keys.VersionDetails;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A version of a key or secret in a response. Times are seconds since the epoch. The text form omits the value. */
+record Item(
+        @Nullable WebKey key,
+        @Nullable String kid,
+        @Nullable String id,
+        @Nullable String value,
+        @Nullable String contentType,
+        Shown attributes,
+        Map<String, String> tags,
+        @Nullable String recoveryId,
+        @Nullable Long deletedDate,
+        @Nullable Long scheduledPurgeDate) {
+    /** How long a deleted item can be recovered. This is Azure's default. */
+    static final Duration RETENTION = Duration.ofDays(90);
+
+    record Shown(
+            boolean enabled,
+            @Nullable Long nbf,
+            @Nullable Long exp,
+            long created,
+            long updated,
+            long recoverableDays,
+            String recoveryLevel) {
+        /** The period is what both the terms and the token allow. */
+        static Shown of(VersionDetails details) {
+            VersionDetails.Terms terms = details.terms();
+            KeyValidity validity = details.version().status().validity();
+            return new Shown(
+                    isEnabled(details),
+                    Stream.of(terms.notBefore(), seconds(validity.startMillis()))
+                            .filter(Objects::nonNull)
+                            .max(Long::compare)
+                            .orElse(null),
+                    Stream.of(terms.expires(), seconds(validity.endMillis()))
+                            .filter(Objects::nonNull)
+                            .min(Long::compare)
+                            .orElse(null),
+                    details.createdSeconds(),
+                    details.createdSeconds(),
+                    RETENTION.toDays(),
+                    "Recoverable+Purgeable");
+        }
+    }
+
+    /** A deleted item shows what it will be after its recovery. */
+    static boolean isEnabled(VersionDetails details) {
+        return details.version().holds().stream().allMatch(KeyHold.DELETION::equals);
+    }
+
+    /** With the public key, and without the value of a secret. */
+    static Item of(AzureCall call, Key key, VersionDetails details) {
+        return of(
+                call,
+                key,
+                details,
+                call.url(key, details),
+                call.kind() == ItemKind.KEY ? WebKey.of(call, key, details) : null);
+    }
+
+    static Item listed(AzureCall call, Key key, VersionDetails details, String url) {
+        return of(call, key, details, url, null);
+    }
+
+    private static Item of(AzureCall call, Key key, VersionDetails details, String url, @Nullable WebKey webKey) {
+        boolean isKey = call.kind() == ItemKind.KEY;
+        Optional<ScheduledDeletion> deletion = key.deletion().filter(_ -> key.isSoftDeleted());
+        return new Item(
+                webKey,
+                isKey && webKey == null ? url : null,
+                isKey ? null : url,
+                null,
+                ApplicationTags.note(details.version(), ItemChange.CONTENT_TYPE).orElse(null),
+                Shown.of(details),
+                ApplicationTags.of(details.version()),
+                deletion.map(_ -> call.recoveryUrl(key)).orElse(null),
+                deletion.map(it -> seconds(it.by().atMillis())).orElse(null),
+                deletion.map(it -> seconds(it.dueMillis())).orElse(null));
+    }
+
+    private static @Nullable Long seconds(long millis) {
+        return millis == Long.MIN_VALUE || millis == Long.MAX_VALUE ? null : TimeUnit.MILLISECONDS.toSeconds(millis);
+    }
+
+    Item withValue(String secret) {
+        return new Item(
+                key, kid, id, secret, contentType, attributes, tags, recoveryId, deletedDate, scheduledPurgeDate);
+    }
+
+    @Override
+    public String toString() {
+        return "an item of a vault";
+    }
+}

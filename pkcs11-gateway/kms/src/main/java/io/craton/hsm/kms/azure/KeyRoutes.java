@@ -1,0 +1,146 @@
+package io.craton.hsm.kms.azure;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
+import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeyProperty;
+import io.craton.hsm.core.key.KeyPurpose;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.SuppliedKey;
+import io.craton.hsm.keys.VersionDetails;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Creates, imports, reads, updates and rotates keys. */
+final class KeyRoutes {
+    private static final int PUBLIC_EXPONENT = 65_537;
+
+    @JsonNaming(SnakeCaseStrategy.class)
+    record Create(
+            @Nullable String kty,
+            @Nullable Integer keySize,
+            @Nullable Integer publicExponent,
+            @Nullable String crv,
+            @Nullable List<String> keyOps,
+            ItemChange.@Nullable Chosen attributes,
+            @Nullable Map<String, String> tags) {}
+
+    /** All keys have the same protection, whatever the client asks for. */
+    @JsonIgnoreProperties({"Hsm", "hsm"})
+    record Import(
+            @Nullable SuppliedWebKey key,
+            ItemChange.@Nullable Chosen attributes,
+            @Nullable Map<String, String> tags) {}
+
+    @JsonNaming(SnakeCaseStrategy.class)
+    record Update(
+            @Nullable List<String> keyOps,
+            ItemChange.@Nullable Chosen attributes,
+            @Nullable Map<String, String> tags) {}
+
+    private KeyRoutes() {}
+
+    static Item create(AzureCall call) {
+        Create request = call.body(Create.class);
+        if (request.publicExponent() != null && request.publicExponent() != PUBLIC_EXPONENT) {
+            throw Refusal.malformed("The field public_exponent must be " + PUBLIC_EXPONENT + ".");
+        }
+        ItemChange change =
+                new ItemChange(request.attributes(), request.tags(), WebKey.operations(request.keyOps()), null);
+        KeySpec spec = WebKey.spec(request.kty(), request.keySize(), request.crv(), change.operations());
+        return call.lookUp()
+                .map(key -> next(call, key, spec, change, call.keys().configuration()::rotate))
+                .orElseGet(() -> first(call, spec, change, it -> call.keys().generate(call.name(), spec, it)));
+    }
+
+    static Item importKey(AzureCall call) {
+        Import request = call.body(Import.class);
+        KeyService keys = call.keys();
+        try (SuppliedWebKey given = AzureCall.required("key", request.key());
+                SuppliedKey material = given.material(keys.token().secrets())) {
+            ItemChange change =
+                    new ItemChange(request.attributes(), request.tags(), WebKey.operations(given.keyOps()), null);
+            return call.lookUp()
+                    .map(key -> next(
+                            call,
+                            key,
+                            given.spec(),
+                            change,
+                            it -> keys.configuration().addVersion(it, material)))
+                    .orElseGet(
+                            () -> first(call, given.spec(), change, it -> keys.importKey(call.name(), material, it)));
+        }
+    }
+
+    /** No key gets CKA_WRAP: wrapkey takes the caller's bytes, which is an encryption to the token. */
+    private static Item first(AzureCall call, KeySpec spec, ItemChange change, Function<KeyProperties, Key> creation) {
+        Set<Operation> possible = WebKey.operationsOf(spec);
+        Set<KeyPurpose> purposes = possible.stream()
+                .filter(it ->
+                        change.operations().isEmpty() || change.operations().contains(it))
+                .map(KeyRoutes::purposeOf)
+                .collect(Collectors.toSet());
+        Set<Operation> usages = possible.stream()
+                .filter(it -> purposes.isEmpty() || purposes.contains(purposeOf(it)))
+                .collect(Collectors.toSet());
+        String tags = change.ofNewVersion("", usages);
+        if (change.disables()) {
+            call.keys().configuration().requireLifecycle(call.name(), spec, "disable a key");
+        }
+        Key key = creation.apply(
+                KeyProperties.DEFAULT.withPurposes(purposes).with(KeyProperty.TAGS, tags.isEmpty() ? null : tags));
+        return ItemRoutes.current(call, change.disables() ? call.keys().setVersionEnabled(key, false) : key);
+    }
+
+    private static KeyPurpose purposeOf(Operation operation) {
+        return WebKey.SIGNING.contains(operation) ? KeyPurpose.SIGN : KeyPurpose.ENCRYPT;
+    }
+
+    private static Item next(AzureCall call, Key key, KeySpec spec, ItemChange change, UnaryOperator<Key> addition) {
+        if (key.isSoftDeleted()) {
+            throw new Refusal(ProblemKind.KEY_DELETED, "A deleted key has this name. Recover or purge it first.");
+        }
+        String present = KeySpec.describe(key.main().attributes());
+        if (!present.equals(spec.toString())) {
+            throw Refusal.conflict(
+                    "A key of the type " + present + " has this name. A new version must have the same type and size.");
+        }
+        change.checkForSuccessor(call.keys(), call.details(key.current()));
+        Key after = addition.apply(key);
+        return change.apply(call, after, call.details(after.versions().getLast()));
+    }
+
+    /** The SDKs would encrypt and verify with the public key of a disabled version by themselves. */
+    static Item get(AzureCall call) {
+        Key key = call.cached();
+        VersionDetails version = call.version(key);
+        if (!Item.isEnabled(version)) {
+            throw new Refusal(ProblemKind.KEY_DISABLED, "The key or this version is disabled.");
+        }
+        return Item.of(call, key, version);
+    }
+
+    static Item update(AzureCall call) {
+        Update request = call.body(Update.class);
+        ItemChange change =
+                new ItemChange(request.attributes(), request.tags(), WebKey.operations(request.keyOps()), null);
+        Key key = ItemRoutes.known(call.live());
+        return change.apply(call, key, call.version(key));
+    }
+
+    static Item rotate(AzureCall call) {
+        Key key = call.keys().configuration().rotate(ItemRoutes.known(call.live()));
+        return Item.of(call, key, call.details(key.versions().getLast()));
+    }
+}

@@ -1,0 +1,118 @@
+package io.craton.hsm.kms.azure;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyProperty;
+import io.craton.hsm.core.key.RotationSchedule;
+import io.craton.hsm.keys.ApplicationTags;
+import io.craton.hsm.keys.KeyConfiguration;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.KeySettings;
+import io.craton.hsm.keys.VersionDetails;
+import java.time.Duration;
+import java.time.Period;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The rotation policy of a key: the token's schedule, and the lifetime of later versions. Durations are in ISO 8601. */
+record RotationPolicy(
+        @Nullable String id,
+        @Nullable List<LifetimeAction> lifetimeActions,
+        @Nullable Lifetime attributes) {
+    private static final String ROTATE = "Rotate";
+    private static final Pattern PERIOD = Pattern.compile("P(?=\\d)(\\d{1,4}Y)?(\\d{1,4}M)?(\\d{1,4}D)?");
+    private static final long MAX_DAYS = TimeUnit.MILLISECONDS.toDays(RotationSchedule.MAX_MILLIS);
+
+    record LifetimeAction(
+            @Nullable Trigger trigger, @Nullable Action action) {}
+
+    record Trigger(
+            @Nullable String timeAfterCreate, @Nullable String timeBeforeExpiry) {}
+
+    record Action(@Nullable String type) {}
+
+    @JsonIgnoreProperties({"created", "updated"})
+    record Lifetime(@Nullable String expiryTime) {}
+
+    static RotationPolicy get(AzureCall call) {
+        Key key = call.live();
+        Duration every = KeyConfiguration.periodOf(key);
+        int lifetime = call.details(key.current()).terms().lifetimeDays();
+        return new RotationPolicy(
+                call.url(key) + "/rotationpolicy",
+                every.isZero()
+                        ? List.of()
+                        : List.of(new LifetimeAction(new Trigger(text(every), null), new Action(ROTATE))),
+                new Lifetime(lifetime == 0 ? null : text(Duration.ofDays(lifetime))));
+    }
+
+    /** Makes up to two changes, and is safe to repeat. */
+    static RotationPolicy set(AzureCall call) {
+        RotationPolicy policy = call.body(RotationPolicy.class);
+        int lifetime = policy.attributes == null ? 0 : days("expiryTime", policy.attributes.expiryTime());
+        Duration every = Duration.ofDays(policy.intervalDays(lifetime));
+        KeyService keys = call.keys();
+        Key key = call.live();
+        Key.Version current = key.current();
+        VersionDetails.Terms terms = call.details(current).terms();
+        String tags = ApplicationTags.changed(
+                KeyProperty.TAGS.of(key),
+                ApplicationTags.of(current),
+                terms.withLifetime(lifetime).notes(current.number()));
+        boolean changesTags = lifetime != terms.lifetimeDays();
+        if (changesTags) {
+            keys.properties().requireChangeable(current);
+        }
+        keys.configuration().change(key, KeySettings.of(key), every);
+        if (changesTags) {
+            keys.properties().set(key, KeyProperty.TAGS, tags);
+        }
+        return get(call);
+    }
+
+    /** Zero for no rotation. */
+    private int intervalDays(int lifetime) {
+        if (lifetimeActions == null || lifetimeActions.isEmpty()) {
+            return 0;
+        }
+        LifetimeAction only = lifetimeActions.getFirst();
+        if (lifetimeActions.size() > 1
+                || !ROTATE.equalsIgnoreCase(
+                        AzureCall.required("action", only.action()).type())) {
+            throw Refusal.malformed("A policy can have one action of the type Rotate. Notify is not supported.");
+        }
+        Trigger trigger = AzureCall.required("trigger", only.trigger());
+        int after = days("timeAfterCreate", trigger.timeAfterCreate());
+        int before = days("timeBeforeExpiry", trigger.timeBeforeExpiry());
+        int interval = after > 0 ? after : lifetime - before;
+        if ((after > 0) == (before > 0) || interval < 1 || (lifetime > 0 && interval >= lifetime)) {
+            throw Refusal.malformed(
+                    "A trigger needs either timeAfterCreate, or timeBeforeExpiry with an expiryTime. Both must be shorter than the expiryTime.");
+        }
+        return interval;
+    }
+
+    /** Zero if the field is missing. A schedule has a fixed interval, so a month has 30 days and a year 365. */
+    private static int days(String field, @Nullable String text) {
+        if (text == null) {
+            return 0;
+        }
+        Period period = PERIOD.matcher(text).matches() ? Period.parse(text) : Period.ZERO;
+        int days = period.getYears() * 365 + period.getMonths() * 30 + period.getDays();
+        if (days < 1 || days > MAX_DAYS) {
+            throw Refusal.malformed(
+                    "The field " + field + " must be between one day and ten years, such as P90D or P1Y6M.");
+        }
+        return days;
+    }
+
+    /** Other interfaces can schedule hours. */
+    private static String text(Duration duration) {
+        return duration.equals(Duration.ofDays(duration.toDays()))
+                ? "P" + duration.toDays() + "D"
+                : duration.toString();
+    }
+}

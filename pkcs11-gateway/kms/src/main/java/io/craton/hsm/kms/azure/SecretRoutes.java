@@ -1,0 +1,80 @@
+package io.craton.hsm.kms.azure;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.keys.VersionDetails;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Writes, reads and updates secrets. A value is stored as its bytes in UTF-8. */
+final class SecretRoutes {
+    record Write(
+            @Nullable String value,
+            @Nullable String contentType,
+            ItemChange.@Nullable Chosen attributes,
+            @Nullable Map<String, String> tags) {
+        @Override
+        public String toString() {
+            return "a secret";
+        }
+    }
+
+    record Update(
+            @Nullable String contentType,
+            ItemChange.@Nullable Chosen attributes,
+            @Nullable Map<String, String> tags) {}
+
+    private SecretRoutes() {}
+
+    static Item set(AzureCall call) {
+        Write request = call.body(Write.class);
+        String value = AzureCall.required("value", request.value());
+        if (!StandardCharsets.UTF_8.newEncoder().canEncode(value)) {
+            throw Refusal.malformed("The field value must be valid Unicode.");
+        }
+        ItemChange change = new ItemChange(request.attributes(), request.tags(), Set.of(), request.contentType());
+        Key secret = call.keys()
+                .secrets()
+                .putDescribed(
+                        call.name(),
+                        Octets.wrap(value.getBytes(StandardCharsets.UTF_8)),
+                        inherited -> change.ofNewVersion(inherited, Set.of()),
+                        !change.disables());
+        return Item.of(call, secret, call.details(secret.selectedVersion())).withValue(value);
+    }
+
+    static Item get(AzureCall call) {
+        Key secret = call.live();
+        VersionDetails details = version(call, secret);
+        byte[] value = call.keys().secrets().read(details.version()).toByteArray();
+        try {
+            return Item.of(call, secret, details)
+                    .withValue(StandardCharsets.UTF_8
+                            .newDecoder()
+                            .decode(ByteBuffer.wrap(value))
+                            .toString());
+        } catch (CharacterCodingException _) {
+            throw Refusal.conflict("The secret is not text in UTF-8. Read it through the native API.");
+        } finally {
+            Arrays.fill(value, (byte) 0);
+        }
+    }
+
+    static Item update(AzureCall call) {
+        Update request = call.body(Update.class);
+        ItemChange change = new ItemChange(request.attributes(), request.tags(), Set.of(), request.contentType());
+        Key secret = call.live();
+        return change.apply(call, secret, version(call, secret));
+    }
+
+    private static VersionDetails version(AzureCall call, Key secret) {
+        return Optional.of(call.version(secret)).filter(call::hasValue).orElseThrow(call.kind()::notFound);
+    }
+}

@@ -1,0 +1,139 @@
+package io.craton.hsm.kms.azure;
+
+import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
+import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.NamedCurve;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.keys.VersionDetails;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The public part of a JSON Web Key (RFC 7517), and Key Vault's names for types and operations. */
+@JsonNaming(SnakeCaseStrategy.class)
+record WebKey(
+        String kid,
+        String kty,
+        List<String> keyOps,
+        @Nullable String n,
+        @Nullable String e,
+        @Nullable String crv,
+        @Nullable String x,
+        @Nullable String y) {
+    private static final Map<KeyType, String> TYPES =
+            Map.of(KeyType.RSA, "RSA", KeyType.EC, "EC", KeyType.AES, "oct", KeyType.GENERIC_SECRET, "oct");
+
+    private static final Map<String, NamedCurve> CURVES = Map.of(
+            "P-256",
+            NamedCurve.P_256,
+            "P-384",
+            NamedCurve.P_384,
+            "P-521",
+            NamedCurve.P_521,
+            "P-256K",
+            NamedCurve.SECP256K1);
+
+    static final Set<Operation> SIGNING = Set.of(Operation.SIGN, Operation.VERIFY);
+
+    static WebKey of(AzureCall call, Key key, VersionDetails details) {
+        String type = typeOf(details.version());
+        Map<String, String> members = details.version().main().is(ObjectClass.SECRET_KEY)
+                ? Map.of()
+                : call.keys().publicKey(key, details.version().number()).jwk().orElse(Map.of());
+        Set<Operation> operations = details.usages();
+        operations.removeAll(details.terms().forbidden());
+        return new WebKey(
+                call.url(key, details),
+                type,
+                operations.stream().map(WebKey::word).toList(),
+                members.get("n"),
+                members.get("e"),
+                curveOf(details.version()).orElse(null),
+                members.get("x"),
+                members.get("y"));
+    }
+
+    /** Empty for the keys that Key Vault does not know. */
+    static Optional<String> knownType(Key.Version version) {
+        return version.main()
+                .attributes()
+                .keyType()
+                .filter(type -> type != KeyType.EC || curveOf(version).isPresent())
+                .map(TYPES::get);
+    }
+
+    /** @throws Refusal for the keys that Key Vault does not know */
+    static String typeOf(Key.Version version) {
+        return knownType(version)
+                .orElseThrow(() -> Refusal.malformed(
+                        "Keys of the type " + KeySpec.describe(version.main().attributes())
+                                + " are not supported by the Key Vault API. Use the native API."));
+    }
+
+    private static Optional<String> curveOf(Key.Version version) {
+        String type = KeySpec.describe(version.main().attributes());
+        return CURVES.entrySet().stream()
+                .filter(it -> type.equals("EC " + it.getValue()))
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    /** A size for an EC key has no effect, as in Azure: cosign sends one. A secret key that only signs is for HMAC. */
+    static KeySpec spec(@Nullable String kty, @Nullable Integer bits, @Nullable String crv, Set<Operation> operations) {
+        String type = AzureCall.required("kty", kty);
+        NamedCurve curve = CURVES.get(Objects.requireNonNullElse(crv, "P-256"));
+        if (curve == null || (crv != null && !type.startsWith("EC"))) {
+            throw Refusal.malformed(
+                    "The field crv is for EC keys, and must be one of " + new TreeSet<>(CURVES.keySet()) + ".");
+        }
+        boolean signs = operations.stream().anyMatch(SIGNING::contains);
+        return KeySpec.named(
+                switch (type) {
+                    case "RSA", "RSA-HSM" -> "rsa-" + Objects.requireNonNullElse(bits, 2_048);
+                    case "EC", "EC-HSM" -> "ec-" + curve;
+                    case "oct", "oct-HSM" ->
+                        (signs ? "generic-secret-" : "aes-") + Objects.requireNonNullElse(bits, 256);
+                    default ->
+                        throw Refusal.malformed(
+                                "The key type " + Printable.shortened(type) + " is not supported. Use RSA, EC or oct.");
+                });
+    }
+
+    /** What a new key of this type can do. */
+    static Set<Operation> operationsOf(KeySpec spec) {
+        return VersionDetails.Terms.OPERATIONS.stream()
+                .filter(it -> spec.type() == KeyType.RSA || SIGNING.contains(it) != (spec.type() == KeyType.AES))
+                .collect(Collectors.toSet());
+    }
+
+    /** Empty if the field is missing or empty. */
+    static Set<Operation> operations(@Nullable List<String> keyOps) {
+        return keyOps == null
+                ? Set.of()
+                : keyOps.stream().map(WebKey::operation).collect(Collectors.toSet());
+    }
+
+    private static Operation operation(String word) {
+        return VersionDetails.Terms.OPERATIONS.stream()
+                .filter(it -> word(it).equals(word))
+                .findFirst()
+                .orElseThrow(() -> Refusal.malformed(
+                        "The operation " + Printable.shortened(word) + " in key_ops is not supported."));
+    }
+
+    static String word(Operation operation) {
+        return operation.name().toLowerCase(Locale.ROOT).replace("wrap", "wrapKey");
+    }
+}

@@ -1,0 +1,282 @@
+package io.craton.hsm.kms.azure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeyProperty;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.keys.KeyConfiguration;
+import io.craton.hsm.kms.KmsFixture;
+import io.craton.hsm.kms.azure.AzureClient.Reply;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The management of keys through the Key Vault API. */
+class AzureKeysTest {
+    private static final byte[] DIGEST = new byte[32];
+    private static final String EC = "'kty':'EC'";
+
+    private final KmsFixture fixture = new KmsFixture();
+    private final AzureClient client = AzureClient.of(fixture);
+
+    private Reply sign(String key) {
+        return client.use(key, "sign", "ES256", DIGEST);
+    }
+
+    private Key stored(String name) {
+        return fixture.keys().find(KeySelector.name(name));
+    }
+
+    @Test
+    void addsAVersionWithItsOwnTagsForEachCreation() {
+        String note = "a, b ".repeat(30);
+        String first = client.create("a", EC + ",'tags':{'cost centre':'" + note + "'}");
+        String second = client.create("a", EC + ",'tags':{'b':'2'}");
+        client.send("POST /keys/a/create", "{'kty':'EC','crv':'P-384'}").isError(409, "same type");
+
+        assertThat(first).matches("/keys/a/[0-9a-f]{32}");
+        assertThat(client.send("GET " + first).text("/tags/cost centre")).isEqualTo(note);
+        assertThat(client.send("GET /keys/a/").at("/tags")).hasToString("{\"b\":\"2\"}");
+        assertThat(List.of(
+                        sign(first).id(), sign("/keys/a").id(), sign("/keys/a/").id()))
+                .containsExactly(first, second, second);
+        assertThat(client.list("/keys/a/versions?api-version=7.6&maxresults=1"))
+                .map(it -> "/keys/a/" + it)
+                .containsExactly(first, second);
+        client.send("GET /keys/a.v1").isError(404, "KeyNotFound");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "keys|POST /keys/a/create|{'kty':'EC'}",
+                "keys|POST /keys/a/create|{'kty':'oct'}",
+                "secrets|PUT /secrets/a|{'value':'x'}"
+            })
+    void deletesRecoversAndPurgesWithoutReusingAVersion(String items, String creation, String body) {
+        String id = client.send(creation, body).id();
+        String deleted = "/deleted" + items + "/a";
+        client.send("DELETE " + deleted).isError(404, "NotFound");
+
+        Reply gone = client.send("DELETE /" + items + "/a");
+        assertThat(gone.text("/recoveryId")).isEqualTo("https://" + AzureClient.HOST + deleted);
+        assertThat(gone.at("/scheduledPurgeDate").asLong()
+                        - gone.at("/deletedDate").asLong())
+                .isEqualTo(Item.RETENTION.toSeconds());
+        client.send("GET " + id).isError(404, "NotFound");
+        client.send(creation, body).isError(409, "ObjectIsDeletedButRecoverable");
+        assertThat(client.list("/" + items)).isEmpty();
+        assertThat(client.list("/deleted" + items)).containsExactly("a");
+        assertThat(client.send("GET " + deleted).id()).isEqualTo(id);
+        client.as("user", "slot=0 keys=all allow=use").send("DELETE " + deleted).isError(403, "destroy");
+
+        client.send("POST " + deleted + "/recover").id();
+        assertThat(client.send("GET " + id).id()).isEqualTo(id);
+
+        client.send("DELETE /" + items + "/a").id();
+        client.send("DELETE " + deleted).at("");
+        assertThat(client.send(creation, body).id()).isNotEqualTo(id);
+        client.send("GET " + id).isError(404, "NotFound");
+    }
+
+    @Test
+    void disablesOneVersionForAllInterfaces() {
+        String first = client.create("a", EC + ",'attributes':{'enabled':false}");
+        sign(first).isError(403, "KeyDisabled");
+        client.send("GET " + first).isError(403, "KeyDisabled");
+        assertThatThrownBy(() -> fixture.keys().operations().sign("a", DIGEST)).hasMessageContaining("disabled");
+        sign(client.create("a", EC)).id();
+        sign(first).isError(403, "KeyDisabled");
+
+        client.send("PATCH " + first, "{'attributes':{'enabled':true}}").id();
+        sign(first).id();
+
+        fixture.keys().setEnabled(stored("a"), false);
+        client.send("PATCH " + first, "{'attributes':{'enabled':true}}").isError(403, "another interface");
+        sign(first).isError(403, "KeyDisabled");
+    }
+
+    @Test
+    void protectsOnlyWithinThePeriodOfAVersion() {
+        long now = fixture.keys().time().instant().getEpochSecond();
+        String first = client.create("a", EC + ",'attributes':{'nbf':%d,'exp':%d}".formatted(now + 600, now + 1_800));
+        sign(first).isError(403, "not valid yet");
+        fixture.node().clockOffset(Duration.ofMinutes(20));
+        byte[] signature = sign(first).bytes("/value");
+
+        fixture.node().clockOffset(Duration.ofMinutes(40));
+        assertThatThrownBy(() -> fixture.keys().operations().sign("a", DIGEST)).hasMessageContaining("expired");
+        assertThat(fixture.keys().operations().verifyDigest("a", 1, DIGEST, signature))
+                .isTrue();
+        sign(client.send("POST /keys/a/rotate").id()).id();
+        sign(first).isError(403, "expired");
+
+        assertThat(client.send("PATCH " + first, "{'attributes':{'exp':%d}}", now + 9_000)
+                        .at("/attributes/nbf")
+                        .asLong())
+                .isEqualTo(now + 600);
+        sign(first).id();
+    }
+
+    @Test
+    void enforcesThePermittedOperationsAlsoAfterARotation() {
+        client.create("a", "'kty':'oct','key_ops':['wrapKey']");
+        String key = client.send("POST /keys/a/rotate").id();
+        byte[] wrapped = client.use(key, "wrapkey", "A256KW", DIGEST).bytes("/value");
+        client.use(key, "unwrapkey", "A256KW", wrapped).isError(403, "KeyOperationForbidden");
+        client.use(key, "encrypt", "A256GCM", DIGEST).isError(403, "key_ops");
+        assertThatThrownBy(() -> fixture.keys().operations().encrypt("a", DIGEST, DIGEST))
+                .hasMessageContaining("key_ops");
+
+        client.send("PATCH " + key, "{'key_ops':['sign']}").isError(400, "key_ops");
+        assertThat(client.send("PATCH " + key, "{'key_ops':['unwrapKey']}").at("/key/key_ops"))
+                .hasToString("[\"unwrapKey\"]");
+        assertThat(client.use(key, "unwrapkey", "A256KW", wrapped).bytes("/value"))
+                .isEqualTo(DIGEST);
+    }
+
+    @Test
+    void stopsAKeyWhoseTermsAreMalformed() {
+        String key = client.create("a", EC);
+        fixture.keys().properties().set(stored("a"), KeyProperty.TAGS, "kms:terms=soon");
+
+        sign(key).isError(403, "KeyOperationForbidden");
+        assertThat(client.list("/keys")).containsExactly("a");
+    }
+
+    @Test
+    void turnsARotationPolicyIntoAScheduleAndALifetime() {
+        client.create("a", EC);
+        String policy =
+                "{'lifetimeActions':[{'trigger':{'timeBeforeExpiry':'%s'},'action':{'type':'%s'}}],'attributes':{'expiryTime':'P3M'}}";
+        String put = "PUT /keys/a/rotationpolicy";
+        client.send(put, policy, "P30D", "Notify").isError(400, "Notify");
+        client.send(put, policy, "P90D", "Rotate").isError(400, "shorter");
+        client.send(put, policy, "PT1S", "Rotate").isError(400, "timeBeforeExpiry");
+
+        assertThat(client.send(put, policy, "P30D", "rotate").text("/lifetimeActions/0/trigger/timeAfterCreate"))
+                .isEqualTo("P60D");
+        assertThat(KeyConfiguration.periodOf(stored("a"))).hasDays(60);
+        assertThat(client.send("GET /keys/a").text("/attributes/exp")).isEmpty();
+        fixture.keys().configuration().rotate(stored("a"));
+        assertThat(client.send(put, "{}").at("/lifetimeActions")).isEmpty();
+
+        JsonNode second = client.send("GET /keys/a").at("/attributes");
+        assertThat(Duration.ofSeconds(
+                        second.get("exp").asLong() - second.get("created").asLong()))
+                .hasDays(90);
+        assertThat(client.send("POST /keys/a/rotate").text("/attributes/exp")).isEmpty();
+    }
+
+    @Test
+    void changesNothingIfARightForALaterStepIsMissing() {
+        AzureClient creator = client.as("creator", "slot=0 keys=all allow=use,create");
+        AzureClient rotator = client.as("rotator", "slot=0 keys=all allow=use,create,lifecycle");
+        creator.create("a", EC + ",'tags':{'a':'1'},'attributes':{'enabled':true,'exp':4000000000}");
+
+        creator.send("POST /keys/b/create", "{'kty':'EC','attributes':{'enabled':false}}")
+                .isError(403, "lifecycle");
+        creator.send("PUT /secrets/b", "{'value':'x','attributes':{'enabled':false}}")
+                .isError(403, "lifecycle");
+        rotator.send("POST /keys/a/create", "{'kty':'EC','attributes':{'exp':4000000000}}")
+                .isError(403, "destroy");
+        rotator.send("PATCH /keys/a", "{'tags':{},'attributes':{'enabled':false}}")
+                .isError(403, "destroy");
+
+        assertThat(fixture.keys().list("").keys()).flatMap(Key::versions).hasSize(1);
+        sign("/keys/a").id();
+        rotator.create("a", EC + ",'tags':{'a':'1'}");
+    }
+
+    @Test
+    void pagesThroughTheKeysOfAllInterfacesThatItCanDescribe() {
+        for (String type : List.of("aes", "ed25519", "ec", "generic-secret")) {
+            fixture.keys().generate("a/" + type, KeySpec.named(type), KeyProperties.DEFAULT);
+        }
+        client.send("PUT /secrets/s", "{'value':'x'}").id();
+
+        assertThat(client.list("/keys?api-version=7.0&maxresults=1"))
+                .containsExactly("a%2Faes", "a%2Fec", "a%2Fgeneric-secret");
+        assertThat(client.list("/secrets?api%2Dversion=2025-07-01&maxresults=25"))
+                .containsExactly("s");
+        sign(client.send("GET /keys/a%2Fec").id()).id();
+        client.send("DELETE /keys/a%2Fed25519").isError(400, "Ed25519");
+        client.send("DELETE /keys/s").isError(404, "KeyNotFound");
+        client.send("DELETE /secrets/a%2Fec").isError(404, "SecretNotFound");
+    }
+
+    @Test
+    void refusesUnsupportedFeaturesByName() {
+        for (String line : List.of(
+                "POST /keys/a/1/release",
+                "POST /keys/a/backup",
+                "POST /secrets/restore",
+                "GET /certificates/a",
+                "GET /keys/a/attestation")) {
+            client.send(line).isError(400, line + " is not supported");
+        }
+        Map.of(
+                        "'release_policy':{}",
+                        "release_policy",
+                        "'attributes':{'exportable':true}",
+                        "exportable",
+                        "'public_exponent':3",
+                        "public_exponent",
+                        "'key_ops':['import']",
+                        "import",
+                        "'key_ops':['encrypt']",
+                        "key_ops",
+                        "'crv':'Ed25519'",
+                        "crv",
+                        "'tags':{'kms:terms':''}",
+                        "kms:",
+                        "'attributes':{'nbf':2,'exp':1}",
+                        "expire")
+                .forEach((member, name) -> client.send("POST /keys/a/create", "{" + EC + "," + member + "}")
+                        .isError(400, name));
+        client.send("PUT /keys/a", "{'key':{'kty':'RSA','key_hsm':'AA'}}").isError(400, "key_hsm");
+        client.send("GET /keys?api-version=2016-10-01").isError(400, "api-version");
+        client.send("GET /keys?api-version=7.6&maxresults=26").isError(400, "maxresults");
+        client.send("GET /secrets/a?api-version=7.6&outContentType=x").isError(400, "outContentType");
+        assertThat(fixture.keys().list("").keys()).isEmpty();
+    }
+
+    @Test
+    void answersAlikeOnEveryRouteWhetherOrNotAnUngrantedNameExists() {
+        AzureClient stranger = client.as("shop", "slot=0 label=\"shop-*\" allow=use,export,create,destroy,lifecycle");
+        Supplier<List<JsonNode>> answers = () -> Stream.of(
+                        "GET /%s",
+                        "PATCH /%s",
+                        "DELETE /%s",
+                        "GET /%s/versions",
+                        "GET /%s/rotationpolicy",
+                        "PUT /%s/rotationpolicy",
+                        "GET /deleted%s",
+                        "DELETE /deleted%s",
+                        "POST /deleted%s/recover")
+                .flatMap(line -> Stream.of("keys/a", "secrets/b")
+                        .map(it -> stranger.send(line.formatted(it)).json()))
+                .toList();
+        List<JsonNode> whileMissing = answers.get();
+
+        client.create("a", EC);
+        client.send("PUT /secrets/b", "{'value':'x'}").id();
+        assertThat(answers.get()).isEqualTo(whileMissing);
+        client.send("DELETE /keys/a").id();
+        client.send("DELETE /secrets/b").id();
+        assertThat(answers.get()).isEqualTo(whileMissing);
+        assertThat(stranger.list("/deletedkeys")).isEmpty();
+    }
+}

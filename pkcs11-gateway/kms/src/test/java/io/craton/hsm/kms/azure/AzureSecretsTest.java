@@ -1,0 +1,85 @@
+package io.craton.hsm.kms.azure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.key.NameRules;
+import io.craton.hsm.keys.VersionedSecrets;
+import io.craton.hsm.kms.KmsFixture;
+import io.craton.hsm.kms.azure.AzureClient.Reply;
+import io.craton.hsm.kms.vault.VaultClient;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Secrets through the Key Vault API, and what KV sees of them. */
+class AzureSecretsTest {
+    private final KmsFixture fixture = new KmsFixture();
+    private final AzureClient client = AzureClient.of(fixture);
+    private final VaultClient vault = VaultClient.of(fixture);
+
+    @Test
+    void keepsTheDescriptionOfEachVersionThroughChangesInKv() {
+        String first = client.send("PUT /secrets/db", "{'value':'é','contentType':'text/plain','tags':{'a':'1'}}")
+                .id();
+        assertThat(vault.get("secret/data/db").data().at("/data/value").asText())
+                .isEqualTo("é");
+        vault.post("secret/metadata/db", "{'max_versions':5}").isEmpty();
+        vault.post("secret/data/db", "{'data':{'user':'shop'}}").data();
+        vault.post("secret/delete/db", "{'versions':[1]}").isEmpty();
+        client.send("GET " + first).isError(404, "SecretNotFound");
+        assertThat(client.list("/secrets/db/versions")).hasSize(1);
+        vault.post("secret/undelete/db", "{'versions':[1]}").isEmpty();
+
+        Reply old = client.send("GET " + first);
+        assertThat(List.of("/value", "/contentType", "/tags/a")).map(old::text).containsExactly("é", "text/plain", "1");
+        Reply current = client.send("GET /secrets/db/");
+        assertThat(List.of("/value", "/contentType")).map(current::text).containsExactly("{\"user\":\"shop\"}", "");
+        assertThat(client.send("PUT /secrets/db", "{'value':'x'}").at("/tags")).isEmpty();
+        assertThat(vault.get("secret/metadata/db").text("max_versions")).isEqualTo("5");
+    }
+
+    @Test
+    void withholdsDisabledAndExpiredVersions() {
+        String disabled = client.send("PUT /secrets/db", "{'value':'1','attributes':{'enabled':false}}")
+                .id();
+        String expired = client.send("PUT /secrets/db", "{'value':'2','attributes':{'exp':1000}}")
+                .id();
+        client.send("PUT /secrets/db", "{'value':'3'}").id();
+
+        client.send("GET " + disabled).isError(403, "SecretDisabled");
+        client.send("GET " + expired).isError(403, "expired");
+        assertThat(vault.get("secret/data/db?version=2").error(400)).contains("expired");
+
+        for (String id : List.of(disabled, expired)) {
+            assertThat(client.send("PATCH " + id, "{'attributes':{'enabled':true,'exp':4000000000}}")
+                            .text("/value"))
+                    .isEmpty();
+        }
+        assertThat(List.of(disabled, expired, "/secrets/db"))
+                .map(it -> client.send("GET " + it).text("/value"))
+                .containsExactly("1", "2", "3");
+    }
+
+    @Test
+    void refusesWhatItCannotStoreOrShow() {
+        IntFunction<String> tags = count -> IntStream.range(0, count)
+                .mapToObj(it -> "'t" + it + "':''")
+                .collect(Collectors.joining(",", "{'value':'x','tags':{", "}}"));
+        client.send("PUT /secrets/a", tags.apply(ItemChange.MAX_TAGS)).id();
+        client.send("PUT /secrets/a", tags.apply(ItemChange.MAX_TAGS + 1)).isError(400, "tags");
+        client.send("PUT /secrets/a", "{'value':'%s'}", "x".repeat(VersionedSecrets.MAX_BYTES))
+                .id();
+        client.send("PUT /secrets/a", "{'value':'%sx'}", "x".repeat(VersionedSecrets.MAX_BYTES))
+                .isError(400, "bytes");
+        client.send("PUT /secrets/a", "{'value':'\\ud800'}").isError(400, "Unicode");
+
+        fixture.keys().secrets().create("binary", Octets.ofHex("ff"));
+        client.send("GET /secrets/binary").isError(409, "UTF-8");
+        vault.post("secret/config", "{'cas_required':true}").isEmpty();
+        client.send("PUT /secrets/a", "{'value':'x'}").isError(400, "current version");
+        client.send("DELETE /secrets/" + NameRules.SECRET_DEFAULTS).isError(404, "SecretNotFound");
+    }
+}
