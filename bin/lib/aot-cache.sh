@@ -75,17 +75,23 @@ train_operations() {
     wait
 }
 
-# Requests to the Vault API and the native API of n1. Without curl, the cache only covers less code.
+# Requests to the KMS listener of n1. Without curl, the cache only covers less code.
 train_kms() {
-    local request
+    local request url options=(-sS --noproxy '*' --max-time "$AOT_WORKLOAD_SECONDS" --cacert "$home/ca/ca.pem")
     command -v curl || return 0
+    url=$(kms_url n1)
     as_operator "$(admin_urls)" token unattended on --yes --token slot1 --user-pin-file "$home/user.pin" </dev/null &&
-        create_demo_application slot1 </dev/null || return 0
-    for request in v1/transit/encrypt/training kms/v1/tokens/slot1/keys/training/encrypt; do
-        curl -sS --noproxy '*' --max-time $AOT_WORKLOAD_SECONDS --cacert "$home/ca/ca.pem" \
-            -H @<(echo "Authorization: Bearer $(<"$home/demo.token")") -H "Content-Type: application/json" \
-            -d '{"plaintext":"aGVsbG8="}' "$(kms_url n1)/$request" || true
+        create_demo_credential slot1 api-token demo.token </dev/null &&
+        as_operator "$(admin_urls)" application access-key create demo </dev/null >"$home/demo.access-key" || return 0
+    for request in {v1/transit/encrypt/training,kms/v1/tokens/slot1/keys/training/encrypt}' {"plaintext":"aGVsbG8="}' \
+        'keys/training/encrypt?api-version=7.6 {"alg":"A256GCM","value":"aGVsbG8"}'; do
+        curl "${options[@]}" -H @<(echo "Authorization: Bearer $(<"$home/demo.token")") -H "Content-Type: application/json" \
+            -d "${request#* }" "$url/${request% *}" || true
     done
+    signed_curl kms "${options[@]}" -H "Content-Type: application/x-amz-json-1.1" -H "X-Amz-Target: TrentService.Encrypt" \
+        -d '{"KeyId":"alias/training","Plaintext":"aGVsbG8="}' "$url/" || true
+    signed_curl kms-xks-proxy "${options[@]}" -H "Content-Type: application/json" \
+        -d "$(xks_encryption aGVsbG8=)" "$url/kms/xks/v1/keys/training/encrypt" || true
 }
 
 # Pauses n2 for longer than an election timeout: its client moves to n1, and the groups elect their leaders again. This

@@ -1,7 +1,7 @@
 # The demo application of the cluster in $home, which uses the KMS listener. Sourced by bin/craton.
 
-readonly DEMO_API_TOKEN_DAYS=90
-readonly DEMO_API_TOKEN_RENEWAL_DAYS=80
+readonly DEMO_CREDENTIAL_DAYS=90
+readonly DEMO_CREDENTIAL_RENEWAL_DAYS=80
 
 # The KMS URL of node $1; empty if its configuration has no KMS listener.
 kms_url() {
@@ -16,33 +16,68 @@ running_kms_url() {
     done | sed -n 1p
 }
 
-# Gives the application "demo" all keys of the token $1, and writes its API token to demo.token. Safe to repeat.
-create_demo_application() {
+# Gives the application "demo" all keys of a token and a new credential. Safe to repeat.
+create_demo_credential() { # TOKEN api-token|access-key FILE
     local urls
     urls=$(admin_urls)
     # If the application exists, this fails. After any other failure, so does the next command.
     as_operator "$urls" application create demo --credential none --description "Demo of the KMS listener" || true
     as_operator "$urls" application grant demo --token "$1" --all-keys --allow use,export,create,destroy,lifecycle &&
-        as_operator "$urls" application api-token create demo --days $DEMO_API_TOKEN_DAYS >"$home/demo.token.new" &&
-        mv "$home/demo.token.new" "$home/demo.token"
+        as_operator "$urls" application "$2" create demo --days $DEMO_CREDENTIAL_DAYS >"$home/$3.new" &&
+        mv "$home/$3.new" "$home/$3"
 }
 
-# A cluster has no API token until somebody asks for one.
-print_vault_env() {
-    local url log
+# A cluster has no such credential until somebody asks for one.
+require_demo_credential() { # api-token|access-key FILE
+    local log
+    [ -z "$(find "$home" -maxdepth 1 -name "$2" -mtime -$DEMO_CREDENTIAL_RENEWAL_DAYS)" ] || return 0
+    log=$(create_demo_credential "$token" "$1" "$2" 2>&1 </dev/null) ||
+        die "the demo application could not be created: $(tail -n 1 <<<"$log")"
+}
+
+print_exports() { # NAME=VALUE...
+    local setting
+    for setting in "$@"; do printf '%s=%q\n' "${setting%%=*}" "${setting#*=}"; done
+    echo "export ${*%%=*}"
+}
+
+print_kms_env() { # vault|aws|azure
+    local url access_key ca=$home/ca/ca.pem
     is_demo || die "the cluster in $home has no demo token; see docs/operate/kms.md for how to connect an application"
     url=$(running_kms_url)
     [ -n "$url" ] || die "no node with a KMS listener is running in $home; run \"$command_name up\""
     umask 077
     lock_home
-    if [ -z "$(find "$home" -maxdepth 1 -name demo.token -mtime -$DEMO_API_TOKEN_RENEWAL_DAYS)" ]; then
-        log=$(create_demo_application "$token" 2>&1 </dev/null) ||
-            die "the demo application could not be created: $(tail -n 1 <<<"$log")"
-    fi
-    printf 'VAULT_ADDR=%q\n' "$url"
-    printf 'VAULT_TOKEN=%q\n' "$(<"$home/demo.token")"
-    printf 'VAULT_CACERT=%q\n' "$home/ca/ca.pem"
-    echo 'export VAULT_ADDR VAULT_TOKEN VAULT_CACERT'
+    case $1 in
+        vault)
+            require_demo_credential api-token demo.token
+            print_exports VAULT_ADDR="$url" VAULT_TOKEN="$(<"$home/demo.token")" VAULT_CACERT="$ca"
+            ;;
+        aws)
+            require_demo_credential access-key demo.access-key
+            mapfile -t access_key <"$home/demo.access-key"
+            print_exports AWS_ENDPOINT_URL_{KMS,STS}="$url" AWS_CA_BUNDLE="$ca" AWS_{,DEFAULT_}REGION="$token" "${access_key[@]}"
+            # It would belong to another access key.
+            echo "unset AWS_SESSION_TOKEN"
+            ;;
+        azure)
+            require_demo_credential api-token demo.token
+            print_exports AZURE_KEYVAULT_URL="$url" IDENTITY_ENDPOINT="$url/azure/token" \
+                IDENTITY_HEADER="$(<"$home/demo.token")" {SSL_CERT_FILE,NODE_EXTRA_CA_CERTS}="$ca"
+            ;;
+    esac
+}
+
+# Runs curl with a request that the demo application's access key signs. Other users can read arguments, so they do not
+# have the secret.
+signed_curl() { # SERVICE CURL_ARGUMENT...
+    curl --aws-sigv4 "aws:amz:default:$1" -K <(echo "user = \"$(cut -d= -f2 "$home/demo.access-key" | paste -sd:)\"") "${@:2}"
+}
+
+# The body of an XKS request that encrypts the Base64 text $1.
+xks_encryption() {
+    local metadata='"awsPrincipalArn":"arn:aws:iam::1:root","kmsKeyArn":"arn:aws:kms:r:1:key/1","kmsOperation":"Encrypt","kmsRequestId":"1"'
+    printf '{"requestMetadata":{%s},"encryptionAlgorithm":"AES_GCM","plaintext":"%s"}' "$metadata" "$1"
 }
 
 # The commands that "up" suggests. The API token reaches curl in a file, because other users can read its arguments.

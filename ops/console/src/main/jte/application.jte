@@ -151,4 +151,5 @@
   </section>
 @endif
 </div>
+@template.client-settings(settings = application.path("settings"))
 `)

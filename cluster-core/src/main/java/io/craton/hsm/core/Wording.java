@@ -39,4 +39,11 @@ public final class Wording {
     public static String count(long number, String noun) {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
+
+    /** One word for a POSIX shell. Control characters are dropped. */
+    public static String shellWord(String text) {
+        return text.matches("[A-Za-z0-9_][A-Za-z0-9_.:/@=-]*")
+                ? text
+                : "'" + text.replaceAll("\\p{Cntrl}", "").replace("'", "'\\''") + "'";
+    }
 }

@@ -54,6 +54,15 @@ public enum SecretKind {
         return creation;
     }
 
+    /** Stands for the secret in the settings of clients. */
+    public String placeholder() {
+        return "<" + noun + ">";
+    }
+
+    public String idPlaceholder() {
+        return "<" + noun + " ID>";
+    }
+
     /** The content of the file that the application gets. */
     public String file(String id, String secret) {
         return switch (this) {

@@ -61,6 +61,7 @@ public final class LocalNode implements NodeFacts {
     private final Supplier<List<OperationUse>> operations;
     private final Function<GroupId, Optional<FormerKeys>> formerKeys;
     private final Optional<String> gateway;
+    private final Optional<String> kmsUrl;
     private final Instant started =
             ProcessHandle.current().info().startInstant().orElseGet(Instant::now);
 
@@ -85,7 +86,8 @@ public final class LocalNode implements NodeFacts {
             Supplier<List<Counter>> counters,
             Supplier<List<OperationUse>> operations,
             Function<GroupId, Optional<FormerKeys>> formerKeys,
-            Optional<String> gateway) {
+            Optional<String> gateway,
+            Optional<String> kmsUrl) {
         this.version = version;
         this.level = level;
         this.raft = raft;
@@ -100,6 +102,7 @@ public final class LocalNode implements NodeFacts {
         this.operations = operations;
         this.formerKeys = formerKeys;
         this.gateway = gateway;
+        this.kmsUrl = kmsUrl;
     }
 
     @Override
@@ -116,7 +119,8 @@ public final class LocalNode implements NodeFacts {
                 crypto.backends().stream().map(LocalNode::backend).toList(),
                 counters.get(),
                 operations.get(),
-                gateway);
+                gateway,
+                kmsUrl);
     }
 
     private static Backend backend(BackendStatus status) {

@@ -46,11 +46,6 @@ public interface NodeAccess {
         return Optional.empty();
     }
 
-    /** The URL at which applications reach this node's KMS listener, if it has one. */
-    default Optional<String> kmsUrl() {
-        return Optional.empty();
-    }
-
     /** The backups of single tokens. */
     default Optional<TokenBackups> tokenBackups() {
         return Optional.empty();

@@ -155,6 +155,7 @@ class TrafficHistoryTest {
                         List.of(),
                         List.of(),
                         List.of(new OperationUse(Mechanism.ECDSA, Operation.SIGN, done / 10, done * 30_000, buckets)),
+                        Optional.empty(),
                         Optional.empty()),
                 Instant.EPOCH);
     }

@@ -77,7 +77,7 @@ public final class ApplicationService implements AutoCloseable {
     private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(2);
 
     /** Keeps one change small. The replacement of the cluster key repeats it until nothing is left. */
-    private static final int MAX_RESEALED = 64;
+    static final int MAX_RESEALED = 64;
 
     /** The result of {@link #change}. */
     public sealed interface Result {
@@ -142,7 +142,7 @@ public final class ApplicationService implements AutoCloseable {
                 agreed.state(KIND), KIND, registry -> reseal(registry, sealer), _ -> new ApplicationEvent.Renewed());
     }
 
-    private static List<ApplicationEvent> reseal(ApplicationRegistry registry, Sealer sealer) {
+    static List<ApplicationEvent> reseal(ApplicationRegistry registry, Sealer sealer) {
         Function<Credential.Generated, Octets> again = it -> it.kind() == SecretKind.ACCESS_KEY
                         && sealer.isFormer(it.verifier())
                 ? sealer.sealAgain(it.verifier(), AccessKeys.context(it.id())).orElse(it.verifier())

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.SecretKind;
@@ -176,8 +177,15 @@ final class ApplicationPages implements Area {
                 Section.APPLICATIONS,
                 "New " + kind.noun() + " of " + name,
                 ApplicationLinks.command(kind.command() + " create", name));
-        return new FormResult.Shown(
-                writer.page("new-credential.jte", frame, Map.of("kind", kind, "name", name, "created", created)));
+        // The secret must be shown even if this fails.
+        JsonNode settings = api.get(request.caller(), AdminOperation.APPLICATION_SHOW, Map.of("name", name), Map.of())
+                .answer()
+                .orElse(MissingNode.getInstance())
+                .path("settings");
+        return new FormResult.Shown(writer.page(
+                "new-credential.jte",
+                frame,
+                Map.of("kind", kind, "name", name, "created", created, "settings", settings)));
     }
 
     private FormResult create(SignedInRequest request) {

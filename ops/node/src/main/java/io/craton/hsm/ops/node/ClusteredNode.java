@@ -160,7 +160,8 @@ public final class ClusteredNode implements NodeAssembly.Running {
                 this::operations,
                 group -> Optional.ofNullable(serving)
                         .flatMap(parts -> parts.keys().left(group)),
-                configuration.gateway().network().map(NodeConfiguration.Network::advertised));
+                configuration.gateway().network().map(NodeConfiguration.Network::advertised),
+                configuration.kmsUrl());
         this.clientCertificates = foundation.watchClients(configuration, () -> Optional.ofNullable(serving));
         this.monitor = new AlertMonitor(configuration, access(), this::sharedAlerts, this::rejectedCalls);
         this.backups =
@@ -340,10 +341,6 @@ public final class ClusteredNode implements NodeAssembly.Running {
 
     private NodeAccess access() {
         return new NodeAccess() {
-            @Override
-            public Optional<String> kmsUrl() {
-                return configuration.kmsUrl();
-            }
 
             @Override
             public Optional<AdminService> admin() {

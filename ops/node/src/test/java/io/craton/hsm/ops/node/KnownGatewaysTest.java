@@ -29,7 +29,8 @@ class KnownGatewaysTest {
                         List.of(),
                         List.of(),
                         List.of(),
-                        gateway),
+                        gateway,
+                        Optional.empty()),
                 Instant.EPOCH);
     }
 

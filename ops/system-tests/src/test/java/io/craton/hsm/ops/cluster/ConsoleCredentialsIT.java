@@ -59,7 +59,9 @@ class ConsoleCredentialsIT {
         addAJwtCredential(officer);
         anAuditorSeesThemAndIsOfferedNoChange(token);
 
-        aSecondApiTokenWaitsForApproval(officer, signInOfficer("alex"));
+        Page approver = signInOfficer("alex");
+        aSecondApiTokenWaitsForApproval(officer, approver);
+        theSameRuleGuardsAnAccessKeyThatIsShownOnce(officer, approver);
         button(officer, "Revoke API token").click();
         assertThat(submit(officer)).startsWith("API token revoked.");
         assertThat(officer.locator("table[aria-labelledby=api-tokens] tbody tr").count())
@@ -78,7 +80,7 @@ class ConsoleCredentialsIT {
         button(page, "Create API token").click();
         submit(page);
         String id = page.getByLabel("the API token").textContent().split("_", -1)[2];
-        String listKeys = page.getByLabel("the example for REST").textContent().replace("LABEL", cluster.token());
+        String listKeys = page.getByLabel("the settings for REST").textContent();
         String encrypt = page.getByLabel("the settings for Vault").textContent() + """
                 curl --cacert "$VAULT_CACERT" -H "X-Vault-Token: $VAULT_TOKEN" "$VAULT_ADDR/v1/transit/encrypt/orders" \\
                   -d '{"type":"chacha20-poly1305","convergent_encryption":true,"context":"YQ==","plaintext":"YQ=="}'
@@ -169,10 +171,12 @@ class ConsoleCredentialsIT {
         String token = page.getByLabel("the API token").textContent();
         assertThat(token).startsWith("craton_api_");
         assertThat(page.waitForDownload(
-                                () -> button(page, "Download the settings").click())
+                                () -> button(page, "Download the API token").click())
                         .path())
-                .content()
-                .contains("VAULT_ADDR=" + cluster.kmsUrl("n1") + "\n", "VAULT_TOKEN=" + token + "\n");
+                .hasContent(token);
+        page.locator("summary:text-is('Vault')").click();
+        assertThat(page.getByLabel("the settings for Vault").innerText())
+                .contains("VAULT_ADDR='" + cluster.kmsUrl("n1") + "'\n", "VAULT_TOKEN='" + token + "'\n");
         checks.check(page, "new API token", OFFICER);
 
         page.reload();
@@ -225,6 +229,30 @@ class ConsoleCredentialsIT {
         assertThat(submit(page)).startsWith("Copy the API token now.");
         follow(page, "Back to shop");
         seen(page.getByText("Revoke one to create another."));
+    }
+
+    private void theSameRuleGuardsAnAccessKeyThatIsShownOnce(Page page, Page approver) {
+        seen(page.locator("summary:has-text('AWS KMS (needs an access key)')"));
+        button(page, "Create access key").click();
+        assertThat(submit(page)).contains("Approval required");
+        follow(approver, "Approvals");
+        button(approver, "Approve").click();
+        submit(approver);
+
+        button(page, "Create access key").click();
+        assertThat(submit(page)).startsWith("Copy the access key now.");
+        String[] words = page.getByLabel("the access key").textContent().split("[=\n]", -1);
+        String id = words[1];
+        String secret = words[3];
+        assertThat(page.getByLabel("the settings for AWS KMS").textContent())
+                .contains("AWS_ACCESS_KEY_ID='" + id + "'", "AWS_SECRET_ACCESS_KEY='" + secret + "'");
+        checks.check(page, "new access key", OFFICER);
+
+        follow(page, "Back to shop");
+        approver.reload();
+        assertThat(page.content() + approver.content()).contains(id).doesNotContain(secret);
+        button(page, "Revoke access key " + id).click();
+        assertThat(submit(page)).startsWith("Access key revoked.");
     }
 
     private static void removeTheJwtCredentialAndItsIssuer(Page page) {

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param counters the counters of its gateway and its KMS listener
  * @param operations usage statistics since it started serving
  * @param gateway its address for remote applications, as {@code tls://host:port}; empty if it has none
+ * @param kmsUrl the URL of its KMS listener; empty if it has none
  */
 public record NodeDescription(
         String node,
@@ -27,7 +28,8 @@ public record NodeDescription(
         List<Backend> backends,
         List<Counter> counters,
         List<OperationUse> operations,
-        Optional<String> gateway) {
+        Optional<String> gateway,
+        Optional<String> kmsUrl) {
     public NodeDescription {
         groups = List.copyOf(groups);
         certificates = List.copyOf(certificates);
@@ -41,7 +43,7 @@ public record NodeDescription(
         return groups.stream().anyMatch(group -> group.role() == Role.RECOVERING);
     }
 
-    /** Describes a node without usage statistics or a gateway for remote applications. */
+    /** Describes a node without usage statistics or addresses for remote applications. */
     public NodeDescription(
             String node,
             String version,
@@ -65,6 +67,7 @@ public record NodeDescription(
                 backends,
                 counters,
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -66,7 +66,8 @@ final class PollingPace {
                 node.backends(),
                 node.counters(),
                 node.operations(),
-                node.gateway());
+                node.gateway(),
+                node.kmsUrl());
     }
 
     private static Group outline(Group group) {

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param wildcard whether it admits callers that no other application names
  * @param blockedCredentials former credentials, which no wildcard admits
  * @param changedAt absent for an entry that has not been imported yet
+ * @param settings only if a single, active application is shown
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ApplicationEntry(
@@ -35,7 +36,8 @@ public record ApplicationEntry(
         List<Rule> grants,
         Limits limits,
         String changedBy,
-        @Nullable String changedAt) {
+        @Nullable String changedAt,
+        @Nullable ClientSettings settings) {
     /**
      * A credential or a grant.
      *
@@ -50,13 +52,17 @@ public record ApplicationEntry(
     public record Limits(
             int signaturesPerSecond, int operationsPerSecond, int connections, int sessions, int requestMegabytes) {}
 
-    static ApplicationEntry of(RegisteredApplication application, NodeAccess node) {
+    static ApplicationEntry of(RegisteredApplication application, NodeAccess node, @Nullable ClientSettings settings) {
         List<Grant> grants = application.policy().grants();
-        return of(application, grants, GrantedTokens.read(node, grants));
+        return of(application, grants, GrantedTokens.read(node, grants), settings);
     }
 
     /** Shows only these grants. */
-    static ApplicationEntry of(RegisteredApplication application, List<Grant> grants, GrantedTokens tokens) {
+    static ApplicationEntry of(
+            RegisteredApplication application,
+            List<Grant> grants,
+            GrantedTokens tokens,
+            @Nullable ClientSettings settings) {
         Rates rates = application.policy().rates();
         ResourceLimits limits = application.limits();
         long changedMillis = application.changed().atMillis();
@@ -80,7 +86,8 @@ public record ApplicationEntry(
                         limits.sessions(),
                         limits.requestMegabytes()),
                 application.changed().name(),
-                changedMillis == 0 ? null : Instant.ofEpochMilli(changedMillis).toString());
+                changedMillis == 0 ? null : Instant.ofEpochMilli(changedMillis).toString(),
+                settings);
     }
 
     private static List<GeneratedEntry> generated(SecretKind kind, RegisteredApplication application) {

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.route.application;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.auth.application.IssuedSecret;
 import io.craton.hsm.auth.application.IssuerKeys;
 import io.craton.hsm.core.admin.AdminOperation;
@@ -41,16 +40,12 @@ public final class CredentialResource {
     /** @param days how long it is valid; 90 by default */
     record SecretLifetime(@Nullable Integer days) implements OnRecord {}
 
-    /**
-     * @param secret the API token or the secret access key, which no other response has
-     * @param kmsUrl the KMS listener of the node that answers; absent if it has none
-     */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
+    /** @param secret the API token or the secret access key, which no other response has */
     record NewCredential(
             @Unrecorded String secret,
             String id,
             String expiresAt,
-            @Unrecorded @Nullable String kmsUrl,
+
             @Unrecorded List<String> unconfirmedNodes,
             @Unrecorded String words)
             implements NotCached, ResultOnRecord {
@@ -124,7 +119,6 @@ public final class CredentialResource {
                 issued.secret(),
                 issued.credential().id(),
                 Instant.ofEpochMilli(issued.credential().expiresMillis()).toString(),
-                access.kmsUrl().orElse(null),
                 changed.unconfirmedNodes(),
                 changed.words());
     }

@@ -2,15 +2,12 @@ package io.craton.hsm.ops.route.application;
 
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.view.TokenDescription;
-import io.craton.hsm.actors.view.TokenDetails;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
-import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.TokenSlots;
 import io.craton.hsm.core.key.Key;
@@ -55,17 +52,9 @@ final class GrantHint {
         if (!credentials.isEmpty() && credentials.stream().noneMatch(Credential::isOnlyForKms)) {
             return Optional.empty();
         }
-        long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
-        return node.admin().stream()
-                .flatMap(admin -> admin.tokenSlots(deadlineNanos).all().stream()
-                        .filter(grant::covers)
-                        .takeWhile(_ -> deadlineNanos - System.nanoTime() > 0)
-                        .map(slot -> admin.tokenManager().inspect(slot, deadlineNanos)))
-                .flatMap(outcome ->
-                        outcome instanceof Outcome.Done<TokenDetails>(TokenDetails token) && !token.isUnattended()
-                                ? Stream.of(token.description().view())
-                                : Stream.empty())
-                .filter(TokenView::initialized)
+        return GrantedTokens.details(node, grant::covers)
+                .filter(token -> !token.isUnattended())
+                .map(token -> token.description().view())
                 .findFirst()
                 .map(token -> "API tokens, access keys and JWTs work only with unattended tokens, and "
                         + Wording.token(token.label(), token.slot().value())

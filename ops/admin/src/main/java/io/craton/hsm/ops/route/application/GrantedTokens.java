@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.route.application;
 
 import io.craton.hsm.actors.view.TokenDescription;
+import io.craton.hsm.actors.view.TokenDetails;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.fault.Outcome;
@@ -11,8 +12,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /**
  * The tokens that some grants name, since a grant stores only slot numbers.
@@ -35,6 +38,20 @@ record GrantedTokens(Map<Integer, TokenView> bySlot) {
                 .gather(Gatherers.mapConcurrent(SlotId.MAX_SLOTS, slot -> view(node, new SlotId(slot), deadlineNanos)))
                 .flatMap(Optional::stream)
                 .collect(Collectors.toMap(token -> token.slot().value(), token -> token)));
+    }
+
+    /** The initialised tokens in some slots, as far as they answer in a short time. Lazy. */
+    static Stream<TokenDetails> details(NodeAccess node, Predicate<SlotId> slots) {
+        long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
+        return node.admin().stream()
+                .flatMap(admin -> admin.tokenSlots(deadlineNanos).all().stream()
+                        .filter(slots)
+                        .takeWhile(_ -> deadlineNanos - System.nanoTime() > 0)
+                        .map(slot -> admin.tokenManager().inspect(slot, deadlineNanos)))
+                .flatMap(outcome -> outcome instanceof Outcome.Done<TokenDetails>(TokenDetails token)
+                        ? Stream.of(token)
+                        : Stream.empty())
+                .filter(token -> token.description().view().initialized());
     }
 
     static List<Integer> listedSlots(Grant grant) {

@@ -163,7 +163,7 @@ public final class RegistryResource {
                         .filter(grant -> mayCover(grant, filter.slot(), key))
                         .toList();
                 if (!grants.isEmpty() || filter.equals(new KeyFilter(null, null, null))) {
-                    entries.add(ApplicationEntry.of(application, grants, tokens));
+                    entries.add(ApplicationEntry.of(application, grants, tokens, null));
                 }
             }
             entries.sort(Comparator.comparing(ApplicationEntry::name));
@@ -197,7 +197,7 @@ public final class RegistryResource {
     private ApplicationEntry show(String name) {
         return serve(service -> service.read()
                 .find(name)
-                .map(it -> ApplicationEntry.of(it, access))
+                .map(it -> ApplicationEntry.of(it, access, it.revoked() ? null : ClientSettings.read(access, it)))
                 .orElseThrow(() -> Parameters.noSuch("application")));
     }
 
@@ -285,7 +285,9 @@ public final class RegistryResource {
                         .map(it -> evict(it, call))
                         .orElse(null);
                 yield new ApplicationChanged(
-                        application.map(it -> ApplicationEntry.of(it, access)).orElse(null),
+                        application
+                                .map(it -> ApplicationEntry.of(it, access, null))
+                                .orElse(null),
                         unconfirmed,
                         sessionsClosed,
                         words(unconfirmed, sessionsClosed) + hint(command, application, call));

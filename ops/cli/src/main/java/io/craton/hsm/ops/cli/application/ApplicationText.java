@@ -6,6 +6,7 @@ import io.craton.hsm.ops.cli.client.PlainText;
 import io.craton.hsm.ops.cli.command.TextTable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Formats registered applications for the terminal. */
 final class ApplicationText {
@@ -59,7 +60,22 @@ final class ApplicationText {
         if (application.path("imported").asBoolean()) {
             table.row("Origin:", "configuration file; the slots in a certificate restrict it further");
         }
-        return table.toString();
+        return table + (application.has("settings") ? settings(application.path("settings")) : "");
+    }
+
+    private static String settings(JsonNode settings) {
+        List<String> lines =
+                new ArrayList<>(List.of("", "Settings for clients. ca.pem is the CA certificate of the nodes."));
+        settings.path("hints").forEach(hint -> lines.add(hint.asText()));
+        for (JsonNode each : settings.path("interfaces")) {
+            lines.add("");
+            lines.add(each.path("title").asText()
+                    + (each.has("missing") ? " (" + each.path("missing").asText() + "):" : ":"));
+            each.path("text").asText().lines().forEach(line -> lines.add("  " + line));
+        }
+        return lines.stream()
+                .map(line -> PlainText.of(line) + System.lineSeparator())
+                .collect(Collectors.joining());
     }
 
     private static List<String> generated(JsonNode entries) {

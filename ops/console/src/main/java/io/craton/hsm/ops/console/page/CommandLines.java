@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.console.page;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.Wording;
 import java.util.Map;
 import java.util.Set;
 
@@ -67,9 +68,7 @@ public final class CommandLines {
 
     /** Quotes any text as one argument for a POSIX shell. Control characters are dropped. */
     public static String quoted(String text) {
-        return text.matches("[A-Za-z0-9_][A-Za-z0-9_.:/@=-]*")
-                ? text
-                : "'" + text.replaceAll("\\p{Cntrl}", "").replace("'", "'\\''") + "'";
+        return Wording.shellWord(text);
     }
 
     /** Operators copy these commands into a shell, so only numbers are taken from the URL. */

@@ -1,0 +1,156 @@
+package io.craton.hsm.ops.route.application;
+
+import static java.util.Map.entry;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.actors.admin.AdminService;
+import io.craton.hsm.actors.admin.NodeAnswer;
+import io.craton.hsm.actors.admin.NodeDescription;
+import io.craton.hsm.actors.view.TokenDetails;
+import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.core.application.RegisteredApplication;
+import io.craton.hsm.core.application.SecretKind;
+import io.craton.hsm.core.hsm.TokenView;
+import io.craton.hsm.ops.route.NodeAccess;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What to paste into the clients of an application, with placeholders for secrets.
+ *
+ * @param hints sentences about what does not work yet
+ */
+public record ClientSettings(List<String> hints, List<InterfaceSettings> interfaces) {
+    /** A grant can cover all slots. */
+    private static final int MAX_TOKENS = 8;
+
+    private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
+    private static final Pattern DNS_LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]*[a-z0-9])?");
+    private static final String HTTPS = "https://";
+
+    /** @param missing for example "needs an access key"; absent if the application has a suitable credential */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record InterfaceSettings(
+            String title, String text, @Nullable String missing) {}
+
+    record Token(int slot, String label, boolean isUnattended) {}
+
+    /** Blocks for a few seconds at most. Nodes and tokens that do not answer are left out. */
+    static ClientSettings read(NodeAccess node, RegisteredApplication application) {
+        List<NodeDescription> nodes = new ArrayList<>(List.of(node.self()));
+        for (NodeAnswer answer : node.admin().map(AdminService::lastKnown).orElse(List.of())) {
+            if (answer instanceof NodeAnswer.Described(NodeDescription other, Instant _)) {
+                nodes.add(other);
+            }
+        }
+        return of(
+                application.credentials(),
+                GrantedTokens.details(node, application.policy()::sees)
+                        .limit(MAX_TOKENS)
+                        .map(ClientSettings::token)
+                        .toList(),
+                nodes.stream().flatMap(it -> it.gateway().stream()).distinct().toList(),
+                nodes.stream().flatMap(it -> it.kmsUrl().stream()).distinct().toList());
+    }
+
+    private static Token token(TokenDetails details) {
+        TokenView view = details.description().view();
+        return new Token(view.slot().value(), view.label(), details.isUnattended());
+    }
+
+    static ClientSettings of(
+            List<Credential> credentials, List<Token> tokens, List<String> gateways, List<String> urls) {
+        List<String> labels = tokens.stream()
+                .sorted(Comparator.comparing(it -> !it.isUnattended()))
+                .map(Token::label)
+                .toList();
+        List<Map<String, String>> values = orElse(labels, "label").stream()
+                .map(label -> values(
+                        label,
+                        labels.size() <= 1,
+                        orElse(gateways, "tls://HOST:PORT"),
+                        orElse(urls, HTTPS + "HOST:PORT")))
+                .toList();
+        long nowMillis = System.currentTimeMillis();
+        return new ClientSettings(
+                hints(tokens, urls),
+                Stream.of(ClientInterface.values())
+                        .map(it -> new InterfaceSettings(
+                                it.title(),
+                                filled(it.template(), values),
+                                it.missingAmong(credentials, nowMillis).orElse(null)))
+                        .toList());
+    }
+
+    private static List<String> orElse(List<String> known, String placeholder) {
+        return known.isEmpty() ? List.of(placeholder) : known;
+    }
+
+    /** Others choose the label, so each form of it is quoted, encoded or checked. */
+    private static Map<String, String> values(String label, boolean isOnly, List<String> gateways, List<String> urls) {
+        String authority = urls.getFirst().substring(HTTPS.length());
+        String region = DNS_LABEL.matcher(label).matches() ? label : "default";
+        return Map.ofEntries(
+                entry("label", Wording.shellWord(Printable.of(label))),
+                entry("path", URLEncoder.encode(label, StandardCharsets.UTF_8).replace("+", "%20")),
+                entry("region", region),
+                entry("vaultUrl", HTTPS + (isOnly ? "" : region + ".") + authority),
+                entry("authority", authority),
+                entry("url", urls.getFirst()),
+                entry("urls", String.join(",", urls)),
+                entry("sockets", "socket = " + String.join("\nsocket = ", gateways)),
+                entry("apiToken", SecretKind.API_TOKEN.placeholder()),
+                entry("accessKey", SecretKind.ACCESS_KEY.placeholder()),
+                entry("accessKeyId", SecretKind.ACCESS_KEY.idPlaceholder()));
+    }
+
+    /** For the first token. A line that differs for further tokens is repeated as a comment. */
+    private static String filled(String template, List<Map<String, String>> valuesOfTokens) {
+        return template.lines()
+                .map(line -> valuesOfTokens.stream()
+                        .map(values -> VARIABLE.matcher(line)
+                                .replaceAll(name ->
+                                        Matcher.quoteReplacement(Objects.requireNonNull(values.get(name.group(1))))))
+                        .distinct()
+                        .collect(Collectors.joining(line.startsWith("#") ? "\n" : "\n# or: ", "", "\n")))
+                .collect(Collectors.joining());
+    }
+
+    private static List<String> hints(List<Token> tokens, List<String> urls) {
+        List<String> hints = new ArrayList<>();
+        if (urls.isEmpty()) {
+            hints.add("No node has a KMS listener, so only PKCS#11 works.");
+        }
+        if (tokens.isEmpty()) {
+            hints.add("No token is granted, or none has answered. The settings have \"label\" in place of its label.");
+        }
+        if (tokens.size() > 1) {
+            hints.add("With several tokens, each Azure vault URL needs a DNS name, which must be in the certificate.");
+        }
+        for (Token token : tokens) {
+            String name = Wording.token(token.label(), token.slot());
+            if (!token.isUnattended()) {
+                hints.add("Only PKCS#11 reaches " + name + " until you run 'craton-admin token unattended on --slot "
+                        + token.slot() + "'.");
+            } else if (tokens.size() > 1 && !DNS_LABEL.matcher(token.label()).matches()) {
+                hints.add(
+                        "The label of " + name
+                                + " is not a valid AWS region or Azure vault name. Use an application that has only this token.");
+            }
+        }
+        return hints;
+    }
+}

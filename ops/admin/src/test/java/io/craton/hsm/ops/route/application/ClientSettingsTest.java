@@ -1,0 +1,88 @@
+package io.craton.hsm.ops.route.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.core.application.SecretKind;
+import io.craton.hsm.ops.route.application.ClientSettings.Token;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ClientSettingsTest {
+    private static final Token PAYMENTS = new Token(1, "payments", true);
+
+    private static ClientSettings settings(List<Credential> credentials, Token... tokens) {
+        return ClientSettings.of(
+                credentials,
+                List.of(tokens),
+                List.of("tls://a:1", "tls://b:1"),
+                List.of("https://a.example:2", "https://b.example:2"));
+    }
+
+    private static String text(ClientSettings settings, ClientInterface wanted) {
+        return settings.interfaces().get(wanted.ordinal()).text();
+    }
+
+    private static Stream<String> usableWith(Credential credential) {
+        return settings(List.of(credential), PAYMENTS).interfaces().stream()
+                .filter(it -> it.missing() == null)
+                .map(it -> it.title());
+    }
+
+    @Test
+    void namesTheNodesAndTheOnlyToken() {
+        ClientSettings settings = settings(List.of(), PAYMENTS);
+
+        assertThat(settings.hints()).isEmpty();
+        assertThat(text(settings, ClientInterface.PKCS11)).contains("\nsocket = tls://a:1\nsocket = tls://b:1\n");
+        assertThat(text(settings, ClientInterface.AZURE)).contains("URL='https://a.example:2'");
+        assertThat(text(settings, ClientInterface.KUBERNETES)).contains("a.example:2", "b.example:2");
+    }
+
+    @Test
+    void prefersAnUnattendedTokenAndOffersTheOthers() {
+        ClientSettings settings = settings(List.of(), new Token(0, "ca", false), PAYMENTS, new Token(2, "A b", true));
+
+        assertThat(text(settings, ClientInterface.AWS))
+                .contains("\nexport AWS_REGION=payments\n", "\n# or: export AWS_REGION=ca\n");
+        assertThat(text(settings, ClientInterface.AZURE)).contains("https://payments.a.example:2");
+        assertThat(settings.hints().toString())
+                .contains("unattended on --slot 0", "(slot 2) is not a valid AWS region")
+                .doesNotContain("slot 1");
+    }
+
+    @Test
+    void saysWhatIsMissing() {
+        String id = "A".repeat(20);
+
+        assertThat(usableWith(new Credential.Generated(SecretKind.ACCESS_KEY, id, Octets.EMPTY, Long.MAX_VALUE)))
+                .containsExactly("AWS KMS", "AWS XKS");
+        assertThat(usableWith(new Credential.Generated(SecretKind.ACCESS_KEY, id, Octets.EMPTY, 1)))
+                .isEmpty();
+        assertThat(usableWith(Credential.parse("user:www"))).containsExactly("PKCS#11");
+        assertThat(ClientSettings.of(List.of(), List.of(), List.of(), List.of())
+                        .hints()
+                        .toString())
+                .contains("No node has a KMS listener", "No token is granted");
+    }
+
+    @Test
+    void aLabelCannotRunCommands() throws IOException {
+        String label = "';echo a;'$(echo b){url}\"`echo c`";
+        ClientSettings settings = settings(List.of(), new Token(0, label, true), new Token(1, "\necho d #", true));
+        String script = Stream.of(
+                        ClientInterface.NATIVE, ClientInterface.VAULT, ClientInterface.AWS, ClientInterface.AZURE)
+                .map(it -> text(settings, it))
+                .collect(Collectors.joining("", "curl() { read -r _; }\n", "printf %s \"$mount\""));
+
+        Process shell = new ProcessBuilder("bash", "-c", script)
+                .redirectErrorStream(true)
+                .start();
+
+        assertThat(shell.getInputStream()).hasContent(label);
+    }
+}
