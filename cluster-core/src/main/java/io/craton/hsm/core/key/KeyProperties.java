@@ -7,6 +7,7 @@ import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyDerivation;
+import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.core.object.ObjectClass;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
@@ -90,6 +91,10 @@ public final class KeyProperties {
 
     public Optional<Octets> id() {
         return common.bytes(AttributeType.ID).filter(id -> !id.isEmpty());
+    }
+
+    public String tags() {
+        return KeyTags.of(common);
     }
 
     public Exposure exposure() {

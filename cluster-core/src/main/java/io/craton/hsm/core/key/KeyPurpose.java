@@ -72,6 +72,11 @@ public enum KeyPurpose {
         return purposes.stream().map(KeyPurpose::word).collect(Collectors.joining(", "));
     }
 
+    /** Whether a key has this purpose in at least one direction. */
+    public boolean isAllowedBy(Attributes key) {
+        return key.flag(ofPrivateKey) || key.flag(ofPublicKey);
+    }
+
     /** Allows or forbids this purpose in a key of the given class. */
     void put(Attributes.Builder key, ObjectClass objectClass, boolean isAllowed) {
         if (objectClass != ObjectClass.PUBLIC_KEY) {

@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.exc.InvalidNullException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -120,7 +121,7 @@ public final class Json {
                 throw Refusal.malformed("The field " + Printable.shortened(field)
                         + (e instanceof UnrecognizedPropertyException
                                 ? " is not supported."
-                                : " has an invalid value."));
+                                : e instanceof InvalidNullException ? " needs a value." : " has an invalid value."));
             }
         } catch (IOException | NumberFormatException _) {
             // Refused below.

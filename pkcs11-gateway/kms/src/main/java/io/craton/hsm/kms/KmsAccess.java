@@ -95,6 +95,10 @@ public final class KmsAccess {
         return sessions.defaultToken(application.peer(), application.policy(), request.deadlineNanos());
     }
 
+    public ClusterTime time() {
+        return time;
+    }
+
     void closeIdle(Duration idle) {
         sessions.closeIdle(idle);
     }

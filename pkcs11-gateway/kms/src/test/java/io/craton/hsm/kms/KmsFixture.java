@@ -17,11 +17,14 @@ import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.ForwardingHsm;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.Peer;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.keys.KeyCaller;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.kms.protocols.Protocols;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +36,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** All adapters on a node in memory, with the unattended token "demo" in slot 0. Credentials are entries of a map. */
@@ -130,6 +134,23 @@ public final class KmsFixture {
     /** The owner's view of {@link #TOKEN}. */
     public KeyService keys() {
         return access.keys(request("GET", "/", Map.of(), new byte[0]), applications.get(OWNER), TOKEN);
+    }
+
+    /** An operator's view of {@link #TOKEN} without a session, which is enough to change states. */
+    public KeyService operatorKeys() {
+        Peer.Operator anne = new Peer.Operator("anne");
+        return new KeyService(node.service(), access.time(), new KeyCaller() {
+            @Override
+            public KeyScope scope() {
+                return KeyScope.of(new SlotId(0));
+            }
+
+            @Override
+            public <T> T call(Function<Call, T> request) {
+                return request.apply(new Call(
+                        Principal.operator("anne"), node.service().admit(anne).application(), 1, 1, deadline(), 0));
+            }
+        });
     }
 
     /** @param target the path, and perhaps a query */

@@ -1,6 +1,8 @@
 package io.craton.hsm.keys;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.access.KeyCondition;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
@@ -16,13 +18,17 @@ import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.usage.UserAndTime;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -97,6 +103,32 @@ public record KeyConfiguration(KeyService keys) {
                     ? schedule(key, period)
                     : key;
         }
+    }
+
+    /**
+     * A UUID for a new key, for protocols in which the server names keys. If the caller may create keys only under
+     * prefixes of labels, it follows the first of them.
+     */
+    public String randomName() {
+        ByteBuffer random = ByteBuffer.wrap(NewObjects.randomId().toByteArray());
+        // The version and the variant of RFC 9562, section 5.4.
+        UUID id = new UUID((random.getLong() & ~0xF000L) | 0x4000, (random.getLong() >>> 2) | Long.MIN_VALUE);
+        List<String> prefixes = keys.token().policy().grants().stream()
+                .filter(grant -> grant.covers(keys.slot()) && grant.rights().contains(Right.CREATE))
+                .flatMap(grant -> labelPrefix(grant).stream())
+                .toList();
+        return (prefixes.isEmpty() || prefixes.contains("") ? "" : prefixes.getFirst()) + id;
+    }
+
+    /** Empty if the grant is for a single label. */
+    private static Optional<String> labelPrefix(Grant grant) {
+        for (KeyCondition it : grant.keys()) {
+            if (it.type() == AttributeType.LABEL && it.value() instanceof AttributeValue.Bytes(Octets label)) {
+                return Optional.of(new String(label.toByteArray(), StandardCharsets.UTF_8))
+                        .filter(_ -> it.isPrefix());
+            }
+        }
+        return Optional.of("");
     }
 
     /** Creates a key with a schedule, or nothing if the caller may not schedule it. */
@@ -213,7 +245,7 @@ public record KeyConfiguration(KeyService keys) {
     }
 
     /** The first rotation is due one period after the current version was created. */
-    Key schedule(Key key, Duration period) {
+    public Key schedule(Key key, Duration period) {
         if (period.equals(periodOf(key))) {
             return key;
         }

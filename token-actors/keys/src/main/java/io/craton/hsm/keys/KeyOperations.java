@@ -10,6 +10,7 @@ import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -20,7 +21,10 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.keys.Scheme.Purpose;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /**
  * Signs, encrypts and computes MACs with the current or a chosen version of a named key, and verifies and decrypts with
@@ -43,6 +47,9 @@ public final class KeyOperations {
 
     /** In place of the number of a version: the one that is current. */
     public static final int CURRENT = 0;
+
+    /** Each attempt of {@link #candidates} counts against the rates and limits. */
+    public static final int MAX_CANDIDATES = 8;
 
     /** Data keys are between 128 and 8,192 bits long. */
     private static final int MIN_DATA_KEY_BYTES = 16;
@@ -128,6 +135,23 @@ public final class KeyOperations {
                                         + ", or the application has no grant for it.")));
     }
 
+    /**
+     * The versions to try for a signature or ciphertext that names none: the current one, and then the newest previous
+     * ones. The caller cannot tell which has verified, so suspended and compromised previous versions do not.
+     */
+    public static List<Integer> candidates(Key key, Operation operation) {
+        int oldest = KeySettings.of(key).minDecryptionVersion();
+        Stream<Key.Version> previous = key.versions().reversed().stream()
+                .filter(it -> it.number() < key.current().number() && it.number() >= oldest)
+                .filter(it -> operation == Operation.VERIFY
+                        ? it.state() == KeyState.ACTIVE || it.state() == KeyState.DEACTIVATED
+                        : it.state().permits(operation));
+        return Stream.concat(Stream.of(key.current()), previous)
+                .limit(MAX_CANDIDATES)
+                .map(Key.Version::number)
+                .toList();
+    }
+
     /** Unless the caller chooses DER, the signature has the format of PKCS#11, which is {@code r || s} for ECDSA. */
     public Result sign(String name, byte[] message) {
         return sign(Purpose.SIGNATURE, name, message);
@@ -178,9 +202,15 @@ public final class KeyOperations {
      * @param associatedData is not encrypted, but decryption fails without it; may be empty
      */
     public Result encrypt(String name, byte[] plaintext, byte[] associatedData) {
-        checkLength("plaintext", plaintext, MAX_DATA_BYTES);
         checkLength("associated data", associatedData, MAX_ASSOCIATED_BYTES);
+        return encrypt(name, plaintext, _ -> associatedData);
+    }
+
+    /** The same for formats whose associated data contains the number of the version. */
+    public Result encrypt(String name, byte[] plaintext, IntFunction<byte[]> associatedDataOfVersion) {
+        checkLength("plaintext", plaintext, MAX_DATA_BYTES);
         return withChosen(name, version -> {
+            byte[] associatedData = associatedDataOfVersion.apply(version.number());
             VersionInUse key = inUse(name, version, Operation.ENCRYPT, Purpose.ENCRYPTION);
             boolean isConvergent = KeyDerivation.of(key.attributes()) == KeyDerivation.CONVERGENT;
             if (isConvergent && associatedData.length > 0) {

@@ -29,7 +29,7 @@ public final class KeyPropertyChanges {
      * @throws Refusal if the text is malformed, the key is not modifiable, or it was rotated meanwhile
      */
     public void set(Key key, KeyProperty property, String text) {
-        if (!key.main().isKey()) {
+        if (!key.main().isKey() && !Placeholder.isAny(key.current())) {
             throw Refusal.conflict("Only keys have " + property.field() + ". This is a certificate or other data.");
         }
         // A staged version has already inherited the old text. It goes first, so that a half-made change is not shown.

@@ -81,9 +81,9 @@ public record KeySettings(
                 + ". An operator can correct it with 'craton-admin key tags'.");
     }
 
-    /** The properties of a new key that has these settings and no other tags. */
+    /** The properties of a new key that has these settings. */
     public KeyProperties addedTo(KeyProperties properties) {
-        return equals(DEFAULT) ? properties : properties.with(KeyProperty.TAGS, addedTo(""));
+        return equals(DEFAULT) ? properties : properties.with(KeyProperty.TAGS, addedTo(properties.tags()));
     }
 
     /** The text of the tags with these settings. Defaults get no tag. */

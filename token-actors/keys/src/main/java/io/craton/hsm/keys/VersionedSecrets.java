@@ -64,7 +64,7 @@ public final class VersionedSecrets {
         this.token = keys.token();
     }
 
-    /** Empty also for the name of a key or a setting, and for the label of a single version. */
+    /** Empty also for the name of a key, a placeholder or a setting, and for the label of a single version. */
     public Optional<StoredSecret> lookUp(String name) {
         return NameRules.isSetting(name) ? Optional.empty() : stored(name);
     }
@@ -76,7 +76,9 @@ public final class VersionedSecrets {
     }
 
     public static boolean isSecret(Key key) {
-        return key.main().is(ObjectClass.DATA) && key.current().stage() == Key.Stage.CURRENT;
+        return key.main().is(ObjectClass.DATA)
+                && key.current().stage() == Key.Stage.CURRENT
+                && !Placeholder.isAny(key.current());
     }
 
     /**
@@ -107,7 +109,7 @@ public final class VersionedSecrets {
         return create(name, value, "");
     }
 
-    private Key create(String name, Octets value, String tags) {
+    Key create(String name, Octets value, String tags) {
         return find(token.create(name, session -> new HsmRequest.CreateObject(session, template(name, value, tags))));
     }
 
@@ -377,9 +379,9 @@ public final class VersionedSecrets {
         }
     }
 
-    /** @throws Refusal if this is the version of a key or a certificate */
+    /** @throws Refusal if this is the version of a key, a certificate or a placeholder */
     public static Key.Version requireSecret(Key.Version version) {
-        if (!version.main().is(ObjectClass.DATA)) {
+        if (!version.main().is(ObjectClass.DATA) || Placeholder.isAny(version)) {
             throw Refusal.conflict(KeyWords.capitalized(KeyWords.of(version)) + " is not a secret.");
         }
         return version;

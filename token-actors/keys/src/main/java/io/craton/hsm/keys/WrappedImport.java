@@ -2,6 +2,7 @@ package io.craton.hsm.keys;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
@@ -24,7 +25,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * The import of keys that their owner has wrapped for this token with CKM_RSA_AES_KEY_WRAP ("bring your own key"). The
+ * The import of keys that their owner has wrapped for this token ("bring your own key"). The
  * token unwraps them, so they are never readable. Methods block, and throw a {@link Refusal}.
  *
  * @param wrappingKey finds the private key that unwraps
@@ -42,12 +43,27 @@ public record WrappedImport(KeyService keys, Supplier<ObjectHandle> wrappingKey)
 
     /**
      * @param hash of RSA-OAEP
-     * @param value an AES-256 key under RSA-OAEP, followed by the secret key or PKCS#8 under AES-KWP
+     * @param value for CKM_RSA_AES_KEY_WRAP, an AES-256 key under RSA-OAEP, followed by the secret key or PKCS#8 under
+     *     AES-KWP; for CKM_RSA_PKCS_OAEP, the secret key under RSA-OAEP
      */
-    public record Wrapped(Hash hash, Octets value) {}
+    public record Wrapped(Mechanism mechanism, Hash hash, Octets value) {
+        public Wrapped(Hash hash, Octets value) {
+            this(Mechanism.RSA_AES_KEY_WRAP, hash, value);
+        }
+
+        public OperationSpec use(ObjectHandle wrappingKey) {
+            if (value.length() > KeyEstablishment.MAX_INPUT_BYTES) {
+                throw Refusal.malformed("The wrapped key is too long.");
+            }
+            MechanismParameters.Oaep oaep = new MechanismParameters.Oaep(hash, hash, Octets.EMPTY);
+            return new OperationSpec(
+                    mechanism,
+                    mechanism == Mechanism.RSA_PKCS_OAEP ? oaep : new MechanismParameters.RsaAes(AES_BITS, oaep),
+                    wrappingKey);
+        }
+    }
 
     /**
-     * @param properties without tags
      * @param period of the rotation schedule; zero for none
      * @throws Refusal NAME_TAKEN if another key has the name
      */
@@ -58,7 +74,7 @@ public record WrappedImport(KeyService keys, Supplier<ObjectHandle> wrappingKey)
         String kind =
                 key.spec().type() == KeyType.GENERIC_SECRET ? "" : key.spec().toString();
         return keys.configuration().create(key.name(), key.spec(), settings, period, () -> {
-            OperationSpec use = use(wrapped);
+            OperationSpec use = wrapped.use(wrappingKey.get());
             List<ObjectHandle> created = explained(
                     kind,
                     () -> keys.token()
@@ -77,7 +93,7 @@ public record WrappedImport(KeyService keys, Supplier<ObjectHandle> wrappingKey)
         String kind = KeySpec.describe(seen.main().attributes());
         VersionTerms terms =
                 new VersionTerms(seen.number(), KeyConfiguration.overlapOf(key).toMillis(), Staging.IF_NEEDED);
-        OperationSpec use = use(wrapped);
+        OperationSpec use = wrapped.use(wrappingKey.get());
         explained(
                 kind,
                 () -> keys.token()
@@ -92,24 +108,19 @@ public record WrappedImport(KeyService keys, Supplier<ObjectHandle> wrappingKey)
         return keys.find(new KeySelector.WithHandle(seen.handle()));
     }
 
-    private OperationSpec use(Wrapped wrapped) {
-        if (wrapped.value().length() > KeyEstablishment.MAX_INPUT_BYTES) {
-            throw Refusal.malformed("The wrapped key is too long.");
-        }
-        MechanismParameters.Oaep oaep = new MechanismParameters.Oaep(wrapped.hash(), wrapped.hash(), Octets.EMPTY);
-        return new OperationSpec(
-                Mechanism.RSA_AES_KEY_WRAP, new MechanismParameters.RsaAes(AES_BITS, oaep), wrappingKey.get());
-    }
-
-    private static List<ObjectHandle> explained(String kind, Supplier<List<ObjectHandle>> unwrap) {
+    /** Gives all faults of the wrapped key one refusal, with WRAPPED_KEY_INVALID. */
+    public static <T> T explained(String kind, Supplier<T> unwrap) {
         try {
             return unwrap.get();
         } catch (Refusal refusal) {
             if (refusal.fault().filter(BAD_INPUT::contains).isEmpty()) {
                 throw refusal;
             }
-            throw Refusal.malformed("The wrapped key is damaged, or was made with another wrapping key or hash"
-                    + (kind.isEmpty() ? "." : ", or is not of the type " + kind + "."));
+            throw new Refusal(
+                    ProblemKind.MALFORMED_REQUEST,
+                    Fault.WRAPPED_KEY_INVALID,
+                    "The wrapped key is damaged, or was made with another wrapping key or hash"
+                            + (kind.isEmpty() ? "." : ", or is not of the type " + kind + "."));
         }
     }
 }

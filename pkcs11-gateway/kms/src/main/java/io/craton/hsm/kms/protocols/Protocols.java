@@ -3,6 +3,8 @@ package io.craton.hsm.kms.protocols;
 import io.craton.hsm.kms.KmsAccess;
 import io.craton.hsm.kms.KmsAdapter;
 import io.craton.hsm.kms.KmsNode;
+import io.craton.hsm.kms.aws.AwsAdapter;
+import io.craton.hsm.kms.aws.XksAdapter;
 import io.craton.hsm.kms.azure.EkmAdapter;
 import io.craton.hsm.kms.azure.KeyVaultAdapter;
 import io.craton.hsm.kms.rpc.GrpcAdapter;
@@ -18,6 +20,8 @@ public final class Protocols {
     public static List<KmsAdapter> all(KmsAccess access, KmsNode node) {
         return List.of(
                 new GrpcAdapter(access, node),
+                new AwsAdapter(access),
+                new XksAdapter(access, node),
                 new RestAdapter(access),
                 new VaultAdapter(access, node),
                 new KeyVaultAdapter(access),

@@ -9,6 +9,7 @@ import io.craton.hsm.kms.rpc.NativeClient.Encoding;
 import io.craton.hsm.kms.rpc.NativeClient.Result;
 import io.craton.hsm.kms.rpc.v1.CreateKeyRequest;
 import io.craton.hsm.kms.rpc.v1.EncryptRequest;
+import io.grpc.Status;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
@@ -143,7 +144,7 @@ record NativeProtocol(NativeClient client) implements ProtocolClient {
     }
 
     @Override
-    public String ciphertext(int version, byte[] value) {
+    public String ciphertext(String name, int version, byte[] value) {
         return Base64.getEncoder().encodeToString(prefixed(1, version, value));
     }
 

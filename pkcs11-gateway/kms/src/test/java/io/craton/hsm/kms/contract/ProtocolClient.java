@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.KmsResponse;
+import io.craton.hsm.kms.aws.AwsClient;
 import io.craton.hsm.kms.rpc.NativeClient;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -18,13 +20,16 @@ public interface ProtocolClient {
     enum Protocol {
         GRPC,
         REST,
-        VAULT;
+        VAULT,
+        AWS;
 
         public ProtocolClient client(KmsFixture fixture, String credential, String token) {
             return switch (this) {
                 case GRPC, REST ->
                     new NativeProtocol(
                             new NativeClient(fixture, NativeClient.Encoding.valueOf(name()), credential, token));
+                case AWS ->
+                    new AwsProtocol(new AwsClient(fixture, credential.replace("-token", ""), token, Duration.ZERO));
                 case VAULT -> new VaultProtocol(fixture, credential, token);
             };
         }
@@ -101,8 +106,13 @@ public interface ProtocolClient {
 
     Answer getSecret(String name);
 
+    /** What the adapter passes to the key service for the associated data of a client. */
+    default byte[] associatedData(String name, int version, byte[] given) {
+        return given;
+    }
+
     /** The protocol's form of a ciphertext that the key service has made. */
-    String ciphertext(int version, byte[] value);
+    String ciphertext(String name, int version, byte[] value);
 
     /** The protocol's form of a signature or MAC that the key service has made. */
     String signature(int version, byte[] value);

@@ -9,6 +9,7 @@ import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.KmsResponse;
 import io.craton.hsm.kms.rpc.NativeClient;
+import io.grpc.Status;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -133,13 +134,13 @@ record VaultProtocol(KmsFixture fixture, String credential, String token) implem
     }
 
     @Override
-    public String ciphertext(int version, byte[] value) {
+    public String ciphertext(String name, int version, byte[] value) {
         return "vault:v" + version + ":" + Base64.getEncoder().encodeToString(value);
     }
 
     @Override
     public String signature(int version, byte[] value) {
-        return ciphertext(version, value);
+        return ciphertext("", version, value);
     }
 
     @Override

@@ -35,14 +35,14 @@ public final class CiphertextFuzz {
         String key = KEYS.get(Math.floorMod(input[1], KEYS.size()));
         byte[] value = Arrays.copyOfRange(input, 3, input.length);
         String ciphertext = switch (Math.floorMod(input[2], protocol == Protocol.GRPC ? 2 : 3)) {
-            case 0 -> client.ciphertext(1, value);
+            case 0 -> client.ciphertext(key, 1, value);
             case 1 -> Base64.getEncoder().encodeToString(value);
             default -> new String(value, StandardCharsets.ISO_8859_1).replaceAll("[\\p{Cntrl}\"\\\\]", "");
         };
         Answer answer = switch (key) {
             case "aes", "oaep" -> client.decrypt(key, ciphertext, NONE);
-            case "mac" -> client.verifyMac(key, NONE, client.signature(1, value));
-            default -> client.verify(key, NONE, client.signature(1, value));
+            case "mac" -> client.verifyMac(key, input, client.signature(1, value));
+            default -> client.verify(key, input, client.signature(1, value));
         };
         assertThat(answer.status() == Status.REFUSED || answer.result().equals("false"))
                 .as(answer::wire)

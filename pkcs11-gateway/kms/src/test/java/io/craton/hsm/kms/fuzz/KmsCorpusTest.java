@@ -21,6 +21,7 @@ class KmsCorpusTest {
     void noRequestBreaksAnAdapter() throws IOException {
         Fuzzers.replay("AzureFuzz", AzureFuzz::fuzzerTestOneInput);
         Fuzzers.replay("GrpcFuzz", GrpcFuzz::fuzzerTestOneInput);
+        Fuzzers.replay("AwsFuzz", AwsFuzz::fuzzerTestOneInput);
         Fuzzers.replay("RestFuzz", RestFuzz::fuzzerTestOneInput);
         Fuzzers.replay("VaultFuzz", VaultFuzz::fuzzerTestOneInput);
     }

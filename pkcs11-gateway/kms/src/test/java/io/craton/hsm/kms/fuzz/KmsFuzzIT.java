@@ -23,6 +23,7 @@ class KmsFuzzIT {
             classes = {
                 AzureFuzz.class,
                 GrpcFuzz.class,
+                AwsFuzz.class,
                 RestFuzz.class,
                 VaultFuzz.class,
                 CiphertextFuzz.class,

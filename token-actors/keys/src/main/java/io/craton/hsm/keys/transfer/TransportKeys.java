@@ -18,6 +18,7 @@ import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.crypto.encoding.KeyTemplates;
 import io.craton.hsm.formats.statement.TransferFile;
 import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.NewObjects;
 import io.craton.hsm.keys.TokenObject;
 import java.util.List;
@@ -101,10 +102,28 @@ public record TransportKeys(KeyService keys) {
     }
 
     public TokenObject prepare(String label, int bits) {
-        return own().stream().filter(it -> it.label().equals(label)).findFirst().orElseGet(() -> generate(label, bits));
+        return prepare(label, bits, TransferFile.MECHANISM);
     }
 
-    private TokenObject generate(String label, int bits) {
+    /** @param only a key that also allowed RSA-OAEP could unwrap the inner key of CKM_RSA_AES_KEY_WRAP */
+    TokenObject prepare(String label, int bits, Mechanism only) {
+        return find(label, only).orElseGet(() -> generate(label, bits, only));
+    }
+
+    Optional<TokenObject> find(String label, Mechanism only) {
+        Attributes wanted = allowing(OWN, only).toBuilder()
+                .put(AttributeType.LABEL, KeyWords.utf8(label))
+                .build();
+        return keys.token().search(wanted).stream().findFirst();
+    }
+
+    private static Attributes allowing(Attributes key, Mechanism only) {
+        return key.toBuilder()
+                .put(AttributeType.ALLOWED_MECHANISMS, AttributeValue.of(List.of(only)))
+                .build();
+    }
+
+    private TokenObject generate(String label, int bits, Mechanism only) {
         Attributes identity = NewObjects.identity(label, NewObjects.randomId());
         Attributes publicKey = identity.toBuilder()
                 .putAll(PUBLIC_KEY)
@@ -117,8 +136,8 @@ public record TransportKeys(KeyService keys) {
                         session -> new HsmRequest.GenerateKeyPair(
                                 session,
                                 Mechanism.RSA_PKCS_KEY_PAIR_GEN,
-                                Template.of(publicKey),
-                                Template.of(privateKey)))
+                                Template.of(allowing(publicKey, only)),
+                                Template.of(allowing(privateKey, only))))
                 .privateKey());
     }
 

@@ -1,0 +1,158 @@
+package io.craton.hsm.kms.aws;
+
+import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.keys.KeyOperations;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.Placeholder;
+import io.craton.hsm.keys.transfer.DeferredImport;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** One request to a token: finds keys by their IDs, aliases and ARNs, and wipes plaintexts at its end. Not thread-safe. */
+final class AwsCall implements AutoCloseable {
+    /** The same in every cluster, so that ARNs stay valid when a token is restored elsewhere. */
+    static final String ACCOUNT = "000000000000";
+
+    static final String ALIAS = "alias/";
+
+    private static final String KEY = "key/";
+    private static final int MAX_REFERENCE_CHARS = 2_048;
+    private static final Pattern REGION = Pattern.compile("[A-Za-z0-9][A-Za-z0-9-]*+(?<!-)");
+    private static final Pattern ARN = Pattern.compile("arn:[^:]+:kms:[^:]+:[^:]+:(key|alias)/.+");
+
+    private final KeyService keys;
+    private final String arnPrefix;
+    private final List<byte[]> secrets = new ArrayList<>(2);
+
+    AwsCall(KeyService keys) {
+        this.keys = keys;
+        this.arnPrefix = "arn:aws:kms:" + region(keys.tokenLabel()) + ":" + ACCOUNT + ":";
+    }
+
+    /** Clients accept only a region that could be part of a host name. */
+    private static String region(String label) {
+        return REGION.matcher(label).matches()
+                ? label
+                : "token-" + Sha256.hex(label.getBytes(StandardCharsets.UTF_8)).substring(0, 16);
+    }
+
+    KeyService keys() {
+        return keys;
+    }
+
+    KeyOperations using(AwsAlgorithm algorithm) {
+        return keys.operations().using(algorithm.choice);
+    }
+
+    String arn(AwsKey key) {
+        return arnPrefix + KEY + key.id();
+    }
+
+    String aliasArn(String name) {
+        return arnPrefix + ALIAS + name;
+    }
+
+    /** By its ID, an alias, or the ARN of either. It usually comes from the cache; see {@link KeyOperations#key}. */
+    AwsKey key(String reference) {
+        String resource = resource(reference);
+        if (resource.startsWith(KEY)) {
+            return withId(resource.substring(KEY.length()));
+        }
+        String name = resource.substring(ALIAS.length());
+        Key named = object(name).orElseThrow(() -> missing(name));
+        Optional<String> target = Placeholder.ALIAS.subject(named);
+        if (target.isPresent() && named.state() == KeyState.DISABLED) {
+            throw AwsError.DISABLED.because("The alias is disabled.");
+        }
+        return target.map(this::withId).orElseGet(() -> described(named, name));
+    }
+
+    /** With its present state and schedules. As at AWS, an alias cannot direct a change to another key. */
+    AwsKey managed(String reference) {
+        if (resource(reference).startsWith(ALIAS)) {
+            throw AwsError.INVALID_ARN.because("This operation takes the ID or the ARN of a key, and no alias.");
+        }
+        return refreshed(key(reference));
+    }
+
+    AwsKey refreshed(AwsKey cached) {
+        return described(keys.find(new KeySelector.WithHandle(cached.key().selected())), cached.id());
+    }
+
+    AwsKey withId(String id) {
+        return described(object(id).orElseThrow(() -> missing(id)), id);
+    }
+
+    /** Whatever has this name, or waits to be imported under it. The label of a single version is no name. */
+    Optional<Key> object(String name) {
+        try {
+            return Optional.of(keys.operations().key(name))
+                    .filter(key -> key.name().equals(name));
+        } catch (Refusal refusal) {
+            if (!refusal.is(Fault.OBJECT_HANDLE_INVALID)) {
+                throw refusal;
+            }
+            return new DeferredImport(keys, name).placeholder();
+        }
+    }
+
+    /** The token checks this again, except for the names of keys that wait for their import. */
+    void requireFree(String name) {
+        if (object(name).isPresent()) {
+            throw AwsError.ALREADY_EXISTS.because(
+                    "A key, alias or secret is already named " + Wording.quote(name) + ".");
+        }
+    }
+
+    private AwsKey described(Key object, String name) {
+        return AwsKey.of(object)
+                .filter(key -> key.id().equals(name))
+                .orElseThrow(() -> object.main().isKey()
+                        ? AwsError.INVALID_KEY_USAGE.because("AWS KMS has no keys with the type and usage of this key.")
+                        : missing(name));
+    }
+
+    AwsError.Raised missing(String name) {
+        return AwsError.NOT_FOUND.because("Token " + Wording.quote(keys.tokenLabel()) + " has no key or alias named "
+                + Wording.quote(Printable.shortened(name)) + ", or the application has no grant for it.");
+    }
+
+    /** {@code key/ID} or {@code alias/NAME}. */
+    private String resource(String reference) {
+        AwsMessage.inRange("The length of a key ID", reference.length(), 1, MAX_REFERENCE_CHARS);
+        if (reference.equals(ALIAS)
+                || (reference.startsWith("arn:") && !ARN.matcher(reference).matches())) {
+            throw AwsError.INVALID_ARN.because("The ARN or alias is malformed.");
+        }
+        if (!reference.startsWith("arn:")) {
+            return reference.startsWith(ALIAS) ? reference : KEY + reference;
+        }
+        if (!reference.startsWith(arnPrefix)) {
+            throw AwsError.NOT_FOUND.because(
+                    "The ARN is of another region or account. Those of this token begin with " + arnPrefix);
+        }
+        return reference.substring(arnPrefix.length());
+    }
+
+    /** Has the array wiped after the response is written. */
+    byte[] secret(byte[] value) {
+        secrets.add(value);
+        return value;
+    }
+
+    @Override
+    public void close() {
+        secrets.forEach(it -> Arrays.fill(it, (byte) 0));
+    }
+}

@@ -1,0 +1,117 @@
+package io.craton.hsm.kms.aws;
+
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyPurpose;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.usage.UserAndTime;
+import io.craton.hsm.keys.transfer.DeferredImport;
+import io.craton.hsm.kms.aws.AwsAlgorithm.Usage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A key in the terms of the KMS API.
+ *
+ * @param id the name of the key
+ * @param key its placeholder while it waits for its import
+ * @param usages not empty; only other interfaces make keys with several
+ */
+record AwsKey(String id, Key key, AwsKeySpec spec, List<Usage> usages) {
+    enum Origin {
+        AWS_KMS,
+        EXTERNAL
+    }
+
+    /** Empty for secrets, aliases, and keys that AWS KMS does not have. */
+    static Optional<AwsKey> of(Key key) {
+        Attributes main = key.main().attributes();
+        return key.main().isKey()
+                ? AwsKeySpec.of(main).flatMap(spec -> of(key.name(), key, spec, purpose -> purpose.isAllowedBy(main)))
+                : DeferredImport.Announced.of(key)
+                        .flatMap(it -> AwsKeySpec.of(it.spec())
+                                .flatMap(spec -> of(it.name(), key, spec, it.purposes()::contains)));
+    }
+
+    private static Optional<AwsKey> of(String id, Key key, AwsKeySpec spec, Predicate<KeyPurpose> isAllowed) {
+        List<Usage> usages = new ArrayList<>(spec.usages);
+        usages.removeIf(usage -> !isAllowed.test(usage.purpose));
+        return usages.isEmpty() || id.isEmpty() ? Optional.empty() : Optional.of(new AwsKey(id, key, spec, usages));
+    }
+
+    Usage usage() {
+        return usages.getFirst();
+    }
+
+    boolean isPendingImport() {
+        return !key.main().isKey();
+    }
+
+    Origin origin() {
+        return key.main().isGenerated() ? Origin.AWS_KMS : Origin.EXTERNAL;
+    }
+
+    String state() {
+        if (key.isSoftDeleted()) {
+            return "PendingDeletion";
+        }
+        return isPendingImport()
+                ? "PendingImport"
+                : switch (key.state()) {
+                    case ACTIVE -> "Enabled";
+                    case DISABLED -> "Disabled";
+                    case PRE_ACTIVE, SUSPENDED, DEACTIVATED, COMPROMISED, DESTROYED -> "Unavailable";
+                };
+    }
+
+    /** Null, which responses omit, if the key does not have the usage. */
+    @Nullable
+    List<AwsAlgorithm> algorithms(Usage usage) {
+        return usages.contains(usage)
+                ? spec.algorithms.stream().filter(it -> it.usage == usage).toList()
+                : null;
+    }
+
+    /** The state is left to the token, which records the attempt. */
+    AwsKey usedFor(Usage usage, AwsAlgorithm algorithm) {
+        if (algorithm.usage != usage || !usages.contains(usage) || !spec.algorithms.contains(algorithm)) {
+            throw AwsError.INVALID_KEY_USAGE.because("A key of the type " + spec + " with the usage " + usage()
+                    + " cannot be used for " + usage + " with " + algorithm + ".");
+        }
+        return withMaterial();
+    }
+
+    AwsKey withMaterial() {
+        if (isPendingImport()) {
+            throw AwsError.INVALID_STATE.because("The key is pending import.");
+        }
+        return this;
+    }
+
+    AwsKey notDeleted() {
+        if (key.isSoftDeleted()) {
+            throw AwsError.INVALID_STATE.because("The key is pending deletion.");
+        }
+        return this;
+    }
+
+    AwsKey enabled() {
+        if (notDeleted().withMaterial().key.state() == KeyState.DISABLED) {
+            throw AwsError.DISABLED.because("The key is disabled.");
+        }
+        return this;
+    }
+
+    /** 0 if the token does not know. */
+    static long createdSeconds(Key.Version version) {
+        return AwsMessage.seconds(
+                version.totals().created().map(UserAndTime::atMillis).orElse(0L));
+    }
+
+    static @Nullable Long deletionSeconds(Key key) {
+        return key.deletion().map(it -> AwsMessage.seconds(it.dueMillis())).orElse(null);
+    }
+}

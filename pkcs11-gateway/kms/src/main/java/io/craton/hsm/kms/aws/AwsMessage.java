@@ -1,0 +1,44 @@
+package io.craton.hsm.kms.aws;
+
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import io.craton.hsm.core.fault.Refusal;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A request or response of the KMS API, or a part of one. In JSON, the names of its fields are capitalised. */
+@JsonNaming(PropertyNamingStrategies.UpperCamelCaseStrategy.class)
+interface AwsMessage {
+    record Empty() implements AwsMessage {}
+
+    record OfKey(@Required String keyId) implements AwsMessage {}
+
+    /** A request with options that are accepted only if they ask for nothing. */
+    interface WithOptions extends AwsMessage {
+        @Nullable
+        List<String> grantTokens();
+
+        default boolean dryRun() {
+            return false;
+        }
+    }
+
+    /** A time as the API has it. */
+    static long seconds(long millis) {
+        return millis / 1_000;
+    }
+
+    static int inRange(String what, int value, int min, int max) {
+        if (value < min || value > max) {
+            throw Refusal.malformed(what + " must be between " + min + " and " + max + ".");
+        }
+        return value;
+    }
+
+    static byte[] sized(String field, byte[] value, int maxBytes) {
+        if (value.length == 0 || value.length > maxBytes) {
+            throw Refusal.malformed("The field " + field + " must have 1 to " + maxBytes + " bytes.");
+        }
+        return value;
+    }
+}

@@ -1,0 +1,133 @@
+package io.craton.hsm.kms.aws;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.mechanism.Hash;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.keys.KeyOperations;
+import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.WrappedImport;
+import io.craton.hsm.keys.transfer.DeferredImport;
+import io.craton.hsm.keys.transfer.TransportKeys;
+import io.craton.hsm.kms.Json;
+import org.jspecify.annotations.Nullable;
+
+/** The operations on keys with the origin EXTERNAL. */
+@SuppressWarnings("ArrayRecordComponent") // Base64 in JSON.
+final class Imports {
+    static final String NO_EXPIRY = "KEY_MATERIAL_DOES_NOT_EXPIRE";
+
+    private static final int MAX_BYTES = 6_144;
+
+    enum Wrapping {
+        RSAES_OAEP_SHA_1(Mechanism.RSA_PKCS_OAEP, Hash.SHA_1),
+        RSAES_OAEP_SHA_256(Mechanism.RSA_PKCS_OAEP, Hash.SHA_256),
+        RSA_AES_KEY_WRAP_SHA_1(Mechanism.RSA_AES_KEY_WRAP, Hash.SHA_1),
+        RSA_AES_KEY_WRAP_SHA_256(Mechanism.RSA_AES_KEY_WRAP, Hash.SHA_256);
+
+        private final Mechanism mechanism;
+        private final Hash hash;
+
+        Wrapping(Mechanism mechanism, Hash hash) {
+            this.mechanism = mechanism;
+            this.hash = hash;
+        }
+    }
+
+    record Prepare(
+            @Required String keyId,
+            @Required Wrapping wrappingAlgorithm,
+            @Required AwsKeySpec wrappingKeySpec) implements AwsMessage {}
+
+    record Import(
+            @Required String keyId,
+            @Required byte[] importToken,
+            @Required byte[] encryptedKeyMaterial,
+            @Nullable String expirationModel)
+            implements AwsMessage {}
+
+    private record Prepared(
+            String keyId,
+            byte[] importToken,
+            byte[] publicKey,
+            @Nullable Long parametersValidTo) implements AwsMessage {}
+
+    /** It needs no protection: it only selects among the wrapping keys of one key. */
+    private record ImportToken(
+            @Required String key,
+            @Required Wrapping wrapping,
+            int bits,
+            @Required String fingerprint) {}
+
+    private Imports() {}
+
+    static AwsMessage prepare(AwsCall call, Prepare request) {
+        AwsKey key = external(call, request.keyId());
+        Wrapping wrapping = request.wrappingAlgorithm();
+        KeySpec spec = request.wrappingKeySpec().spec;
+        if (spec.type() != KeyType.RSA) {
+            throw Refusal.malformed("WrappingKeySpec must be RSA_2048, RSA_3072 or RSA_4096.");
+        }
+        AwsError.unsupportedIf(
+                wrapping.mechanism == Mechanism.RSA_PKCS_OAEP
+                        && !key.spec().spec.type().isSecret(),
+                wrapping + " for a private key");
+        int bits = Integer.parseInt(spec.size());
+        Key wrappingKey = new DeferredImport(call.keys(), key.id()).wrappingKey(wrapping.mechanism, bits);
+        Octets info = call.keys().publicKey(wrappingKey, KeyOperations.CURRENT).info();
+        ImportToken token = new ImportToken(key.id(), wrapping, bits, TransportKeys.fingerprint(info));
+        return new Prepared(call.arn(key), Json.write(token), info.toByteArray(), AwsKey.deletionSeconds(wrappingKey));
+    }
+
+    static AwsMessage complete(AwsCall call, Import request) {
+        AwsError.unsupportedIf(
+                !NO_EXPIRY.equals(request.expirationModel()), "An ExpirationModel other than " + NO_EXPIRY);
+        Octets material =
+                Octets.wrap(AwsMessage.sized("EncryptedKeyMaterial", request.encryptedKeyMaterial(), MAX_BYTES));
+        AwsKey key = external(call, request.keyId());
+        ImportToken token = token(AwsMessage.sized("ImportToken", request.importToken(), MAX_BYTES), key);
+        DeferredImport steps = new DeferredImport(call.keys(), key.id());
+        TokenObject wrappingKey = steps.findWrappingKey(token.wrapping.mechanism, token.bits)
+                .filter(it -> TransportKeys.fingerprint(it.publicKey()).equals(token.fingerprint))
+                .orElseThrow(() -> AwsError.EXPIRED_IMPORT_TOKEN.because(
+                        "The wrapping key no longer exists. Call GetParametersForImport again."));
+        var wrapped = new WrappedImport.Wrapped(token.wrapping.mechanism, token.wrapping.hash, material);
+        if (!steps.complete(key.key(), key.spec().spec, wrappingKey, wrapped)) {
+            throw AwsError.INCORRECT_KEY_MATERIAL.because("The key material is not of the type " + key.spec()
+                    + ", or differs from that of the first import.");
+        }
+        return new AwsMessage.OfKey(call.arn(key));
+    }
+
+    static AwsMessage withdraw(AwsCall call, AwsMessage.OfKey request) {
+        AwsKey key = external(call, request.keyId());
+        if (!key.isPendingImport()) {
+            new DeferredImport(call.keys(), key.id()).withdraw(key.key(), key.spec().spec, key.usage().purpose);
+        }
+        return new AwsMessage.OfKey(call.arn(key));
+    }
+
+    private static ImportToken token(byte[] encoded, AwsKey key) {
+        try {
+            ImportToken token = Json.read(encoded, ImportToken.class);
+            if (token.key.equals(key.id())) {
+                return token;
+            }
+        } catch (Refusal _) {
+            // Refused below.
+        }
+        throw AwsError.INVALID_IMPORT_TOKEN.because("The import token is damaged, or belongs to another key.");
+    }
+
+    private static AwsKey external(AwsCall call, String keyId) {
+        AwsKey key = call.managed(keyId).notDeleted();
+        if (!DeferredImport.manages(key.key())) {
+            throw AwsError.UNSUPPORTED_OPERATION.because(
+                    "The key was not created with the Origin EXTERNAL, or has been rotated.");
+        }
+        return key;
+    }
+}

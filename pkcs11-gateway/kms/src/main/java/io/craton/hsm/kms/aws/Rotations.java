@@ -1,0 +1,82 @@
+package io.craton.hsm.kms.aws;
+
+import io.craton.hsm.core.id.Caller;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.keys.KeySettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The operations that rotate symmetric encryption keys. Only their ciphertexts name a version. */
+final class Rotations {
+    private static final int MIN_DAYS = 90;
+    private static final int DEFAULT_DAYS = 365;
+    private static final int MAX_DAYS = 2_560;
+
+    record Enable(@Required String keyId, @Nullable Integer rotationPeriodInDays) implements AwsMessage {}
+
+    private record Status(
+            String keyId,
+            boolean keyRotationEnabled,
+            @Nullable Long rotationPeriodInDays,
+            @Nullable Long nextRotationDate)
+            implements AwsMessage {}
+
+    private record Entry(String keyId, long rotationDate, String rotationType) implements AwsMessage {}
+
+    private record Listed(List<Entry> rotations, @Nullable String nextMarker, boolean truncated)
+            implements AwsMessage {}
+
+    private Rotations() {}
+
+    static void enable(AwsCall call, Enable request) {
+        int days = Objects.requireNonNullElse(request.rotationPeriodInDays(), DEFAULT_DAYS);
+        Duration period = Duration.ofDays(AwsMessage.inRange("RotationPeriodInDays", days, MIN_DAYS, MAX_DAYS));
+        call.keys().configuration().schedule(rotatable(call, request.keyId()).key(), period);
+    }
+
+    static void disable(AwsCall call, AwsMessage.OfKey request) {
+        call.keys().configuration().schedule(rotatable(call, request.keyId()).key(), Duration.ZERO);
+    }
+
+    static AwsMessage rotate(AwsCall call, AwsMessage.OfKey request) {
+        AwsKey key = rotatable(call, request.keyId());
+        call.keys().configuration().rotate(key.key());
+        return new AwsMessage.OfKey(call.arn(key));
+    }
+
+    static AwsMessage status(AwsCall call, AwsMessage.OfKey request) {
+        AwsKey key = call.managed(request.keyId());
+        return key.key()
+                .schedule()
+                .filter(_ -> !key.key().isSoftDeleted())
+                .map(it -> new Status(
+                        call.arn(key),
+                        true,
+                        Math.ceilDiv(it.everyMillis(), Duration.ofDays(1).toMillis()),
+                        AwsMessage.seconds(it.dueMillis())))
+                .orElseGet(() -> new Status(call.arn(key), false, null, null));
+    }
+
+    static AwsMessage list(AwsCall call, Page.OfKey request) {
+        AwsKey key = call.managed(request.keyId());
+        List<Entry> rotations = key.key().versions().stream()
+                .filter(it -> it.number() > 1 && it.stage() != Key.Stage.STAGED)
+                .map(it -> new Entry(
+                        call.arn(key),
+                        AwsKey.createdSeconds(it),
+                        it.creator().filter(KeyUser.of(Caller.NODE)::equals).isPresent() ? "AUTOMATIC" : "ON_DEMAND"))
+                .toList();
+        Page<Entry> page = Page.of(rotations, request);
+        return new Listed(page.items(), page.next(), page.isTruncated());
+    }
+
+    private static AwsKey rotatable(AwsCall call, String keyId) {
+        AwsKey key = call.managed(keyId).enabled();
+        AwsError.unsupportedIf(key.spec() != AwsKeySpec.SYMMETRIC_DEFAULT, "The rotation of an asymmetric or HMAC key");
+        AwsError.unsupportedIf(!KeySettings.of(key.key()).isRotationAllowed(), "The rotation of an imported key");
+        return key;
+    }
+}

@@ -1,0 +1,118 @@
+package io.craton.hsm.kms.aws;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.keys.KeyOperations;
+import io.craton.hsm.kms.aws.AwsAlgorithm.Usage;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The operations on signatures and MACs. A verification never answers false: it fails with an error. */
+@SuppressWarnings("ArrayRecordComponent") // Base64 in JSON.
+final class Signatures {
+    private static final int MAX_MESSAGE_BYTES = 4_096;
+    private static final int MAX_SIGNATURE_BYTES = 6_144;
+
+    enum MessageType {
+        RAW,
+        DIGEST
+    }
+
+    record Sign(
+            @Required String keyId,
+            @Required byte[] message,
+            @Nullable MessageType messageType,
+            @Required AwsAlgorithm signingAlgorithm,
+            @Nullable List<String> grantTokens,
+            boolean dryRun)
+            implements AwsMessage.WithOptions {}
+
+    record Verify(
+            @Required String keyId,
+            @Required byte[] message,
+            @Nullable MessageType messageType,
+            @Required byte[] signature,
+            @Required AwsAlgorithm signingAlgorithm,
+            @Nullable List<String> grantTokens,
+            boolean dryRun)
+            implements AwsMessage.WithOptions {}
+
+    record GenerateMac(
+            @Required String keyId,
+            @Required byte[] message,
+            @Required AwsAlgorithm macAlgorithm,
+            @Nullable List<String> grantTokens,
+            boolean dryRun)
+            implements AwsMessage.WithOptions {}
+
+    record VerifyMac(
+            @Required String keyId,
+            @Required byte[] message,
+            @Required byte[] mac,
+            @Required AwsAlgorithm macAlgorithm,
+            @Nullable List<String> grantTokens,
+            boolean dryRun)
+            implements AwsMessage.WithOptions {}
+
+    private record Signed(String keyId, byte[] signature, AwsAlgorithm signingAlgorithm) implements AwsMessage {}
+
+    private record Verified(String keyId, boolean signatureValid, AwsAlgorithm signingAlgorithm)
+            implements AwsMessage {}
+
+    private record GeneratedMac(String keyId, byte[] mac, AwsAlgorithm macAlgorithm) implements AwsMessage {}
+
+    private record VerifiedMac(String keyId, boolean macValid, AwsAlgorithm macAlgorithm) implements AwsMessage {}
+
+    private Signatures() {}
+
+    static AwsMessage sign(AwsCall call, Sign request) {
+        byte[] message = message(call, request.message());
+        AwsKey key = call.key(request.keyId()).usedFor(Usage.SIGN_VERIFY, request.signingAlgorithm());
+        KeyOperations operations = call.using(request.signingAlgorithm());
+        KeyOperations.Result signature = request.messageType() == MessageType.DIGEST
+                ? operations.signDigest(key.id(), message)
+                : operations.sign(key.id(), message);
+        return new Signed(call.arn(key), signature.value().toByteArray(), request.signingAlgorithm());
+    }
+
+    static AwsMessage verify(AwsCall call, Verify request) {
+        byte[] message = message(call, request.message());
+        byte[] signature = AwsMessage.sized("Signature", request.signature(), MAX_SIGNATURE_BYTES);
+        AwsKey key = call.key(request.keyId()).usedFor(Usage.SIGN_VERIFY, request.signingAlgorithm());
+        KeyOperations operations = call.using(request.signingAlgorithm());
+        requireValid(
+                key,
+                AwsError.INVALID_SIGNATURE,
+                version -> request.messageType() == MessageType.DIGEST
+                        ? operations.verifyDigest(key.id(), version, message, signature)
+                        : operations.verify(key.id(), version, message, signature));
+        return new Verified(call.arn(key), true, request.signingAlgorithm());
+    }
+
+    static AwsMessage mac(AwsCall call, GenerateMac request) {
+        byte[] message = message(call, request.message());
+        AwsKey key = call.key(request.keyId()).usedFor(Usage.GENERATE_VERIFY_MAC, request.macAlgorithm());
+        Octets mac = call.using(request.macAlgorithm()).mac(key.id(), message).value();
+        return new GeneratedMac(call.arn(key), mac.toByteArray(), request.macAlgorithm());
+    }
+
+    static AwsMessage verifyMac(AwsCall call, VerifyMac request) {
+        byte[] message = message(call, request.message());
+        byte[] mac = AwsMessage.sized("Mac", request.mac(), MAX_SIGNATURE_BYTES);
+        AwsKey key = call.key(request.keyId()).usedFor(Usage.GENERATE_VERIFY_MAC, request.macAlgorithm());
+        KeyOperations operations = call.using(request.macAlgorithm());
+        requireValid(key, AwsError.INVALID_MAC, version -> operations.verifyMac(key.id(), version, message, mac));
+        return new VerifiedMac(call.arn(key), true, request.macAlgorithm());
+    }
+
+    private static void requireValid(AwsKey key, AwsError error, Predicate<Integer> verifies) {
+        if (KeyOperations.candidates(key.key(), Operation.VERIFY).stream().noneMatch(verifies)) {
+            throw error.because("The signature or MAC does not match the message, the key and the algorithm.");
+        }
+    }
+
+    private static byte[] message(AwsCall call, byte[] message) {
+        return AwsMessage.sized("Message", call.secret(message), MAX_MESSAGE_BYTES);
+    }
+}

@@ -1,0 +1,149 @@
+package io.craton.hsm.kms.aws;
+
+import static io.craton.hsm.kms.aws.AwsClient.ALL_RIGHTS;
+import static io.craton.hsm.kms.aws.AwsClient.DATA;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeyPurpose;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.keys.transfer.DeferredImport;
+import io.craton.hsm.kms.KmsFixture;
+import io.craton.hsm.kms.aws.AwsClient.Reply;
+import java.io.ByteArrayOutputStream;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import javax.crypto.Cipher;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.Test;
+
+class AwsImportTest {
+    private static final byte[] VALUE = Sha256.newDigest().digest(DATA);
+    private static final String OAEP = "RSAES_OAEP_SHA_256";
+
+    private final KmsFixture fixture = new KmsFixture();
+    private final AwsClient client = new AwsClient(fixture, "owner").as("shop", "slot=0 label=k*" + ALL_RIGHTS);
+
+    @Test
+    void acceptsOnlyTheSameMaterialAgain() throws GeneralSecurityException {
+        Reply parameters = announce(client, "k", "'Description':'mine',", OAEP);
+        client.alias("CreateAlias", "k-alias", "k").ok();
+        client.encrypt("alias/k-alias").fails("KMSInvalidState", "pending import");
+        client.named("k", "").fails("AlreadyExists");
+        send(client, parameters, new byte[256]).fails("InvalidCiphertext");
+        importValue(parameters, new byte[16]).fails("IncorrectKeyMaterial");
+
+        importValue(parameters, VALUE).ok();
+        importValue(parameters, VALUE).ok();
+        importValue(parameters, new byte[32]).fails("IncorrectKeyMaterial");
+        byte[] blob = client.encrypt("alias/k-alias").bytes("CiphertextBlob");
+        client.on("k", "RotateKeyOnDemand").fails("UnsupportedOperation");
+        client.on("k", "DeleteImportedKeyMaterial").ok();
+        client.on("k", "DeleteImportedKeyMaterial").ok();
+        assertThat(client.state("k")).isEqualTo("PendingImport");
+        client.decrypt(blob).fails("KMSInvalidState");
+        importValue(parameters, new byte[32]).fails("IncorrectKeyMaterial");
+        importValue(parameters, VALUE).ok();
+
+        assertThat(client.decrypt(blob).bytes("Plaintext")).isEqualTo(DATA);
+        assertThat(client.on("k", "DescribeKey").body()).contains("\"mine\"", "\"EXTERNAL\"");
+        assertThat(client.call("ListKeys", "").all("KeyId")).containsExactly("k");
+    }
+
+    @Test
+    void completesAnImportThatLeftItsPlaceholder() throws GeneralSecurityException {
+        Reply parameters = announce(client, "k", "'KeySpec':'HMAC_256','KeyUsage':'GENERATE_VERIFY_MAC',", OAEP);
+        importValue(parameters, VALUE).ok();
+        DeferredImport steps = new DeferredImport(fixture.keys(), "k");
+        steps.announce(AwsKeySpec.HMAC_256.spec, KeyPurpose.SIGN, "");
+        Mac mac = Mac.getInstance("HmacSHA256");
+        mac.init(new SecretKeySpec(VALUE, "HmacSHA256"));
+
+        client.call(
+                        "VerifyMac",
+                        "'KeyId':'k','MacAlgorithm':'HMAC_SHA_256','Message':'%s','Mac':'%s'",
+                        DATA,
+                        mac.doFinal(DATA))
+                .ok();
+        importValue(parameters, VALUE).ok();
+        assertThat(steps.placeholder()).isEmpty();
+    }
+
+    @Test
+    void importsAPrivateKey() throws GeneralSecurityException {
+        Reply parameters = announce(
+                client, "k", "'KeySpec':'ECC_NIST_P384','KeyUsage':'SIGN_VERIFY',", "RSA_AES_KEY_WRAP_SHA_256");
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(384);
+        KeyPair pair = generator.generateKeyPair();
+        Cipher kwp = Cipher.getInstance("AES/KWP/NoPadding");
+        kwp.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(VALUE, "AES"));
+        ByteArrayOutputStream wrapped = new ByteArrayOutputStream();
+        wrapped.writeBytes(AwsCryptographyTest.oaep(parameters, VALUE));
+        wrapped.writeBytes(kwp.doFinal(pair.getPrivate().getEncoded()));
+
+        send(client, parameters, wrapped.toByteArray()).ok();
+
+        assertThat(client.on("k", "GetPublicKey").bytes("PublicKey"))
+                .isEqualTo(pair.getPublic().getEncoded());
+        client.verify("k", "ECDSA_SHA_384", client.sign("k", "ECDSA_SHA_384").bytes("Signature"))
+                .ok();
+        client.disableAsOperator("k");
+        client.on("k", "DeleteImportedKeyMaterial").fails("KMSInvalidState");
+    }
+
+    @Test
+    void refusesImportsThatDoNotFit() throws GeneralSecurityException {
+        Reply parameters = announce(client, "k", "", OAEP);
+        String fields = "'KeyId':'k','ImportToken':'AAAA','EncryptedKeyMaterial':'AAAA'";
+        Key wrappingKey = client.stored("k.import-oaep-2048");
+
+        client.on(client.create(), "DeleteImportedKeyMaterial").fails("UnsupportedOperation");
+        client.call("ImportKeyMaterial", fields + ",'ValidTo':1").fails("Validation", "ValidTo");
+        client.call("ImportKeyMaterial", fields).fails("UnsupportedOperation", "ExpirationModel");
+        client.call("ImportKeyMaterial", fields + ",'ExpirationModel':'%s'", Imports.NO_EXPIRY)
+                .fails("InvalidImportToken");
+        client.on("k", "ScheduleKeyDeletion").ok();
+        importValue(parameters, VALUE).fails("KMSInvalidState");
+        client.on("k", "CancelKeyDeletion").ok();
+        assertThat(prepare(client, "k", OAEP).text("PublicKey")).isEqualTo(parameters.text("PublicKey"));
+        assertThat(wrappingKey.deletion()).isPresent();
+        fixture.keys().destroy(wrappingKey, true);
+        importValue(parameters, VALUE).fails("ExpiredImportToken");
+        // A planted key that can decrypt would reveal the material.
+        fixture.keys().generate(wrappingKey.name(), KeySpec.named("rsa-2048"), KeyProperties.DEFAULT);
+        prepare(client, "k", OAEP).fails("AlreadyExists");
+    }
+
+    static Reply announce(AwsClient client, String name, String fields, String algorithm) {
+        assertThat(client.named(name, fields + "'Origin':'EXTERNAL',").text("KeyState"))
+                .isEqualTo("PendingImport");
+        return prepare(client, name, algorithm);
+    }
+
+    private static Reply prepare(AwsClient client, String name, String algorithm) {
+        return client.call(
+                "GetParametersForImport",
+                "'KeyId':'%s','WrappingAlgorithm':'%s','WrappingKeySpec':'RSA_2048'",
+                name,
+                algorithm);
+    }
+
+    static Reply send(AwsClient client, Reply parameters, byte[] wrapped) {
+        return client.call(
+                "ImportKeyMaterial",
+                "'KeyId':'%s','ImportToken':'%s','EncryptedKeyMaterial':'%s','ExpirationModel':'%s'",
+                parameters.text("KeyId"),
+                parameters.text("ImportToken"),
+                wrapped,
+                Imports.NO_EXPIRY);
+    }
+
+    private Reply importValue(Reply parameters, byte[] value) throws GeneralSecurityException {
+        return send(client, parameters, AwsCryptographyTest.oaep(parameters, value));
+    }
+}

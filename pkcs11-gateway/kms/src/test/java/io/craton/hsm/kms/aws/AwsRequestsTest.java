@@ -1,0 +1,189 @@
+package io.craton.hsm.kms.aws;
+
+import static io.craton.hsm.kms.aws.AwsClient.ALL_RIGHTS;
+import static io.craton.hsm.kms.aws.AwsClient.ARN;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.craton.hsm.core.Repository;
+import io.craton.hsm.core.Sha256;
+import io.craton.hsm.kms.Json;
+import io.craton.hsm.kms.KmsFixture;
+import io.craton.hsm.kms.KmsRequest;
+import io.craton.hsm.kms.aws.AwsClient.Reply;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class AwsRequestsTest {
+    private final KmsFixture fixture = new KmsFixture();
+    private final AwsClient client = new AwsClient(fixture, "owner");
+    private final KmsRequest list = client.request("ListKeys", new byte[0]);
+
+    @Test
+    void refusesARequestThatWasChangedAfterItWasSigned() {
+        client.send(list).ok();
+
+        client.send(list.withBody(AwsClient.json("'Limit':1"))).fails("InvalidSignature");
+        with(list, "x-amz-target", "TrentService.CreateKey").fails("InvalidSignature");
+        with(list, "host", "other.example.org").fails("InvalidSignature");
+        withAuthorization("/demo/", "/other/").fails("InvalidSignature");
+        Map<String, String> unsignedBody =
+                Map.of("x-amz-target", "TrentService.ListKeys", "x-amz-content-sha256", Sha256.hex(new byte[0]));
+        client.send(client.signed("/", "kms", unsignedBody, new byte[0]).withBody(AwsClient.json("")))
+                .fails("InvalidSignature");
+    }
+
+    @Test
+    void namesWhatIsWrongWithASignature() {
+        with(list, "authorization").fails("MissingAuthenticationToken");
+        with(list, "authorization", "Bearer " + KmsFixture.OWNER).fails("IncompleteSignature");
+        with(list, "x-amz-date", "20261399T000000Z").fails("IncompleteSignature", "X-Amz-Date");
+        with(list, "x-amz-security-token", "x").fails("UnrecognizedClient", "AWS_SESSION_TOKEN");
+        withAuthorization(";x-amz-target", "").fails("IncompleteSignature", "x-amz-target");
+        withAuthorization("host;", "").fails("IncompleteSignature", "host");
+        withAuthorization("host;", "host;host;").fails("IncompleteSignature");
+        withAuthorization("/kms/", "/s3/").fails("InvalidSignature", "scoped");
+        withAuthorization("/\\d{8}/", "/20010101/").fails("InvalidSignature", "scoped");
+        new AwsClient(fixture, "stranger").call("ListKeys", "").fails("UnrecognizedClient");
+    }
+
+    @Test
+    void joinsAndTrimsTheValuesOfSignedHeaders() {
+        KmsRequest request = client.signed(
+                "/", "kms", Map.of("x-amz-target", "TrentService.ListKeys", "x-note", "a b,c"), new byte[0]);
+
+        with(request, "x-note", " a \t b", "c ").ok();
+    }
+
+    @Test
+    void allowsFiveMinutesOfSkew() {
+        Instant signed = Instant.parse("2026-01-31T12:00:00Z");
+        Duration skew = Duration.between(fixture.access().time().instant(), signed);
+        KmsRequest request = new AwsClient(fixture, "owner", "demo", skew)
+                .signed("/", "kms", Map.of("x-amz-date", "20260131T120000Z"), new byte[0]);
+
+        assertThat(List.of(-300, 300))
+                .map(it ->
+                        SignatureV4.of(request, "kms", signed.plusSeconds(it)).region())
+                .containsOnly("demo");
+        assertThatThrownBy(() -> SignatureV4.of(request, "kms", signed.plusSeconds(301)))
+                .hasMessageStartingWith("Signature expired");
+        assertThatThrownBy(() -> SignatureV4.of(request, "kms", signed.minusSeconds(301)))
+                .hasMessageStartingWith("Signature not yet current");
+    }
+
+    @Test
+    void answersOnlyGetCallerIdentityOfSts() {
+        assertThat(sts(client, "GetCallerIdentity")).contains("<Arn>arn:aws:iam::000000000000:user/owner</Arn>");
+        assertThat(sts(client, "AssumeRole")).contains("<Code>InvalidAction</Code>");
+        assertThat(sts(new AwsClient(fixture, "stranger"), "GetCallerIdentity"))
+                .contains("<Code>InvalidClientTokenId</Code>");
+    }
+
+    @Test
+    void refusesUnsupportedOperationsAndOptionsByName() {
+        String key = client.create();
+        String dataKey = "'KeyId':'" + key + "','KeySpec':'AES_256',";
+
+        for (String operation : List.of("PutKeyPolicy", "CreateGrant", "ListGrants", "RevokeGrant", "RetireGrant")) {
+            client.on(key, operation).fails("UnsupportedOperation", operation, "application grant");
+        }
+        client.call("CreateKey", "'Policy':'{}'").fails("UnsupportedOperation", "Policy");
+        client.call("CreateKey", "'MultiRegion':true").fails("UnsupportedOperation", "MultiRegion");
+        client.call("CreateKey", "'Origin':'AWS_CLOUDHSM'").fails("Validation", "Origin");
+        client.call("GenerateDataKey", dataKey + "'DryRun':true").fails("UnsupportedOperation", "DryRun");
+        client.call("GenerateDataKey", dataKey + "'GrantTokens':['x']").fails("UnsupportedOperation", "GrantTokens");
+        client.call("GenerateDataKey", dataKey + "'Recipient':{}").fails("Validation", "Recipient");
+        client.call("GenerateDataKey", dataKey + "'DryRun':false,'GrantTokens':[]")
+                .ok();
+        client.on(key, "Encrypt").fails("Validation", "Plaintext needs a value");
+        assertThat(client.on(key, "ListKeyPolicies").ok().at("/PolicyNames/0").asText())
+                .isEqualTo("default");
+        assertThat(Json.readObject(client.on(key, "GetKeyPolicy").text("Policy").getBytes(UTF_8)))
+                .isPresent();
+        assertThat(client.call("ListKeys", "").all("KeyId")).containsExactly(key);
+    }
+
+    @Test
+    void documentsEveryOperationAndSurvivesMissingFields() throws IOException {
+        String reference = Files.readString(Repository.resolve("docs/reference/aws-api.md"));
+
+        assertThat(AwsOperation.ALL).allSatisfy(it -> {
+            assertThat(client.call(it.name(), "").response().status()).isIn(200, 400);
+            assertThat(client.on(client.create(), it.name()).response().status())
+                    .isIn(200, 400);
+            assertThat(reference).contains("`" + it.name() + "`");
+        });
+    }
+
+    @Test
+    void neverTakesAnArnOfAnotherTokenForItsOwn() {
+        fixture.addUnattendedToken(1, "payroll");
+        AwsClient both = client.as("both", "slot=0,1 keys=all" + ALL_RIGHTS);
+        String own = both.named("k", "").text("Arn");
+        String foreign = both.in("payroll").named("k", "").text("Arn");
+
+        assertThat(client.in("eu-west-1").encrypt(own).text("KeyId")).isEqualTo(ARN + "key/k");
+        client.in("payroll").encrypt(foreign).fails("NotFound");
+        both.encrypt(foreign).fails("NotFound");
+        both.in("eu-west-1").encrypt("k").fails("NotFound");
+        client.encrypt(own.replace(":0", ":1")).fails("NotFound");
+        client.encrypt("arn:aws:s3:::k").fails("InvalidArn");
+        client.decrypt(both.in("payroll").encrypt(foreign).bytes("CiphertextBlob"))
+                .fails("InvalidCiphertext");
+    }
+
+    @Test
+    void givesATokenWithAnyLabelAValidRegion() {
+        fixture.addUnattendedToken(1, "My: token");
+        AwsClient other = client.as("other", "slot=1 keys=all" + ALL_RIGHTS);
+
+        assertThat(other.encrypt(other.named("k", "").text("Arn")).text("KeyId"))
+                .matches("arn:aws:kms:token-\\w{16}:0+:key/k");
+    }
+
+    @Test
+    void needsOneRequestToTheTokenForEveryFormOfKeyId() {
+        String key = client.create();
+        String signer = client.create("ECC_NIST_P256", "SIGN_VERIFY");
+        client.alias("CreateAlias", "a", key).ok();
+        Runnable work = () -> {
+            List.of(key, "alias/" + key, "alias/a", ARN + "alias/a")
+                    .forEach(it -> client.encrypt(it).ok());
+            client.decrypt(client.encrypt(ARN + "key/" + key).bytes("CiphertextBlob"))
+                    .ok();
+            client.sign(signer, "ECDSA_SHA_256").ok();
+        };
+        work.run();
+        work.run();
+
+        assertThat(fixture.requestsOf(work)).hasSize(7).containsOnly("Encrypt", "Decrypt", "Sign");
+    }
+
+    private static String sts(AwsClient caller, String action) {
+        return caller.send(caller.signed(
+                        "/", "sts", Map.of(), ("Action=" + action + "&Version=2011-06-15").getBytes(UTF_8)))
+                .body();
+    }
+
+    private Reply withAuthorization(String pattern, String replacement) {
+        return with(
+                list,
+                "authorization",
+                list.header("authorization").orElseThrow().replaceFirst(pattern, replacement));
+    }
+
+    private Reply with(KmsRequest request, String header, String... values) {
+        Map<String, List<String>> headers = new HashMap<>(request.headers());
+        headers.put(header, List.of(values));
+        return client.send(new KmsRequest(
+                "POST", "/", "", headers, request.body(), request.address(), List.of(), request.deadlineNanos()));
+    }
+}

@@ -1,0 +1,155 @@
+package io.craton.hsm.keys.transfer;
+
+import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeyProperty;
+import io.craton.hsm.core.key.KeyPurpose;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.NameRules;
+import io.craton.hsm.core.lifecycle.KeyHold;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.KeyTags;
+import io.craton.hsm.keys.ApplicationTags;
+import io.craton.hsm.keys.KeyEstablishment;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.KeySettings;
+import io.craton.hsm.keys.Placeholder;
+import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.keys.WrappedImport;
+import io.craton.hsm.keys.exchange.SessionKeys;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The import of a key that is announced before its value arrives. Until then, a {@link Placeholder} named
+ * {@code NAME.import} holds its type and tags. The key hides the placeholder, so that a single change completes the
+ * import. Methods block, throw a {@link Refusal}, and can be repeated after an unknown outcome.
+ */
+public record DeferredImport(KeyService keys, String name) {
+    /** Leaves room for the suffixes of the placeholder and the wrapping keys. */
+    public static final int MAX_NAME_BYTES = 200;
+
+    private static final String SUFFIX = ".import";
+    private static final Duration WRAPPING_KEY_LIFETIME = Duration.ofDays(1);
+
+    /** The note that recognises the value again. It guards against mistakes: a check value can be forged. */
+    private static final String CHECK = "import-check";
+
+    private static final KeySettings SETTINGS = new KeySettings(1, 0, false, false);
+
+    /** What a placeholder says about its key. */
+    public record Announced(String name, KeySpec spec, Set<KeyPurpose> purposes) {
+        /** Empty for other objects, and if the placeholder was damaged through PKCS#11. */
+        public static Optional<Announced> of(Key object) {
+            try {
+                return Placeholder.IMPORT
+                        .subject(object)
+                        .map(it -> it.split(" ", -1))
+                        .filter(words -> words.length == 2 && object.name().endsWith(SUFFIX))
+                        .map(words -> new Announced(
+                                object.name().substring(0, object.name().length() - SUFFIX.length()),
+                                KeySpec.named(words[0]),
+                                KeyPurpose.parse(words[1])));
+            } catch (Refusal _) {
+                return Optional.empty();
+            }
+        }
+    }
+
+    /** @param tags as {@link KeyTags} has them */
+    public Key announce(KeySpec spec, KeyPurpose purpose, String tags) {
+        NameRules.check(name);
+        return Placeholder.IMPORT.create(keys, name + SUFFIX, spec.name() + " " + purpose.word(), tags);
+    }
+
+    /** It counts only while no key has the name. */
+    public Optional<Key> placeholder() {
+        return keys.lookUp(KeySelector.name(name + SUFFIX))
+                .filter(it -> Announced.of(it).isPresent());
+    }
+
+    /** Whether this class has imported the key, or is waiting for it. */
+    public static boolean manages(Key key) {
+        return Announced.of(key).isPresent()
+                || (key.versions().getLast().number() == 1
+                        && !key.main().isGenerated()
+                        && ApplicationTags.note(key.current(), CHECK).isPresent());
+    }
+
+    /** A key that can only unwrap with the mechanism. It is destroyed a day after the last call. */
+    public Key wrappingKey(Mechanism mechanism, int bits) {
+        TokenObject key = new TransportKeys(keys).prepare(wrappingLabel(mechanism, bits), bits, mechanism);
+        return keys.scheduleDeletion(keys.find(new KeySelector.WithHandle(key.handle())), WRAPPING_KEY_LIFETIME);
+    }
+
+    /** Empty if there was no such {@link #wrappingKey}, or if it has been destroyed. */
+    public Optional<TokenObject> findWrappingKey(Mechanism mechanism, int bits) {
+        return new TransportKeys(keys).find(wrappingLabel(mechanism, bits), mechanism);
+    }
+
+    private String wrappingLabel(Mechanism mechanism, int bits) {
+        return name + SUFFIX + (mechanism == Mechanism.RSA_PKCS_OAEP ? "-oaep-" : "-aes-") + bits;
+    }
+
+    /**
+     * Stores the value, unless the key already has it.
+     *
+     * @param present the placeholder, or the key after an earlier import
+     * @return false if the value is not of the announced type, or differs from that of an earlier import
+     */
+    public boolean complete(Key present, KeySpec spec, TokenObject wrappingKey, WrappedImport.Wrapped wrapped) {
+        Attributes facts = WrappedImport.explained(
+                spec.toString(),
+                () -> new SessionKeys(keys).inspect(spec.type(), wrapped.use(wrappingKey.handle()), wrapped.value()));
+        String check = Sha256.hex(
+                facts.bytes(spec.type().isSecret() ? AttributeType.CHECK_VALUE : AttributeType.PUBLIC_KEY_INFO)
+                        .orElseThrow(() -> Refusal.conflict("The token has no check value for keys of this type."))
+                        .toByteArray());
+        if (!KeySpec.describe(facts).equals(spec.toString())
+                || !ApplicationTags.note(present.current(), CHECK).orElse(check).equals(check)) {
+            return false;
+        }
+        Announced.of(present).ifPresent(announced -> {
+            requireNoHold(present, hold -> true);
+            String tags = ApplicationTags.changed(
+                    Placeholder.IMPORT.tagsWith(present, ""),
+                    ApplicationTags.of(present.current()),
+                    Map.of(CHECK, check));
+            KeyProperties properties =
+                    KeyProperties.DEFAULT.withPurposes(announced.purposes()).with(KeyProperty.TAGS, tags);
+            new WrappedImport(keys, wrappingKey::handle)
+                    .importKey(new KeyEstablishment.NewKey(name, spec, properties), SETTINGS, Duration.ZERO, wrapped);
+        });
+        placeholder().ifPresent(it -> keys.destroy(it, true));
+        return true;
+    }
+
+    /** Destroys a key that this class {@link #manages}, and waits for the same value again. */
+    public void withdraw(Key key, KeySpec spec, KeyPurpose purpose) {
+        requireNoHold(key, hold -> hold != KeyHold.APPLICATION);
+        if (!keys.token().permits(Right.DESTROY, key.main().attributes())) {
+            throw new Refusal(ProblemKind.NOT_ALLOWED, "The application needs the right destroy on the key.");
+        }
+        placeholder().ifPresent(it -> keys.destroy(it, true));
+        announce(spec, purpose, KeyProperty.TAGS.of(key));
+        keys.destroy(key, true);
+    }
+
+    /** A hold would not pass from the key to the placeholder, or back. */
+    private static void requireNoHold(Key key, Predicate<KeyHold> counts) {
+        if (key.current().holds().stream().anyMatch(counts)) {
+            throw Refusal.conflict(KeyRefusal.of(key.current().holds()).text());
+        }
+    }
+}
