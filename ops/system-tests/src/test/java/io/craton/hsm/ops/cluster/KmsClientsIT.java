@@ -66,6 +66,7 @@ class KmsClientsIT {
     /** The last test uses the programs that the others have set up. */
     @TestFactory
     List<DynamicTest> programsFollowTheirGuidesAndContinueWhenANodeIsKilled() {
+        AzureGuides azure = new AzureGuides(cluster, guides);
         return List.of(
                 follows("vault command", guides::vaultCommand),
                 follows("Vault server", guides::vaultServer),
@@ -77,6 +78,12 @@ class KmsClientsIT {
                 follows("MariaDB", guides::mariaDb),
                 follows("grpcurl", guides::grpcurl),
                 follows("curl", guides::curl),
+                follows("Azure SDK for Java", azure::java),
+                follows("Azure SDK for JavaScript", azure::javaScript),
+                follows("SOPS with Azure", azure::sops),
+                follows("cosign with Azure", azure::cosign),
+                follows("Vault server with Azure", azure::vaultServer),
+                follows("Azure EKM", azure::ekm),
                 dynamicTest("no check fails while the token's leader is killed", this::killTheLeader));
     }
 

@@ -29,7 +29,7 @@ final class KmsGuides {
     private static final String EXAMPLE_ADDRESS = "kms.example.org:8200";
 
     /** Not a name in the nodes' certificates, as in a real installation. */
-    private static final String PROXY_HOST = "127.0.0.2";
+    static final String PROXY_HOST = "127.0.0.2";
 
     private static final Pattern SPRING_VAULT_JAR =
             Pattern.compile("(spring-|jackson-(core|databind|annotations)|commons-logging|micrometer-(commons|obs)).*");
@@ -50,7 +50,7 @@ final class KmsGuides {
         ProgramHost host = host("haproxy");
         host.run("mkdir etc/haproxy etc/craton-hsm; cp " + cluster.caFile() + " etc/craton-hsm/ca.pem");
         Guide guide = addressed(Guide.read(host, "haproxy.md"))
-                .with("DNS:kms.example.org", "IP:" + PROXY_HOST)
+                .with("DNS:kms.example.org", "DNS:kms.example.org,DNS:*.kms.example.org,IP:" + PROXY_HOST)
                 .with("bind :8200", "bind " + address);
         for (int i = 1; i <= 3; i++) {
             guide = guide.with("192.0.2.1" + i + ":7110", "127.0.0.1:" + cluster.kmsPort("n" + i));
@@ -165,6 +165,11 @@ final class KmsGuides {
         return guide;
     }
 
+    /** The host and port of HAProxy. */
+    String address() {
+        return address;
+    }
+
     KmsStreams streams() throws IOException {
         return new KmsStreams(registered("streams"));
     }
@@ -180,7 +185,7 @@ final class KmsGuides {
     }
 
     /** A host with the API token and the files that all guides expect. */
-    private ProgramHost registered(String application, Path... programs) throws IOException {
+    ProgramHost registered(String application, Path... programs) throws IOException {
         ProgramHost host = host(application);
         for (Path program : programs) {
             host.install(program);
@@ -192,24 +197,24 @@ final class KmsGuides {
         return host;
     }
 
-    private ProgramHost host(String application) throws IOException {
+    ProgramHost host(String application) throws IOException {
         ProgramHost host = ProgramHost.empty(cluster, root.resolve(application), application);
         hosts.add(host);
         return host;
     }
 
-    private Guide addressed(Guide guide) {
+    Guide addressed(Guide guide) {
         return guide.with(EXAMPLE_ADDRESS, address);
     }
 
-    private static Request check(Guide guide, String... expected) {
+    static Request check(Guide guide, String... expected) {
         return () -> {
             String output = guide.follow(CHECK);
             List.of(expected).forEach(text -> assertThat(output).contains(text));
         };
     }
 
-    private static Request restarting(GuideServer first, Request check) {
+    static Request restarting(GuideServer first, Request check) {
         AtomicReference<GuideServer> server = new AtomicReference<>(first);
         return () -> {
             GuideServer next = server.get().restarted();
@@ -219,7 +224,7 @@ final class KmsGuides {
     }
 
     /** Repeats a request until a server that is starting answers it. Fails if the server exits. */
-    private static void awaitServer(ProgramHost host, Process server, Request request) throws IOException {
+    static void awaitServer(ProgramHost host, Process server, Request request) throws IOException {
         try {
             Awaitility.await()
                     .atMost(ProgramHost.DEADLINE)

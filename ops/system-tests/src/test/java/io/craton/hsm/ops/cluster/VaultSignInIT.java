@@ -7,22 +7,11 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.nimbusds.jose.JOSEException;
-import com.nimbusds.jose.JWSAlgorithm;
-import com.nimbusds.jose.JWSHeader;
-import com.nimbusds.jose.crypto.ECDSASigner;
-import com.nimbusds.jose.jwk.Curve;
-import com.nimbusds.jose.jwk.ECKey;
-import com.nimbusds.jose.jwk.JWKSet;
-import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
-import com.nimbusds.jwt.JWTClaimsSet;
-import com.nimbusds.jwt.SignedJWT;
 import io.craton.hsm.core.Shell;
 import io.craton.hsm.ops.CondaProgram;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -35,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class VaultSignInIT {
     private static final String NAME = "vault-sign-in";
-    private static final String ISSUER = "https://vault-sign-in.example";
 
     private final Path program = CondaProgram.VAULT.path();
     private final TestCluster cluster = TestCluster.shared();
@@ -46,7 +34,8 @@ class VaultSignInIT {
     @Test
     void signsInWithAppRoleKubernetesJwtAndCertificate() throws IOException, JOSEException {
         String apiToken = KmsApplication.create(cluster, NAME).apiToken();
-        String jwt = registeredJwt();
+        String jwt = new RegisteredIssuer(AdminProgram.demo(cluster, directory), NAME, directory)
+                .jwt(Duration.ofMinutes(10));
         Path enrolled = directory.resolve("enrolled");
         AdminProgram.demo(cluster, directory).done("application certificate " + NAME + " --out " + enrolled);
         vault("n1", apiToken, "kv put secret/" + NAME + " password=stored");
@@ -76,24 +65,6 @@ class VaultSignInIT {
         assertThat(renewed.get("lease_duration").asInt()).isBetween(3_000, 3_600);
         assertThatThrownBy(() -> vault("n2", token, "token revoke -self"))
                 .hasMessageContaining("batch tokens cannot be revoked");
-    }
-
-    private String registeredJwt() throws IOException, JOSEException {
-        ECKey key = new ECKeyGenerator(Curve.P_256).generate();
-        Path keys = Files.writeString(directory.resolve("jwks.json"), new JWKSet(key).toString());
-        AdminProgram admin = AdminProgram.demo(cluster, directory);
-        admin.done("application jwt-issuer set " + NAME + " --issuer " + ISSUER + " --audience craton --jwks-file "
-                + keys);
-        admin.done("application set " + NAME + " --add-credential jwt:" + NAME + ",sub=web");
-        JWTClaimsSet claims = new JWTClaimsSet.Builder()
-                .issuer(ISSUER)
-                .audience("craton")
-                .subject("web")
-                .claim("exp", Instant.now().plusSeconds(600).getEpochSecond())
-                .build();
-        SignedJWT jwt = new SignedJWT(new JWSHeader(JWSAlgorithm.ES256), claims);
-        jwt.sign(new ECDSASigner(key));
-        return jwt.serialize();
     }
 
     private String vault(String node, String token, String arguments) {
