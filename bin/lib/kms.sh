@@ -35,6 +35,17 @@ require_demo_credential() { # api-token|access-key FILE
         die "the demo application could not be created: $(tail -n 1 <<<"$log")"
 }
 
+# The JDK's certificate authorities and the cluster's, so that other Java programs in the same shell keep working.
+require_trust_store() { # FILE
+    local log
+    [ "$home/ca/ca.pem" -nt "$1" ] || return 0
+    find_java
+    cat "$JAVA_HOME/lib/security/cacerts" >"$1.new"
+    log=$("$java" -m java.base/sun.security.tools.keytool.Main -importcert -noprompt -alias craton-demo \
+        -file "$home/ca/ca.pem" -keystore "$1.new" -storepass changeit 2>&1) || die "the trust store could not be created: $log"
+    mv "$1.new" "$1"
+}
+
 print_exports() { # NAME=VALUE...
     local setting
     for setting in "$@"; do printf '%s=%q\n' "${setting%%=*}" "${setting#*=}"; done
@@ -62,8 +73,10 @@ print_kms_env() { # vault|aws|azure
             ;;
         azure)
             require_demo_credential api-token demo.token
+            require_trust_store "$home/java-trust-store"
             print_exports AZURE_KEYVAULT_URL="$url" IDENTITY_ENDPOINT="$url/azure/token" \
-                IDENTITY_HEADER="$(<"$home/demo.token")" {SSL_CERT_FILE,NODE_EXTRA_CA_CERTS}="$ca"
+                IDENTITY_HEADER="$(<"$home/demo.token")" {SSL_CERT_FILE,NODE_EXTRA_CA_CERTS}="$ca" \
+                JDK_JAVA_OPTIONS="-Djavax.net.ssl.trustStore=\"$home/java-trust-store\" -Djavax.net.ssl.trustStorePassword=changeit"
             ;;
     esac
 }
