@@ -11,9 +11,8 @@ declare -rA api_titles=([encrypt]="AES-256-GCM encrypt" [sign]="P-256 sign" [cre
 # By product: craton or vault.
 declare -A api_urls=() api_tokens=() api_authorities=() api_pids=()
 
-start_api_servers() {
+start_api_nodes() {
     require_packages wrk curl openssl || exit 1
-    require_conda_package vault || exit 1
     progress "Starting three nodes"
     CRATON_HOME=$work/apis
     temporary_homes+=("$CRATON_HOME")
@@ -22,6 +21,11 @@ start_api_servers() {
     api_tokens[craton]=$(eval "$("$craton" env --for vault)" && echo "$VAULT_TOKEN")
     api_authorities[craton]=$CRATON_HOME/ca/ca.pem
     api_pids[craton]=$(node_pids)
+}
+
+start_api_servers() {
+    require_conda_package vault || exit 1
+    start_api_nodes
     progress "Starting three Vault servers"
     start_vault
     api_tokens[vault]=$vault_token
@@ -34,7 +38,7 @@ connect_apis() { # leader|follower
     read_status
     connect_via "$1" "$CRATON_TOKEN"
     api_urls[craton]=$(home=$CRATON_HOME kms_url "$connected")
-    api_urls[vault]=$(active_vault_url)
+    [ -z "${api_pids[vault]:-}" ] || api_urls[vault]=$(active_vault_url)
 }
 
 create_api_key() { # PRODUCT NAME TYPE
@@ -42,15 +46,24 @@ create_api_key() { # PRODUCT NAME TYPE
         -d "{\"type\":\"$3\"}" "${api_urls[$1]}/v1/transit/keys/$2" >"$work/reply" || die "$1 did not create a key: $(<"$work/reply")"
 }
 
+create_bench_keys() { # PRODUCT
+    create_api_key "$1" bench-aes aes256-gcm96
+    create_api_key "$1" bench-p256 ecdsa-p256
+}
+
 # Prints requests per second, requests per processor second of all three servers, p50 and p99 in milliseconds, and the
 # percentage of the processor time that JIT compilers have used. Any error ends the benchmark.
 measure_api() { # PRODUCT OPERATION CONNECTIONS SECONDS
-    local before requests elapsed p50 p99 errors
+    local before requests elapsed p50 p99 errors request=("$2" "k$(date +%s%N)")
+    if [ -n "${cloud_titles[$2]:-}" ]; then
+        record_request "$2" "${api_urls[$1]}" >"$work/request"
+        request=(replay "$work/request")
+    fi
     # shellcheck disable=SC2086 # words on purpose
     before=$(processor_sample ${api_pids[$1]})
-    VAULT_TOKEN=${api_tokens[$1]} wrk -t1 -c"$3" -d"$4s" --timeout 30s -s "$repo/bin/lib/bench-transit.lua" "${api_urls[$1]}" \
-        -- "$2" "k$(date +%s%N)" >"$work/wrk.out" || die "wrk failed: $(tail -n 1 "$work/wrk.out")"
-    read -r _ requests elapsed p50 p99 errors < <(grep '^result' "$work/wrk.out") || die "wrk printed no result"
+    VAULT_TOKEN=${api_tokens[$1]} wrk -t1 -c"$3" -d"$4s" --timeout 30s -s "$repo/bin/lib/bench-requests.lua" "${api_urls[$1]}" \
+        -- "${request[@]}" >"$work/wrk.out" || die "wrk failed: $(tail -n 1 "$work/wrk.out")"
+    read -r _ requests elapsed p50 p99 errors _ < <(grep '^result' "$work/wrk.out") || die "wrk printed no result"
     [[ $errors = 0 && $requests != 0 ]] || die "$2 on $1: $errors errors and $requests responses"
     sleep 0.3 # Work that follows the replies, such as writing audit records, counts too.
     # shellcheck disable=SC2086 # words on purpose
@@ -69,6 +82,7 @@ warm_up_apis() { # SECONDS_MAX OPERATION...
             progress "Warming up $operation: ${rate%.*} requests/s; ${compiling%.*} % of the CPU time is for compiling"
         done
     done
+    [ -n "${api_pids[vault]:-}" ] || return 0
     for operation in "${@:2}"; do measure_api vault "$operation" $api_connections 2 >/dev/null; done
 }
 
@@ -98,14 +112,12 @@ compare_apis() { # OPERATION CONNECTIONS
 }
 
 apis() {
-    local product operation
+    local operation
     require_whole_seconds 1
     start_api_servers
     connect_apis "$via"
-    for product in craton vault; do
-        create_api_key $product bench-aes aes256-gcm96
-        create_api_key $product bench-p256 ecdsa-p256
-    done
+    create_bench_keys craton
+    create_bench_keys vault
     warm_up_apis "$warm_up" encrypt sign
     connect_apis "$via"
     for operation in encrypt sign; do
@@ -124,6 +136,8 @@ apis() {
     printf '|---|---|---|---|---|---|---|\n%s\n\n' "$(<"$work/ratios")"
     printf 'Medians of %s rounds of %s s without errors. Ratios are Craton HSM to Vault %s.\n' \
         "$rounds" "$seconds" "${conda_versions[vault]}"
-    printf 'Keys were used through a %s, and created through the leader. Vault was called on its active server.\n' "$via"
-    print_load
+    printf 'Keys were used through a %s, and created through the leader. Vault was called on its active server.\n\n' "$via"
+    stop_vault
+    unset 'api_pids[vault]'
+    warm_up=$((warm_up / 2)) compare_clouds
 }

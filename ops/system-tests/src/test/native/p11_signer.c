@@ -1,5 +1,5 @@
 /*
- * Signs and verifies on request, in one session that stays open:
+ * Signs, verifies and encrypts on request, in one session that stays open:
  *
  *   p11_signer MODULE SLOT PIN_FILE
  *
@@ -7,6 +7,7 @@
  *
  *   sign LABEL MESSAGE                      0 VERSION SIGNATURE, or RETURN_VALUE
  *   verify LABEL MESSAGE VERSION SIGNATURE  RETURN_VALUE
+ *   encrypt LABEL MESSAGE                   RETURN_VALUE
  *
  * A key that is not found gives CKR_KEY_HANDLE_INVALID. The hash is SHA-256, and RSA keys use PSS.
  */
@@ -102,6 +103,19 @@ static void verify(char *label, char *message, const char *version, const char *
     printf("%lx\n", rv == CKR_OK ? p11->C_Verify(session, (CK_BYTE *)message, strlen(message), signature, length) : rv);
 }
 
+/* The ciphertext is discarded, so the IV may repeat. */
+static void encrypt_message(char *label, char *message) {
+    CK_BYTE iv[12] = {1};
+    CK_BYTE ciphertext[256];
+    CK_ULONG length = sizeof ciphertext;
+    CK_GCM_PARAMS gcm = {iv, sizeof iv, 8 * sizeof iv, NULL, 0, 128};
+    CK_MECHANISM mechanism = {CKM_AES_GCM, &gcm, sizeof gcm};
+    CK_OBJECT_HANDLE key;
+    CK_RV rv = find(CKO_SECRET_KEY, label, &key);
+    rv = rv == CKR_OK ? p11->C_EncryptInit(session, &mechanism, key) : rv;
+    printf("%lx\n", rv == CKR_OK ? p11->C_Encrypt(session, (CK_BYTE *)message, strlen(message), ciphertext, &length) : rv);
+}
+
 static void log_in(const char *pin_file) {
     char pin[256] = "";
     FILE *file = fopen(pin_file, "r");
@@ -130,6 +144,8 @@ int main(int argc, char **argv) {
         }
         if (strcmp(words[0], "sign") == 0) {
             sign(words[1], words[2]);
+        } else if (strcmp(words[0], "encrypt") == 0) {
+            encrypt_message(words[1], words[2]);
         } else {
             verify(words[1], words[2], words[3], words[4]);
         }

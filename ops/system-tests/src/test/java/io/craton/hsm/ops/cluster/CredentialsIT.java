@@ -146,6 +146,53 @@ class CredentialsIT {
     }
 
     @Test
+    void anAccessKeyWorksOnEveryNodeUntilItIsRevokedAndItsSecretIsShownOnce() {
+        KmsApplication.create(cluster, "cloud", "use");
+        List<AccessKey> keys;
+        try (ApiClient api = ApiClient.demo(cluster.home(), "n1")) {
+            keys = Stream.generate(
+                            () -> api.post("/api/v1/applications/cloud/access-keys", "{}", "Idempotency-Key", "same"))
+                    .limit(2)
+                    .map(reply -> AccessKey.of(reply.at("")))
+                    .toList();
+        }
+        AccessKey key = keys.getFirst();
+        assertThat(keys).as("no response is kept for a repetition").doesNotHaveDuplicates();
+        assertThat(admin.run("application access-key create cloud").err()).contains("2 valid access keys");
+        assertThat(cluster.nodes()).allMatch(node -> key.isAcceptedBy(cluster.home(), node));
+        assertThat(new AccessKey(key.id(), keys.getLast().secret()).isAcceptedBy(cluster.home(), "n1"))
+                .isFalse();
+
+        for (String command : List.of(
+                "application show cloud",
+                "application access-key list",
+                "audit search --operation access-key.create")) {
+            assertThat(admin.json(command).toString()).contains(key.id()).doesNotContain(key.secret());
+        }
+        byte[] secret = key.secret().getBytes(StandardCharsets.US_ASCII);
+        assertThat(SupportBundle.collect(admin, directory.resolve("bundle.zip"), "")
+                        .filesWith(secret))
+                .isEmpty();
+        assertThat(RawFiles.with(secret, cluster.home().resolve("n1/data"))).isEmpty();
+        assertThat(cluster.nodes()).noneMatch(node -> cluster.log(node).contains(key.secret()));
+
+        revoke("application access-key revoke cloud " + key.id());
+        assertThat(cluster.nodes())
+                .noneMatch(node -> key.isAcceptedBy(cluster.home(), node))
+                .allMatch(node -> keys.getLast().isAcceptedBy(cluster.home(), node));
+    }
+
+    @Test
+    void theShownSettingsNameEveryNodeAndTheGrantedToken() {
+        KmsApplication.create(cluster, "shown", "use");
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(admin.done("application show shown"))
+                        .contains(cluster.nodes().stream().map(cluster::kmsUrl).toList())
+                        .contains("AWS_REGION=" + cluster.token(), "AWS KMS (needs an access key):", "\nVault:"));
+    }
+
+    @Test
     void certificatesWorkOnOpenConnectionsUntilTheyAreRevoked() throws IOException {
         cluster.craton("client-certificate", "till");
         KmsApplication.create(cluster, "till", "use");

@@ -56,6 +56,7 @@ class LoneKeyReplacementIT {
     void nothingOfTheFormerKeyIsLeftOnItsDisk() throws Exception {
         byte[] former = Files.readAllBytes(home.resolve("cluster.key"));
         Awaitility.await().atMost(PATIENCE).until(() -> step("begin").status() == 200);
+        AccessKey accessKey = createAccessKey();
         String founding = keys().at("/active").asText();
         Awaitility.await().atMost(PATIENCE).until(() -> step("activate").status() == 200);
         assertThat(step("finish").at("/detail").asText()).contains("n1");
@@ -75,6 +76,15 @@ class LoneKeyReplacementIT {
         node = start();
         assertThat(keys().at("/keys")).hasSize(1);
         assertThat(keys().at("/left")).isEmpty();
+        assertThat(accessKey.isAcceptedBy(home, "n1")).isTrue();
+    }
+
+    private AccessKey createAccessKey() {
+        try (ApiClient api = ApiClient.demo(home, "n1")) {
+            api.post("/api/v1/applications", "{\"name\":\"web\"}");
+            return AccessKey.of(
+                    api.post("/api/v1/applications/web/access-keys", "{}").at(""));
+        }
     }
 
     private ApiClient.Reply step(String name) {

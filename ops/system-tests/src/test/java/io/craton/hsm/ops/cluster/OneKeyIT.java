@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -42,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Four applications use the same keys through PKCS#11, gRPC, REST and Transit, on different nodes. */
+/** Six applications use the same keys through PKCS#11 and every protocol of the KMS listener, on different nodes. */
 @Tag("cluster")
 @Tag("full")
 @Timeout(400)
@@ -50,6 +51,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OneKeyIT {
     private static final String P256 = "ec-p-256";
+    private static final String AES = "aes-256";
     private static final int LIMIT = 100;
 
     private final TestCluster cluster = TestCluster.shared().withOwnToken("one-key");
@@ -58,6 +60,8 @@ class OneKeyIT {
     private Signer.Pkcs11 pkcs11;
     private Signer.Rest rest;
     private Signer.Transit transit;
+    private Signer.Aws aws;
+    private Signer.Azure azure;
     private final List<Signer> signers = new ArrayList<>();
 
     @BeforeAll
@@ -70,7 +74,12 @@ class OneKeyIT {
         rest = new Signer.Rest(Signer.Https.connect(application("rest", rights), "n2", HttpClient.Version.HTTP_2));
         transit = new Signer.Transit(
                 Signer.Https.connect(application("transit", rights), "n3", HttpClient.Version.HTTP_1_1));
-        signers.addAll(List.of(rest, transit));
+        KmsApplication ofAws = application("aws", rights);
+        aws = new Signer.Aws(
+                Signer.Https.connect(ofAws, "n1", HttpClient.Version.HTTP_1_1),
+                AccessKey.of(admin.json("application access-key create " + ofAws.name())));
+        azure = new Signer.Azure(Signer.Https.connect(application("azure", "use"), "n2", HttpClient.Version.HTTP_2));
+        signers.addAll(List.of(rest, transit, aws, azure));
     }
 
     private KmsApplication application(String name, String rights) {
@@ -92,11 +101,11 @@ class OneKeyIT {
     void everySignatureVerifiesThroughEveryInterface(String type) throws Exception {
         Key key = create("crosswise-" + type, type);
 
-        for (Signer signer : signers) {
+        for (Signer signer : signersOf(key)) {
             Signature signature = signer.sign(key, name(signer));
 
             assertVerifiesEverywhere(signature);
-            for (Signer verifier : signers) {
+            for (Signer verifier : signersOf(key)) {
                 assertThat(verifier.verify(signature.withMessage("forged")))
                         .as("a forgery at %s", name(verifier))
                         .isFalse();
@@ -123,7 +132,7 @@ class OneKeyIT {
                             user.path("name").asText(), user.path("uses").asLong()));
             assertThat(shown).isEqualTo(uses);
         });
-        assertThat(auditedSignatures(key)).isEqualTo(uses);
+        assertThat(audited("Sign", key)).isEqualTo(uses);
         try (ConsoleBrowser browser = new ConsoleBrowser(cluster)) {
             Page page = browser.signIn(browser.operator("n1"), "n1");
             ConsoleBrowser.follow(page, "Keys");
@@ -161,19 +170,102 @@ class OneKeyIT {
 
         assertThat(uses.values().stream().mapToLong(Long::longValue).sum()).isEqualTo(LIMIT);
         assertThat(refusals.getFirst()).isEqualTo(Long.toHexString(Ckr.KEY_EXHAUSTED));
-        assertThat(refusals.subList(1, 4)).allMatch(text -> text.contains("limit"));
-        eventually().untilAsserted(() -> assertThat(auditedSignatures(key)).isEqualTo(uses));
+        assertThat(refusals.subList(1, signers.size())).allMatch(text -> text.contains("limit"));
+        eventually().untilAsserted(() -> assertThat(audited("Sign", key)).isEqualTo(uses));
         // A key that is used up raises an alert.
         operator("destroy " + key.name() + " --yes");
     }
 
     @Test
+    void oneLimitAndOneAuditTrailCoverAllEncryptionsWithAnAesKey() throws Exception {
+        Key key = create("counted", AES);
+        operator("limit set " + key.name() + " --operation encrypt --total " + LIMIT + " --yes");
+        Map<String, Long> uses = new ConcurrentHashMap<>();
+        for (Encryption each : encryptions(key)) {
+            each.request().call();
+            uses.merge(name(each.by()), 1L, Long::sum);
+        }
+
+        List<RefusedException> refusals = results(inParallel(
+                encryptions(key),
+                each -> catchThrowableOfType(RefusedException.class, () -> {
+                    for (int i = 0; i < LIMIT; i++) {
+                        each.request().call();
+                        uses.merge(name(each.by()), 1L, Long::sum);
+                    }
+                })));
+
+        assertThat(uses.values().stream().mapToLong(Long::longValue).sum()).isEqualTo(LIMIT);
+        assertThat(refusals)
+                .allSatisfy(
+                        it -> assertThat(it.getMessage()).containsAnyOf("limit", Long.toHexString(Ckr.KEY_EXHAUSTED)));
+        eventually().untilAsserted(() -> assertThat(audited("Encrypt", key)).isEqualTo(uses));
+        operator("destroy " + key.name() + " --yes");
+    }
+
+    @Test
+    void aKeyThatIsDisabledThroughAwsStopsInEveryInterface() throws Exception {
+        Key signing = create("switched", P256);
+        Key aes = create("switched-aes", AES);
+        List<Callable<?>> uses = new ArrayList<>();
+        signers.forEach(signer -> uses.add(() -> signer.sign(signing, "message")));
+        encryptions(aes).forEach(each -> uses.add(each.request()));
+        assertThat(uses).allSatisfy(Callable::call);
+
+        throughAws("DisableKey", signing, aes);
+        assertThat(uses)
+                .allSatisfy(use -> assertThatThrownBy(use::call)
+                        .hasMessageMatching("(?s).*disabled.*|" + Long.toHexString(Ckr.KEY_FUNCTION_NOT_PERMITTED)));
+
+        throughAws("EnableKey", signing, aes);
+        assertThat(uses).allSatisfy(Callable::call);
+    }
+
+    private void throughAws(String action, Key... keys) throws Exception {
+        for (Key key : keys) {
+            JsonNode described = aws.call("DescribeKey", Map.of("KeyId", "alias/" + key.name()));
+            aws.call(action, Map.of("KeyId", described.requiredAt("/KeyMetadata/KeyId")));
+        }
+    }
+
+    private record Encryption(Signer by, Callable<?> request) {}
+
+    /** Through PKCS#11, REST, Transit, AWS KMS, XKS, Azure Key Vault and EKM. */
+    private List<Encryption> encryptions(Key key) {
+        String name = key.name();
+        String data = "QUJD".repeat(8);
+        Map<String, Object> plain = Map.of("plaintext", data);
+        Map<String, String> metadata = Map.of(
+                "awsPrincipalArn", "arn:a", "kmsKeyArn", "arn:k", "kmsOperation", "Encrypt", "kmsRequestId", "1");
+        Map<String, Object> xks =
+                Map.of("requestMetadata", metadata, "encryptionAlgorithm", "AES_GCM", "plaintext", data);
+        Map<String, Object> ekm = Map.of(
+                "request_context", Map.of("correlation_id", "1", "pool_name", "p"), "alg", "A256KWP", "value", data);
+        String xksPath = "/TOKEN/kms/xks/v1/keys/" + name + "/encrypt";
+        Map<String, String> json = Map.of("content-type", "application/json");
+        return List.of(
+                new Encryption(pkcs11, () -> {
+                    pkcs11.encrypt(key);
+                    return key;
+                }),
+                new Encryption(rest, () -> rest.https().post("/kms/v1/tokens/TOKEN/keys/" + name + "/encrypt", plain)),
+                new Encryption(transit, () -> transit.https().post("/v1/TOKEN/encrypt/" + name, plain)),
+                new Encryption(aws, () -> aws.call("Encrypt", Map.of("KeyId", "alias/" + name, "Plaintext", data))),
+                new Encryption(aws, () -> aws.https().postSigned(aws.accessKey(), "kms-xks-proxy", xksPath, json, xks)),
+                new Encryption(azure, () -> azure.call(key, "encrypt", Map.of("alg", "A256GCM", "value", data))),
+                new Encryption(
+                        azure,
+                        () -> azure.https().post("/ekm/TOKEN/" + name + "/wrapkey?api-version=0.1-preview", ekm)));
+    }
+
+    @Test
     void rotationsInterruptNoInterfaceAndApplyToAllAtOnce() throws Exception {
         Key key = create("rotated", P256);
+        List<Signer> numbering = signers.subList(0, signers.indexOf(aws));
         AtomicInteger acknowledged = new AtomicInteger();
         AtomicBoolean isDone = new AtomicBoolean();
         Map<String, Signature> samples = new ConcurrentHashMap<>();
-        List<Future<Long>> running = inParallel(signer -> {
+        List<Future<Long>> running = inParallel(numbering, signer -> {
             long count = 0;
             for (; !isDone.get(); count++) {
                 int lowest = acknowledged.get();
@@ -189,7 +281,7 @@ class OneKeyIT {
                 if (version > 1) {
                     rotate(key, version - 1);
                 }
-                int expected = acknowledged.incrementAndGet() * signers.size();
+                int expected = acknowledged.incrementAndGet() * numbering.size();
                 eventually()
                         .until(() ->
                                 samples.size() == expected || running.stream().anyMatch(Future::isDone));
@@ -200,7 +292,11 @@ class OneKeyIT {
 
         assertThat(results(running)).allMatch(count -> count >= 4);
         for (Signature signature : samples.values()) {
-            assertVerifiesEverywhere(signature);
+            assertVerifies(numbering, signature);
+        }
+        for (Signer signer : List.of(aws, azure)) {
+            assertVerifiesEverywhere(
+                    new Signature(key, "last", 4, signer.sign(key, "last").value()));
         }
     }
 
@@ -221,7 +317,7 @@ class OneKeyIT {
         operator("suspend " + key.name() + " --reason test");
 
         assertThat(refusal(pkcs11, key)).isEqualTo(Long.toHexString(Ckr.KEY_FUNCTION_NOT_PERMITTED));
-        assertThat(signers.subList(1, 4))
+        assertThat(signers.subList(1, signers.size()))
                 .allSatisfy(signer -> assertThat(refusal(signer, key)).contains("suspended"));
         assertVerifiesEverywhere(earlier.getFirst());
 
@@ -237,7 +333,7 @@ class OneKeyIT {
         Key missing = new Key("missing", P256);
         for (Signer signer : signers) {
             String grant = name(signer) + " --token " + cluster.token();
-            String rights = signer == rest || signer == transit ? "use,create,lifecycle" : "use";
+            String rights = signer == rest || signer == transit || signer == aws ? "use,create,lifecycle" : "use";
             admin.done("application grant " + grant + " --key " + other.name());
             signer.sign(key, "earlier");
 
@@ -265,8 +361,8 @@ class OneKeyIT {
 
         admin.doneApproved(cluster, "token delete --yes --slot " + cluster.slot());
 
-        for (Signer signer : signers.subList(1, 4)) {
-            assertThat(refusal(signer, key)).matches("(?s)(404|NOT_FOUND).*");
+        for (Signer signer : signers.subList(1, signers.size())) {
+            assertThat(refusal(signer, key)).matches("(?s)(404|NOT_FOUND|400 .*NotFoundException).*");
             assertThatThrownBy(() -> signer.verify(earlier.getFirst())).isInstanceOf(RefusedException.class);
         }
     }
@@ -276,8 +372,16 @@ class OneKeyIT {
         return new Key(name, type);
     }
 
+    private List<Signer> signersOf(Key key) {
+        return signers.stream().filter(it -> it.supports(key)).toList();
+    }
+
     private void assertVerifiesEverywhere(Signature signature) throws Exception {
-        for (Signer verifier : signers) {
+        assertVerifies(signersOf(signature.key()), signature);
+    }
+
+    private static void assertVerifies(List<Signer> verifiers, Signature signature) throws Exception {
+        for (Signer verifier : verifiers) {
             assertThat(verifier.verify(signature))
                     .as("%s at %s", signature, name(verifier))
                     .isTrue();
@@ -290,10 +394,10 @@ class OneKeyIT {
         return String.valueOf(refused.getMessage());
     }
 
-    /** The successful signatures in the logs of all nodes, by application. */
-    private Map<String, Long> auditedSignatures(Key key) {
-        return admin.json("audit search --operation Sign --result success --limit 1000 --slot " + cluster.slot()
-                        + " --key " + key.name())
+    /** The successful operations in the logs of all nodes, by application. */
+    private Map<String, Long> audited(String operation, Key key) {
+        return admin.json("audit search --operation " + operation + " --result success --limit 1000 --slot "
+                        + cluster.slot() + " --key " + key.name())
                 .valueStream()
                 .collect(groupingBy(entry -> entry.at("/actor/name").asText(), counting()));
     }
@@ -318,13 +422,17 @@ class OneKeyIT {
         return await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(300));
     }
 
-    private interface Work<T> {
-        T with(Signer signer) throws Exception;
+    private interface Work<C, T> {
+        T with(C client) throws Exception;
     }
 
-    private <T> List<Future<T>> inParallel(Work<T> work) {
-        return signers.stream()
-                .map(signer -> threads.submit(() -> work.with(signer)))
+    private <T> List<Future<T>> inParallel(Work<Signer, T> work) {
+        return inParallel(signers, work);
+    }
+
+    private <C, T> List<Future<T>> inParallel(List<C> clients, Work<C, T> work) {
+        return clients.stream()
+                .map(client -> threads.submit(() -> work.with(client)))
                 .toList();
     }
 

@@ -33,6 +33,8 @@ class RestoredRevocationsIT {
             String kept = admin.json("application api-token create rotated")
                     .path("id")
                     .asText();
+            AccessKey leakedKey = AccessKey.of(admin.json("application access-key create rotated"));
+            AccessKey keptKey = AccessKey.of(admin.json("application access-key create rotated"));
             for (String issuer : List.of("unchanged", "replaced", "removed")) {
                 admin.done("application jwt-issuer set " + issuer + " --issuer https://ci.example --audience craton");
             }
@@ -44,6 +46,7 @@ class RestoredRevocationsIT {
             admin.done("application revoke stolen --yes");
             admin.done("application set renewed --add-credential cn:next --remove-credential cn:renewed");
             admin.done("application api-token revoke rotated " + leaked);
+            admin.done("application access-key revoke rotated " + leakedKey.id());
             admin.done("application jwt-issuer set replaced --issuer https://other.example --audience craton");
             admin.done("application jwt-issuer remove removed --yes");
             admin.done("operator break-glass disable --yes");
@@ -64,6 +67,8 @@ class RestoredRevocationsIT {
             assertThat(admin.json("application show renewed").path("credentials"))
                     .isEmpty();
             assertThat(admin.done("application api-token list")).contains(kept).doesNotContain(leaked);
+            assertThat(keptKey.isAcceptedBy(cluster.home(), "n1")).isTrue();
+            assertThat(leakedKey.isAcceptedBy(cluster.home(), "n1")).isFalse();
             assertThat(admin.json("application jwt-issuer list").findValuesAsText("name"))
                     .containsExactly("unchanged");
             assertThat(admin.run("operator test local").toString()).contains("disabled");

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.craton.hsm.core.Sha256;
+import io.craton.hsm.crypto.encoding.EcdsaSignature;
 import io.craton.hsm.kms.rpc.v1.SignRequest;
 import io.craton.hsm.kms.rpc.v1.SignResponse;
 import io.craton.hsm.kms.rpc.v1.SignatureScheme;
@@ -27,8 +29,10 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SignatureException;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +43,10 @@ sealed interface Signer extends AutoCloseable {
 
     /** @param type as in {@code craton-admin key generate} */
     record Key(String name, String type) {
+        boolean isRsa() {
+            return type.startsWith("rsa-");
+        }
+
         boolean isEc() {
             return type.startsWith("ec-");
         }
@@ -61,6 +69,10 @@ sealed interface Signer extends AutoCloseable {
     }
 
     KmsApplication application();
+
+    default boolean supports(Key key) {
+        return true;
+    }
 
     /** @param message one word */
     Signature sign(Key key, String message) throws RefusedException, IOException, InterruptedException;
@@ -118,6 +130,13 @@ sealed interface Signer extends AutoCloseable {
                 throw new RefusedException(reply);
             }
             return reply.equals("0");
+        }
+
+        void encrypt(Key key) throws RefusedException, IOException {
+            String reply = ask("encrypt " + key.name() + " message");
+            if (!reply.equals("0")) {
+                throw new RefusedException(reply);
+            }
         }
 
         private String ask(String command) throws IOException {
@@ -203,7 +222,7 @@ sealed interface Signer extends AutoCloseable {
         }
     }
 
-    /** JSON requests with an API token. */
+    /** JSON requests with an API token, unless they are signed. */
     record Https(KmsApplication application, String node, HttpClient http) {
         private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -219,15 +238,26 @@ sealed interface Signer extends AutoCloseable {
         /** @param path with {@code TOKEN} in place of the token's label */
         JsonNode post(String path, Map<String, Object> body)
                 throws RefusedException, IOException, InterruptedException {
+            return send(HttpRequest.newBuilder(uri(path))
+                    .timeout(DEADLINE)
+                    .header("Authorization", "Bearer " + application.apiToken())
+                    .header("Content-Type", "application/json")
+                    .POST(HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body))));
+        }
+
+        JsonNode postSigned(
+                AccessKey key, String service, String path, Map<String, String> headers, Map<String, Object> body)
+                throws RefusedException, IOException, InterruptedException {
+            return send(key.post(uri(path), service, headers, JSON.writeValueAsString(body)));
+        }
+
+        private URI uri(String path) {
             TestCluster cluster = application.cluster();
-            HttpResponse<String> response = http.send(
-                    HttpRequest.newBuilder(URI.create(cluster.kmsUrl(node) + path.replace("TOKEN", cluster.token())))
-                            .timeout(DEADLINE)
-                            .header("Authorization", "Bearer " + application.apiToken())
-                            .header("Content-Type", "application/json")
-                            .POST(HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body)))
-                            .build(),
-                    HttpResponse.BodyHandlers.ofString());
+            return URI.create(cluster.kmsUrl(node) + path.replace("TOKEN", cluster.token()));
+        }
+
+        private JsonNode send(HttpRequest.Builder request) throws RefusedException, IOException, InterruptedException {
+            HttpResponse<String> response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
             if (response.statusCode() != 200) {
                 throw new RefusedException(response.statusCode() + " " + response.body());
             }
@@ -314,6 +344,120 @@ sealed interface Signer extends AutoCloseable {
         @Override
         public void close() {
             https.http().close();
+        }
+    }
+
+    /** AWS KMS, which does not number versions. Its signatures claim the first. */
+    record Aws(Https https, AccessKey accessKey) implements Signer {
+        @Override
+        public KmsApplication application() {
+            return https.application();
+        }
+
+        @Override
+        public void close() {
+            https.http().close();
+        }
+
+        JsonNode call(String action, Map<String, Object> body)
+                throws RefusedException, IOException, InterruptedException {
+            return https.postSigned(
+                    accessKey,
+                    "kms",
+                    "/",
+                    Map.of("content-type", "application/x-amz-json-1.1", "x-amz-target", "TrentService." + action),
+                    body);
+        }
+
+        private static Map<String, Object> request(Key key, String message) {
+            String algorithm = switch (key.type()) {
+                case "ed25519" -> "ED25519_SHA_512";
+                case "ml-dsa-65" -> "ML_DSA_SHAKE_256";
+                default -> key.isEc() ? "ECDSA_SHA_256" : "RSASSA_PSS_SHA_256";
+            };
+            return Map.of("KeyId", "alias/" + key.name(), "Message", base64(message), "SigningAlgorithm", algorithm);
+        }
+
+        @Override
+        public Signature sign(Key key, String message) throws RefusedException, IOException, InterruptedException {
+            byte[] value =
+                    call("Sign", request(key, message)).required("Signature").binaryValue();
+            try {
+                return new Signature(
+                        key, message, 1, ByteString.copyFrom(key.isEc() ? EcdsaSignature.toFixed(value, 32) : value));
+            } catch (SignatureException e) {
+                throw new AssertionError("not DER", e);
+            }
+        }
+
+        @Override
+        public boolean verify(Signature signature) throws RefusedException, IOException, InterruptedException {
+            byte[] value = signature.value().toByteArray();
+            Map<String, Object> request = new HashMap<>(request(signature.key(), signature.message()));
+            request.put("Signature", signature.key().isEc() ? EcdsaSignature.toDer(value) : value);
+            try {
+                return call("Verify", request).required("SignatureValid").booleanValue();
+            } catch (RefusedException e) {
+                if (String.valueOf(e.getMessage()).contains("KMSInvalidSignatureException")) {
+                    return false;
+                }
+                throw e;
+            }
+        }
+    }
+
+    /** Azure Key Vault, with the current version of a key. Its signatures claim the first. */
+    record Azure(Https https) implements Signer {
+        @Override
+        public KmsApplication application() {
+            return https.application();
+        }
+
+        @Override
+        public void close() {
+            https.http().close();
+        }
+
+        @Override
+        public boolean supports(Key key) {
+            return key.isEc() || key.isRsa();
+        }
+
+        JsonNode call(Key key, String operation, Map<String, Object> body)
+                throws RefusedException, IOException, InterruptedException {
+            return https.post("/keys/" + key.name() + "/" + operation + "?api-version=7.6", body)
+                    .required("value");
+        }
+
+        private static String algorithm(Key key) {
+            return key.isEc() ? "ES256" : "PS256";
+        }
+
+        private static String encoded(byte[] bytes) {
+            return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+        }
+
+        private static String digest(String message) {
+            return encoded(Sha256.newDigest().digest(message.getBytes(UTF_8)));
+        }
+
+        @Override
+        public Signature sign(Key key, String message) throws RefusedException, IOException, InterruptedException {
+            JsonNode value = call(key, "sign", Map.of("alg", algorithm(key), "value", digest(message)));
+            return new Signature(
+                    key, message, 1, ByteString.copyFrom(Base64.getUrlDecoder().decode(value.asText())));
+        }
+
+        @Override
+        public boolean verify(Signature signature) throws RefusedException, IOException, InterruptedException {
+            Map<String, Object> request = Map.of(
+                    "alg",
+                    algorithm(signature.key()),
+                    "digest",
+                    digest(signature.message()),
+                    "value",
+                    encoded(signature.value().toByteArray()));
+            return call(signature.key(), "verify", request).booleanValue();
         }
     }
 }

@@ -50,6 +50,26 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(500)
 @Tag("own-cluster")
 class ApprovedModeIT {
+    private static final String SIGNED = """
+            eval "$("$0" env --for aws)"
+            curl -sS --cacert "$AWS_CA_BUNDLE" -u "$AWS_ACCESS_KEY_ID:$AWS_SECRET_ACCESS_KEY" -w '%{http_code}' -d "$2" \\
+            """;
+    private static final String AWS = SIGNED + """
+            --aws-sigv4 "aws:amz:$AWS_REGION:kms" -H "Content-Type: application/x-amz-json-1.1" \\
+            -H "X-Amz-Target: TrentService.$1" "$AWS_ENDPOINT_URL_KMS/"
+            """;
+    private static final String XKS = SIGNED + """
+            --aws-sigv4 "aws:amz:$AWS_REGION:kms-xks-proxy" -H "Content-Type: application/json" \\
+            "$AWS_ENDPOINT_URL_KMS/kms/xks/v1$1"
+            """;
+    private static final String AZURE = """
+            eval "$("$0" env --for azure)"
+            export CURL_CA_BUNDLE=$SSL_CERT_FILE
+            token=$(curl -sS -H "X-IDENTITY-HEADER: $IDENTITY_HEADER" "$IDENTITY_ENDPOINT?api-version=2019-08-01&resource=r" |
+                sed 's/.*"access_token":"\\([^"]*\\)".*/\\1/')
+            curl -sS -H "Authorization: Bearer $token" -w '%{http_code}' --json "$2" "$AZURE_KEYVAULT_URL$1"
+            """;
+
     private static final String SHA256_OF_ABC = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
     private static final String REFUSED = Long.toHexString(Ckr.MECHANISM_INVALID);
 
@@ -126,6 +146,7 @@ class ApprovedModeIT {
         looksAtTheToken();
         signaturesAreOnRecordAsApproved();
         appliesToTheKmsListener();
+        appliesToTheCloudProtocols();
         commands.craton("down").succeeds();
 
         refusesASourceOfRandomBytesThatIsStuck();
@@ -272,6 +293,34 @@ class ApprovedModeIT {
                         .hasSize(3));
     }
 
+    /** Also tests the variables of {@code craton env --for}. */
+    private void appliesToTheCloudProtocols() throws IOException, InterruptedException {
+        String digest = "A".repeat(43);
+        String sign = "{'KeyId':'alias/%s','SigningAlgorithm':'ECDSA_SHA_256','MessageType':'%s','Message':'%s='}";
+        String xks = "{'requestMetadata':{'awsPrincipalArn':'a','kmsKeyArn':'k','kmsOperation':'Encrypt',"
+                + "'kmsRequestId':'1'},'encryptionAlgorithm':'AES_GCM','plaintext':'aGk=',"
+                + "'ciphertextDataIntegrityValueAlgorithm':'SHA_256'}";
+        String ekm =
+                "{'request_context':{'correlation_id':'1','pool_name':'p'},'alg':'A256KWP','value':'" + digest + "'}";
+
+        assertThat(List.of(
+                        curl(AWS, "Sign", sign.formatted("web", "RAW", digest)),
+                        curl(AWS, "GenerateDataKey", "{'KeyId':'alias/orders','KeySpec':'AES_256'}"),
+                        curl(XKS, "/keys/orders/encrypt", xks),
+                        curl(
+                                XKS,
+                                "/health",
+                                "{'requestMetadata':{'kmsOperation':'KmsHealthCheck','kmsRequestId':'1'}}"),
+                        curl(AZURE, "/keys/orders/encrypt?api-version=7.6", "{'alg':'A256GCM','value':'aGk'}"),
+                        curl(AZURE, "/ekm/craton-demo/orders/wrapkey?api-version=0.1-preview", ekm)))
+                .allMatch(reply -> reply.endsWith("200"));
+        assertThat(List.of(
+                        curl(AWS, "Sign", sign.formatted("before", "RAW", digest)),
+                        curl(AWS, "Sign", sign.formatted("web", "DIGEST", digest)),
+                        curl(AZURE, "/keys/web/sign?api-version=7.6", "{'alg':'ES256','value':'" + digest + "'}")))
+                .allMatch(refusal -> refusal.matches("(?s).*approved mode.*4\\d\\d"));
+    }
+
     private void appliesToGrpc() throws IOException {
         SignRequest web = SignRequest.newBuilder()
                 .setToken("craton-demo")
@@ -327,6 +376,10 @@ class ApprovedModeIT {
                 curl -sS --cacert "$VAULT_CACERT" -H "Authorization: Bearer $VAULT_TOKEN" -w '%{http_code}' \\
                     --json "$2" "$VAULT_ADDR$1"
                 """;
+        return curl(script, path, json);
+    }
+
+    private String curl(String script, String path, String json) throws IOException, InterruptedException {
         String launcher = program.resolve("bin/craton").toString();
         return commands.run(List.of("bash", "-ec", script, launcher, path, json.replace('\'', '"')))
                 .succeeds()

@@ -1,6 +1,7 @@
--- Makes wrk send one kind of Transit request, and check every response. Used by bench-apis.sh.
--- Arguments: OPERATION and a word that no other run uses. The token is in VAULT_TOKEN.
--- Prints "result REQUESTS SECONDS P50 P99 ERRORS", with latencies in microseconds.
+-- Makes wrk send one kind of request, and check every response. Used by bench-apis.sh.
+-- Arguments for Transit: OPERATION and a word that no other run uses. The token is in VAULT_TOKEN.
+-- For any other request: "replay", a file with its bytes, and optionally a pause in milliseconds.
+-- Prints "result REQUESTS SECONDS P50 P99 ERRORS MAXIMUM", with latencies in microseconds.
 
 local data = string.rep("QUJD", 10) .. "QUI=" -- 32 bytes
 local operations = {
@@ -18,6 +19,12 @@ function setup(thread)
 end
 
 function init(arguments)
+    if arguments[1] == "replay" then
+        operation = { reply = "{" }
+        fixed = assert(io.open(arguments[2], "rb")):read("*a")
+        if arguments[3] then delay = function() return tonumber(arguments[3]) end end
+        return
+    end
     operation = operations[arguments[1]]
     prefix = "/v1/transit/" .. operation.path
     wrk.method = "POST"
@@ -46,5 +53,5 @@ end
 function done(summary, latency)
     local errors = summary.errors.connect + summary.errors.read + summary.errors.write + summary.errors.timeout
     for _, thread in ipairs(threads) do errors = errors + thread:get("wrong") end
-    print("result", summary.requests, summary.duration / 1e6, latency:percentile(50), latency:percentile(99), errors)
+    print("result", summary.requests, summary.duration / 1e6, latency:percentile(50), latency:percentile(99), errors, latency.max)
 end
