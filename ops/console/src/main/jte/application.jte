@@ -104,11 +104,9 @@
   @endif
 </section>
 @if(!revoked && !wildcard)
-  <div class="columns">
   @for(SecretKind kind : SecretKind.values())
     @template.application-secrets(frame = frame, name = name, kind = kind, entries = application.path(kind.field()), editable = editable)
   @endfor
-  </div>
 @endif
 <div class="columns">
 <section aria-labelledby="credentials">

@@ -232,6 +232,7 @@ class ConsoleCredentialsIT {
     }
 
     private void theSameRuleGuardsAnAccessKeyThatIsShownOnce(Page page, Page approver) {
+        page.getByText("Choose an interface").click();
         seen(page.locator("summary:has-text('AWS KMS (needs an access key)')"));
         button(page, "Create access key").click();
         assertThat(submit(page)).contains("Approval required");
