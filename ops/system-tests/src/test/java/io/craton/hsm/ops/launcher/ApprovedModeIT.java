@@ -64,10 +64,8 @@ class ApprovedModeIT {
             """;
     private static final String AZURE = """
             eval "$("$0" env --for azure)"
-            export CURL_CA_BUNDLE=$SSL_CERT_FILE
-            token=$(curl -sS -H "X-IDENTITY-HEADER: $IDENTITY_HEADER" "$IDENTITY_ENDPOINT?api-version=2019-08-01&resource=r" |
-                sed 's/.*"access_token":"\\([^"]*\\)".*/\\1/')
-            curl -sS -H "Authorization: Bearer $token" -w '%{http_code}' --json "$2" "$AZURE_KEYVAULT_URL$1"
+            curl -sS --cacert "$SSL_CERT_FILE" -H "Authorization: Bearer $IDENTITY_HEADER" -w '%{http_code}' \\
+                --json "$2" "$AZURE_KEYVAULT_URL$1"
             """;
 
     private static final String SHA256_OF_ABC = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
