@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One version of a key or secret, for protocols that describe and restrict each version by itself. Immutable.
  *
- * @param version with all public attributes of its main part
+ * @param version with all public attributes of its main part, and without the value of a secret
  */
 public record VersionDetails(Key.Version version) {
     /** The note that stands in for the ID that a data object lacks. */
@@ -143,7 +143,16 @@ public record VersionDetails(Key.Version version) {
             return new VersionDetails(version);
         }
         List<Key.Part> parts = new ArrayList<>(version.parts());
-        parts.set(0, version.main().with(keys.object(version.handle()).attributes()));
+        Attributes all = keys.object(version.handle()).attributes();
+        parts.set(
+                0,
+                version.main()
+                        .with(
+                                all.has(AttributeType.VALUE)
+                                        ? all.toBuilder()
+                                                .remove(AttributeType.VALUE)
+                                                .build()
+                                        : all));
         return new VersionDetails(version.with(parts));
     }
 

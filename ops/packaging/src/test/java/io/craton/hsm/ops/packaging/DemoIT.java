@@ -29,6 +29,10 @@ class DemoIT {
                     .contains("The cluster is ready.");
             assertThat(system.shell("cat /proc/$(cat " + HOME + "/n1/pid)/maps").out())
                     .contains("/node.aot");
+            assertThat(system.runAs("alice", "craton-hsm", "demo", "env", "--for", "azure")
+                            .succeeds()
+                            .out())
+                    .contains("java-trust-store");
             String pin = Files.readString(system.file(HOME + "/user.pin"));
             new Signing(system, "/usr/lib/craton-hsm/demo/libcraton_hsm.so", HOME + "/client.conf", pin)
                     .generateKey()

@@ -165,7 +165,10 @@ class AdapterContractTest {
         assertRefused(client.sign(name, MESSAGE));
         assertRefused(client.rotate(free, 1));
         assertRefused(client.putSecret(free, "x".repeat(40_000), 0));
-        assertRefused(client.putSecret(free, "value", 3));
+        // A write to Key Vault names no version.
+        if (protocol != Protocol.AZURE) {
+            assertRefused(client.putSecret(free, "value", 3));
+        }
         assertRefused(client.putSecret(name, "in place of a key", 1));
         assertRefused(client.getSecret(name));
 
@@ -190,7 +193,10 @@ class AdapterContractTest {
 
         client.create(name, KeyKind.AES);
 
-        assertThat(contents()).isEqualTo(before);
+        // Key Vault adds a version.
+        if (protocol != Protocol.AZURE) {
+            assertThat(contents()).isEqualTo(before);
+        }
         assertThat(client.decrypt(name, ciphertext, NONE).value()).isEqualTo(MESSAGE_TEXT);
     }
 
@@ -225,7 +231,9 @@ class AdapterContractTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "AWS")
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"AWS", "AZURE"})
     void doesNotOverwriteANewerSecretIfAWriteIsRepeated(Protocol protocol) {
         ProtocolClient client = client(protocol, KmsFixture.OWNER);
         client.putSecret(name, "first", 0).value();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.KmsResponse;
 import io.craton.hsm.kms.aws.AwsClient;
+import io.craton.hsm.kms.azure.AzureClient;
 import io.craton.hsm.kms.rpc.NativeClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -21,7 +22,8 @@ public interface ProtocolClient {
         GRPC,
         REST,
         VAULT,
-        AWS;
+        AWS,
+        AZURE;
 
         public ProtocolClient client(KmsFixture fixture, String credential, String token) {
             return switch (this) {
@@ -30,6 +32,7 @@ public interface ProtocolClient {
                             new NativeClient(fixture, NativeClient.Encoding.valueOf(name()), credential, token));
                 case AWS ->
                     new AwsProtocol(new AwsClient(fixture, credential.replace("-token", ""), token, Duration.ZERO));
+                case AZURE -> new AzureProtocol(new AzureClient(fixture, credential, token + ".example.org"));
                 case VAULT -> new VaultProtocol(fixture, credential, token);
             };
         }
