@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The operations of Key Vault and EKM, compared with the JDK. */
+@Tag("full")
 class AzureOperationsTest {
     private static final byte[] DATA = "a data key of thirty-two bytes..".getBytes(StandardCharsets.UTF_8);
     private static final String CONTEXT = "'request_context':{'correlation_id':'1','pool_name':'p','request_id':'2'}";
@@ -254,7 +255,6 @@ class AzureOperationsTest {
     }
 
     @Test
-    @Tag("full")
     void wrapsWithAesButSignsNoDigestInApprovedMode() {
         client = AzureClient.of(new KmsFixture(InMemoryNode.inApprovedMode()));
         String aes = client.create("a", "'kty':'oct'");
