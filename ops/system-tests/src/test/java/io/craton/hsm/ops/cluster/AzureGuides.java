@@ -40,7 +40,7 @@ record AzureGuides(TestCluster cluster, KmsGuides guides) {
                     -Djavax.net.ssl.trustStorePassword=changeit %3$s/Checks.java
                 """.formatted(KmsGuides.PROXY_HOST, cluster.token(), CHECKS), Duration.ofMinutes(3)))
                 .contains("all checks passed");
-        runAsDemo(guide, "java -cp 'lib/*:.' Billing", "com.azure.identity.CredentialUnavailableException");
+        runAsDemo(guide, "java -cp 'lib/*:.' Billing", "ClientAuthenticationException");
         return check(guide, OUTPUT);
     }
 
