@@ -79,6 +79,7 @@
     <axe-core.version>4.11.3</axe-core.version>
     <playwright.version>1.62.0</playwright.version>
     <s3proxy.version>4.1.0</s3proxy.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <spring-vault.version>4.1.2</spring-vault.version>
     <protobuf.version>4.36.2</protobuf.version>
     <!-- The last release whose program for Linux is published. -->
@@ -441,6 +442,16 @@
         <groupId>org.springframework.vault</groupId>
         <artifactId>spring-vault-core</artifactId>
         <version>${spring-vault.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>kms</artifactId>
+        <version>${aws-sdk.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>url-connection-client</artifactId>
+        <version>${aws-sdk.version}</version>
       </dependency>
       <dependency>
         <groupId>org.assertj</groupId>

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 
 /** The programs that {@code bin/test --full} installs from conda-forge. {@code bin/lib/programs.sh} pins their versions. */
 public enum CondaProgram {
+    AWS("awscli", "aws"),
     VAULT("vault", "vault"),
     SOPS("go-sops", "sops"),
     COSIGN("cosign", "cosign"),

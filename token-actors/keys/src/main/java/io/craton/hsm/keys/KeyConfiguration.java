@@ -245,7 +245,7 @@ public record KeyConfiguration(KeyService keys) {
     }
 
     /** The first rotation is due one period after the current version was created. */
-    public Key schedule(Key key, Duration period) {
+    Key schedule(Key key, Duration period) {
         if (period.equals(periodOf(key))) {
             return key;
         }

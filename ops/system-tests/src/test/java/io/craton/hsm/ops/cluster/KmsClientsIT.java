@@ -67,6 +67,7 @@ class KmsClientsIT {
     @TestFactory
     List<DynamicTest> programsFollowTheirGuidesAndContinueWhenANodeIsKilled() {
         AzureGuides azure = new AzureGuides(cluster, guides);
+        AwsGuides aws = new AwsGuides(guides);
         return List.of(
                 follows("vault command", guides::vaultCommand),
                 follows("Vault server", guides::vaultServer),
@@ -78,6 +79,14 @@ class KmsClientsIT {
                 follows("MariaDB", guides::mariaDb),
                 follows("grpcurl", guides::grpcurl),
                 follows("curl", guides::curl),
+                follows("AWS CLI", aws::commandLine),
+                follows("AWS SDK for Python", aws::boto3),
+                follows("AWS SDK for Java", aws::java),
+                follows("SOPS with AWS", aws::sops),
+                follows("cosign with AWS", aws::cosign),
+                follows("OpenTofu with AWS", aws::openTofu),
+                follows("Vault server with AWS", aws::vaultServer),
+                follows("AWS XKS", aws::externalKeyStore),
                 follows("Azure SDK for Java", azure::java),
                 follows("Azure SDK for JavaScript", azure::javaScript),
                 follows("SOPS with Azure", azure::sops),

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 
@@ -108,13 +109,11 @@ final class KmsGuides {
 
     Request springVault() throws IOException {
         Guide guide = guide("spring-vault");
-        Path lib = Files.createDirectory(guide.host().root().resolve("lib"));
-        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-            Path jar = Path.of(entry);
-            if (SPRING_VAULT_JAR.matcher(String.valueOf(jar.getFileName())).matches()) {
-                Files.createSymbolicLink(lib.resolve(jar.getFileName()), jar);
-            }
-        }
+        linkJars(
+                guide.host(),
+                jar -> SPRING_VAULT_JAR
+                        .matcher(String.valueOf(jar.getFileName()))
+                        .matches());
         guide.follow(SET_UP);
         return check(guide, "decrypted: order 1001", "password: correct horse");
     }
@@ -186,14 +185,19 @@ final class KmsGuides {
 
     /** A host with the API token and the files that all guides expect. */
     ProgramHost registered(String application, Path... programs) throws IOException {
+        return registered("kms.md", "Before you begin", application, programs);
+    }
+
+    /** The same with the credential of another page, which the section {@code setUp} installs. */
+    ProgramHost registered(String page, String setUp, String application, Path... programs) throws IOException {
         ProgramHost host = host(application);
         for (Path program : programs) {
             host.install(program);
         }
-        Guide preparations = addressed(Guide.read(host, "kms.md"));
+        Guide preparations = addressed(Guide.read(host, page));
         host.grants().register(preparations.with("--out ", "--out " + host.root() + "/"));
         host.run("cp ../haproxy/kms-ca.pem .");
-        preparations.follow("Before you begin");
+        preparations.follow(setUp);
         return host;
     }
 
@@ -233,6 +237,17 @@ final class KmsGuides {
                     .untilAsserted(request::send);
         } catch (RuntimeException e) {
             throw new AssertionError(e.getMessage() + "\n" + host.run("tail -n 20 " + host.log()), e);
+        }
+    }
+
+    /** Fills the directory {@code lib} from this test's class path. */
+    static void linkJars(ProgramHost host, Predicate<Path> isNeeded) throws IOException {
+        Path lib = Files.createDirectory(host.root().resolve("lib"));
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            Path jar = Path.of(entry);
+            if (isNeeded.test(jar)) {
+                Files.createSymbolicLink(lib.resolve(jar.getFileName()), jar);
+            }
         }
     }
 }

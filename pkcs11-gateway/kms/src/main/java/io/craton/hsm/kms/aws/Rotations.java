@@ -34,11 +34,16 @@ final class Rotations {
     static void enable(AwsCall call, Enable request) {
         int days = Objects.requireNonNullElse(request.rotationPeriodInDays(), DEFAULT_DAYS);
         Duration period = Duration.ofDays(AwsMessage.inRange("RotationPeriodInDays", days, MIN_DAYS, MAX_DAYS));
-        call.keys().configuration().schedule(rotatable(call, request.keyId()).key(), period);
+        schedule(call, request.keyId(), period);
     }
 
     static void disable(AwsCall call, AwsMessage.OfKey request) {
-        call.keys().configuration().schedule(rotatable(call, request.keyId()).key(), Duration.ZERO);
+        schedule(call, request.keyId(), Duration.ZERO);
+    }
+
+    private static void schedule(AwsCall call, String keyId, Duration period) {
+        Key key = rotatable(call, keyId).key();
+        call.keys().configuration().change(key, KeySettings.of(key), period);
     }
 
     static AwsMessage rotate(AwsCall call, AwsMessage.OfKey request) {

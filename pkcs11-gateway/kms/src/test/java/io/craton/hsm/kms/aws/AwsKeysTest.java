@@ -73,6 +73,21 @@ class AwsKeysTest {
     }
 
     @Test
+    void disablesThePublicKeyToo() {
+        String key = client.create("ECC_NIST_P256", "SIGN_VERIFY");
+        byte[] signature = client.sign(key, "ECDSA_SHA_256").bytes("Signature");
+        client.on(key, "ScheduleKeyDeletion").ok();
+        client.verify(key, "ECDSA_SHA_256", signature).fails("KMSInvalidState");
+
+        client.as("keeper", "slot=0 keys=all allow=lifecycle")
+                .on(key, "CancelKeyDeletion")
+                .ok();
+
+        client.verify(key, "ECDSA_SHA_256", signature).fails("Disabled");
+        client.on(key, "GetPublicKey").fails("Disabled");
+    }
+
+    @Test
     void obeysAnOperatorWhoDisablesAKeyOrAlias() {
         String key = client.create();
         client.alias("CreateAlias", "a", key).ok();
