@@ -241,8 +241,13 @@ final class KmsExchange implements AutoCloseable {
 
     /** Sends and wipes the body of {@code answer}, and ends the response with its trailers. */
     void end(KmsResponse answer) throws IOException {
+        // In a single write, Jetty lets the trailers overtake data that needs a second frame or waits for flow control.
+        boolean isSplit = !answer.trailers().isEmpty() && answer.body().length > 0;
+        if (isSplit) {
+            send(answer.body());
+        }
         answer.trailers().forEach(trailers::put);
-        write(true, answer.body());
+        write(true, isSplit ? NOTHING : answer.body());
         discardRest();
     }
 
