@@ -15,10 +15,14 @@ import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.PublishedKey;
 import io.craton.hsm.keys.SuppliedKey;
+import io.craton.hsm.keys.certificate.KeyCertificates;
+import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.kms.KmsRequest;
+import io.craton.hsm.kms.rpc.v1.Certificate;
 import io.craton.hsm.kms.rpc.v1.CreateKeyRequest;
 import io.craton.hsm.kms.rpc.v1.DestroyKeyRequest;
 import io.craton.hsm.kms.rpc.v1.DestroyKeyResponse;
+import io.craton.hsm.kms.rpc.v1.GetCertificateRequest;
 import io.craton.hsm.kms.rpc.v1.GetJwksRequest;
 import io.craton.hsm.kms.rpc.v1.GetKeyRequest;
 import io.craton.hsm.kms.rpc.v1.GetPublicKeyRequest;
@@ -33,6 +37,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The methods that manage keys and publish their public keys. */
 final class KeyMethods {
@@ -50,7 +55,8 @@ final class KeyMethods {
                 RpcMethod.of(RotateKeyRequest.getDefaultInstance(), KeyMethods::rotate),
                 RpcMethod.of(DestroyKeyRequest.getDefaultInstance(), KeyMethods::destroy),
                 RpcMethod.of(GetPublicKeyRequest.getDefaultInstance(), KeyMethods::publicKey),
-                RpcMethod.of(GetJwksRequest.getDefaultInstance(), KeyMethods::jwks));
+                RpcMethod.of(GetJwksRequest.getDefaultInstance(), KeyMethods::jwks),
+                RpcMethod.of(GetCertificateRequest.getDefaultInstance(), KeyMethods::certificate));
     }
 
     private static Message create(RpcCall call, CreateKeyRequest request) {
@@ -162,5 +168,19 @@ final class KeyMethods {
         Jwk.Builder jwk = Jwk.newBuilder();
         members.forEach((name, value) -> jwk.setField(Jwk.getDescriptor().findFieldByName(name), value));
         return jwk.build();
+    }
+
+    private static Message certificate(RpcCall call, GetCertificateRequest request) {
+        Key key = call.find(request.getName());
+        Key.Version version = request.getVersion() == 0 ? key.current() : call.version(key, request.getVersion());
+        List<ParsedCertificate> chain = new KeyCertificates(call.keys()).chain(key.selecting(version));
+        if (chain.isEmpty()) {
+            throw Refusal.conflict(
+                    "Version " + version.number() + " of " + call.keys().inWords(key) + " has no certificate.");
+        }
+        return Certificate.newBuilder()
+                .setVersion(version.number())
+                .setPem(chain.stream().map(ParsedCertificate::pem).collect(Collectors.joining()))
+                .build();
     }
 }
