@@ -34,6 +34,7 @@
     <module>ops/cluster</module>
     <module>ops/listener</module>
     <module>pkcs11-gateway/kms</module>
+    <module>pkcs11-gateway/kubernetes</module>
     <module>ops/admin</module>
     <module>ops/console</module>
     <module>ops/certification</module>
@@ -174,6 +175,11 @@
       </dependency>
       <dependency>
         <groupId>io.craton.hsm</groupId>
+        <artifactId>gateway-kubernetes</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.craton.hsm</groupId>
         <artifactId>ops-console</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -253,6 +259,11 @@
       <dependency>
         <groupId>io.grpc</groupId>
         <artifactId>grpc-services</artifactId>
+        <version>${grpc.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-stub</artifactId>
         <version>${grpc.version}</version>
       </dependency>
       <dependency>

@@ -82,12 +82,13 @@ build_sources() {
     exec 8<&-
 }
 
-# Prints the class path of the program in ops/$1 of this source tree, or of the tree $2: its own jar and exactly the jars
+# Prints the class path of the program $1 of this source tree, or of the tree $2: its own jar and exactly the jars
 # it was built with. picocli comes first among them, because its classes are too old for the start-up cache and every jar
 # before it would be searched for them.
 class_path() {
     local target=${2:-$repo}/ops/$1/target jars
+    [ "$1" != kubernetes ] || target=${2:-$repo}/pkcs11-gateway/$1/target
     # [!s] excludes the jar of tests.
-    jars=("$target"/ops-"$1"-*[!s].jar "$target"/lib/picocli-*.jar)
+    jars=("$target"/*-"$1"-*[!s].jar "$target"/lib/picocli-*.jar)
     echo "${jars[0]}:${jars[1]}:$(sed "s|lib/|$target/lib/|g" "$target/classpath")"
 }

@@ -77,12 +77,12 @@ link_runtime() {
     find "$runtime/lib" -name '*.so' -exec chmod 644 {} +
 }
 
-# Prints the class path of the program in ops/$1, with its jars in directory $2.
+# Prints the class path of the program $1, with its jars in directory $2.
 staged_class_path() {
     class_path "$1" "$repo" | tr : '\n' | awk -F / -v directory="$2" '!seen[$NF]++ { print directory "/" $NF }' | paste -sd :
 }
 
-# Copies the jars of the program in ops/$1 to $2/lib, and writes its class path, relative to $2, to $2/$1.classpath.
+# Copies the jars of the program $1 to $2/lib, and writes its class path, relative to $2, to $2/$1.classpath.
 # Several programs can share one directory.
 stage_program() {
     local jars

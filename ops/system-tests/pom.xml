@@ -30,6 +30,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.craton.hsm</groupId>
+      <artifactId>gateway-kubernetes</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- bin/craton runs it as a program. No provider may be on the class path of a node. -->
       <groupId>io.craton.hsm</groupId>
       <artifactId>ops-setup</artifactId>

@@ -15,6 +15,7 @@ build_image() {
     file=$output/craton-hsm-image-$version-linux-$(host_architecture).tar
     stage_node_programs "$root$IMAGE_INSTALLATION"
     stage_program cli "$root$IMAGE_INSTALLATION"
+    stage_program kubernetes "$root$IMAGE_INSTALLATION"
     stage_image_commands "$root"
     stage_image_client "$root$IMAGE_INSTALLATION/client"
     stage_image_libraries "$root"
@@ -35,13 +36,15 @@ stage_image_commands() {
     gcc -std=c11 -O2 -Wall -Wextra -Werror -D_FORTIFY_SOURCE=2 -fstack-protector-strong -fPIE -pie -Wl,-z,relro,-z,now -s \
         -o "$root/usr/bin/craton-hsm" "$packaging/image/launcher.c"
     ln -s craton-hsm "$root/usr/bin/craton-admin"
+    ln -s craton-hsm "$root/usr/bin/craton-kubernetes"
     image_arguments node "$backends" node >"$commands/node.args"
     image_arguments node "$backends" offline >"$commands/offline.args"
     image_arguments setup "-Dcraton.installation=$IMAGE_INSTALLATION" short-command no-logging >"$commands/setup.args"
     image_arguments cli "" short-command no-logging >"$commands/admin.args"
+    image_arguments kubernetes "" kubernetes >"$commands/kubernetes.args"
 }
 
-# Prints the JVM arguments for the program in ops/$1: the flag $2, and the argument files named by the other arguments.
+# Prints the JVM arguments for the program $1: the flag $2, and the argument files named by the other arguments.
 image_arguments() {
     local program=$1 flag=$2 name
     shift 2

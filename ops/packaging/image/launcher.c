@@ -1,5 +1,5 @@
 /*
- * The commands craton-hsm and craton-admin of the container image, which has no shell for the usual launcher. Replaces
+ * The commands craton-hsm, craton-admin and craton-kubernetes of the container image, which has no shell. Replaces
  * itself with the JVM, so that the node receives the container's signals. build.sh writes the argument files.
  */
 #define _GNU_SOURCE
@@ -23,10 +23,15 @@ static const struct program NODE = {"@" INSTALLATION "/commands/node.args", "io.
 static const struct program OFFLINE = {"@" INSTALLATION "/commands/offline.args", "io.craton.hsm.ops.Main"};
 static const struct program SETUP = {"@" INSTALLATION "/commands/setup.args", "io.craton.hsm.ops.setup.SetupMain"};
 static const struct program ADMIN = {"@" INSTALLATION "/commands/admin.args", "io.craton.hsm.ops.cli.AdminCli"};
+static const struct program KUBERNETES = {"@" INSTALLATION "/commands/kubernetes.args",
+                                          "io.craton.hsm.kubernetes.KubernetesMain"};
 
 static const struct program *select_program(const char *name, const char *command) {
     if (strcmp(basename(name), "craton-admin") == 0) {
         return &ADMIN;
+    }
+    if (strcmp(basename(name), "craton-kubernetes") == 0) {
+        return &KUBERNETES;
     }
     if (strcmp(command, "node") == 0) {
         return &NODE;

@@ -127,6 +127,26 @@ networkPolicy:
   # Egress rules in addition to DNS and the other nodes: LDAP, OpenID Connect, JWT issuers, audit collectors.
   extraEgress: []
 
+# The provider for the Secrets Store CSI driver (docs/integrate/kubernetes-csi.md). The KMS plugin and
+# the token signer are not in this chart: they must not depend on the cluster that they protect.
+csiProvider:
+  enabled: false
+  # The certificate of the nodes' CA: --set-file csiProvider.ca=ca.pem
+  ca: ""
+  # HOST:PORT of each node. Default: the pods of this release.
+  nodes: []
+  # One of the driver's tokenRequests.
+  audience: craton
+  # It must allow hostPath volumes, and have the image's pull secrets.
+  namespace: kube-system
+  # Where the driver looks for providers.
+  directory: /var/run/secrets-store-csi-providers
+  resources:
+    requests: {cpu: 50m, memory: 160Mi}
+    limits: {memory: 384Mi}
+  nodeSelector: {kubernetes.io/os: linux}
+  tolerations: [{operator: Exists}]
+
 serviceMonitor:
   enabled: false
   # Secret of type kubernetes.io/tls with the certificate of an operator in the group "viewers".

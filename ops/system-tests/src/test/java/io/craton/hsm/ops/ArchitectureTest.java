@@ -99,6 +99,7 @@ class ArchitectureTest {
     private static final Module KEYS = new Module("token-actors/keys", "keys..", CRYPTO, FORMATS);
     private static final Module GATEWAY = new Module("pkcs11-gateway/server", "gateway..", AUTH);
     private static final Module KMS = new Module("pkcs11-gateway/kms", "kms..", AUTH, KEYS, LISTENER);
+    private static final Module KUBERNETES = new Module("pkcs11-gateway/kubernetes", "kubernetes.. kms.rpc.v1", CORE);
     private static final Module AUDIT = new Module("ops/audit", "ops.audit..", ACTORS, AUTH, FORMATS);
     private static final Module CLI = new Module("ops/cli", "ops.cli.. ops.program..", CRYPTOKI, FORMATS, API);
     private static final Module CLUSTER = new Module(
@@ -135,6 +136,7 @@ class ArchitectureTest {
                 KEYS,
                 GATEWAY,
                 KMS,
+                KUBERNETES,
                 AUDIT,
                 CLI,
                 CLUSTER,

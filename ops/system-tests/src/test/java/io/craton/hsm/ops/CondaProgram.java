@@ -12,6 +12,10 @@ public enum CondaProgram {
     SOPS("go-sops", "sops"),
     COSIGN("cosign", "cosign"),
     OPENTOFU("opentofu", "tofu"),
+    KUBE_APISERVER("kubernetes-server", "kube-apiserver"),
+    KUBECTL("kubernetes-client", "kubectl"),
+    ETCD("etcd", "etcd"),
+    ETCDCTL("etcd", "etcdctl"),
     GRPCURL("grpcurl", "grpcurl");
 
     private final String condaPackage;

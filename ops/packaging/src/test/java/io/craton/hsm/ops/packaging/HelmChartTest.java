@@ -111,10 +111,27 @@ class HelmChartTest {
             podSecurityContext: {runAsUser: 0}         | runAsUser
             tls: {certManager: {enabled: true}}        | issuerRef.name
             serviceMonitor: {enabled: true}            | networkPolicy.monitoring
+            csiProvider: {enabled: true}               | csiProvider.ca
             """)
     void rejectsBadValues(String values, String message) {
         assertThatThrownBy(() -> Manifests.template(scratch, Manifests.CHART, values))
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void offersTheCsiProviderForItsOwnNodesOrOthers() throws IOException {
+        Manifests own = Manifests.render(scratch, "csiProvider: {enabled: true, ca: PEM}");
+        Manifests others = Manifests.render(scratch, "csiProvider: {enabled: true, ca: PEM, nodes: ['a:1', 'b:2']}");
+
+        own.validate();
+        JsonObject provider = own.get("DaemonSet", "hsm-csi-provider");
+        assertThat(provider.toString())
+                .contains("--nodes=hsm-0.hsm-nodes.hsm.svc.cluster.local:7110,hsm-1.", ",hsm-2.");
+        assertThat(Manifests.at(provider, "spec.template.metadata.labels").toString())
+                .as("admitted as an application, and not taken for a node")
+                .contains("craton-hsm/client")
+                .doesNotContain("\"craton-hsm\"");
+        assertThat(others.get("DaemonSet", "hsm-csi-provider").toString()).contains("\"--nodes=a:1,b:2\"");
     }
 
     @Test

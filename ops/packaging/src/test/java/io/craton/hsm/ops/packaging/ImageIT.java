@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
+import io.craton.hsm.core.tls.TestAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,6 +65,24 @@ class ImageIT {
                         .podman("inspect", "--format", "{{.Config.User}}", containers.image())
                         .out())
                 .isEqualToIgnoringNewLines("65532:65532");
+    }
+
+    @Test
+    void runsTheCsiProvider() throws IOException {
+        Path shared = Files.createDirectory(scratch.resolve("providers"));
+        TestAuthority.create(shared, "ca");
+
+        containers
+                .run(
+                        List.of(
+                                "--detach",
+                                "--user=0",
+                                "--entrypoint=craton-kubernetes",
+                                "--volume=" + shared + ":/tmp"),
+                        words("csi-provider --nodes=127.0.0.1:7110 --ca=/tmp/ca.pem --socket=/tmp/craton.sock"))
+                .succeeds();
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(shared.resolve("craton.sock")));
     }
 
     @Test

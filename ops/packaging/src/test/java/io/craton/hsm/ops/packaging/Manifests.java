@@ -8,6 +8,7 @@ import com.google.gson.JsonParser;
 import com.marcnuri.helm.Helm;
 import io.craton.hsm.core.Repository;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1DaemonSet;
 import io.kubernetes.client.openapi.models.V1NetworkPolicy;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
@@ -152,6 +153,7 @@ record Manifests(List<JsonObject> objects) {
             String json = object.toString();
             switch (object.get("kind").getAsString()) {
                 case "ConfigMap" -> V1ConfigMap.fromJson(json);
+                case "DaemonSet" -> V1DaemonSet.fromJson(json);
                 case "NetworkPolicy" -> V1NetworkPolicy.fromJson(json);
                 case "Pod" -> V1Pod.fromJson(json);
                 case "PodDisruptionBudget" -> V1PodDisruptionBudget.fromJson(json);

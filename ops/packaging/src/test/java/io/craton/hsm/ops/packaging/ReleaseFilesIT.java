@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Tag("own-cluster")
 class ReleaseFilesIT {
-    private static final List<String> PARTS = List.of("node", "client-deb", "client-tarball", "admin", "image", "helm");
+    private static final List<String> PARTS =
+            List.of("node", "client-deb", "client-tarball", "admin", "kubernetes", "image", "helm");
     private static final String SIGNER = "releases@example.org";
 
     @TempDir
@@ -63,7 +64,7 @@ class ReleaseFilesIT {
     void lintianFindsNoErrors() {
         Packages.assumePrograms("lintian");
         assertThat(endingWith(".deb"))
-                .hasSize(3)
+                .hasSize(4)
                 .allSatisfy(deb -> Result.of("lintian", "--fail-on", "error", deb.toString())
                         .succeeds());
     }
@@ -80,7 +81,7 @@ class ReleaseFilesIT {
                         .contains("openjdk", "openssl", "bc-fips", "AmazonCorrettoCryptoProvider", "ratis-server");
             }
         }
-        assertThat(endingWith(".cdx.json")).hasSize(7);
+        assertThat(endingWith(".cdx.json")).hasSize(8);
     }
 
     @Test

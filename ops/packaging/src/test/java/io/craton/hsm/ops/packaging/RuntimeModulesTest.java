@@ -34,14 +34,20 @@ class RuntimeModulesTest {
 
     @Test
     void theRuntimeOfCratonAdminHasEveryModuleThatItUses() {
-        verify("admin", referredToBy(List.of("cli")), Map.of());
+        verify("admin", referredToBy(List.of("ops/cli")), Map.of());
     }
 
-    /** The node's package and the image have the same runtime, which also runs the other two programs. */
+    @Test
+    void theRuntimeOfCratonKubernetesHasEveryModuleThatItUses() {
+        verify("kubernetes", referredToBy(List.of("pkcs11-gateway/kubernetes")), Map.of());
+    }
+
+    /** The node's package and the image have the same runtime, which also runs the other programs. */
     @Test
     @Tag("full")
     void theRuntimeOfANodeHasEveryModuleThatItUses() throws IOException {
-        List<String> modules = new ArrayList<>(referredToBy(List.of("node", "setup", "cli")));
+        List<String> modules =
+                new ArrayList<>(referredToBy(List.of("ops/node", "ops/setup", "ops/cli", "pkcs11-gateway/kubernetes")));
         // One at a time, because they have packages of the same name.
         try (Stream<Path> backends = Files.list(Repository.resolve("crypto-backend/module/target/backends"))) {
             backends.forEach(backend -> modules.addAll(jdeps(List.of(backend + "/provider.jar"))));
@@ -68,7 +74,7 @@ class RuntimeModulesTest {
     /** jdeps follows the programs into every jar of their class paths that they use. */
     private static List<String> referredToBy(List<String> programs) {
         List<Path> targets = programs.stream()
-                .map(program -> Repository.resolve("ops/" + program + "/target"))
+                .map(program -> Repository.resolve(program + "/target"))
                 .toList();
         List<String> arguments = new ArrayList<>();
         arguments.add("--class-path="
