@@ -38,7 +38,7 @@ final class ClusterClient {
     /** Lets the caller see the reason for a failure instead of its own timeout. */
     private static final Duration TIME_TO_REPLY = Duration.ofMillis(100);
 
-    /** Any other status is a refusal, which every node would repeat. */
+    /** Any other status is a refusal, which is not repeated. */
     private static final Set<Status.Code> NODE_FAILURES = Set.of(
             Status.Code.UNAVAILABLE,
             Status.Code.DEADLINE_EXCEEDED,
