@@ -14,7 +14,7 @@ public final class KmsMetrics {
     static final MetricGroup<?> KMS = MetricGroup.<NodeDescription>group(
                     "kms",
                     "KMS listener",
-                    "The KMS listener, which serves gRPC, REST and the Vault API on this node. JMX shows only the sum.",
+                    "The KMS listener, which serves applications over HTTPS and gRPC on this node. JMX shows only the sum.",
                     snapshot -> List.of(MetricGroup.Instance.of(snapshot.self())))
             .with(Metric.counterBy(
                     List.of("protocol", "outcome"),
