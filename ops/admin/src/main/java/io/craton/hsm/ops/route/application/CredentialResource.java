@@ -87,11 +87,9 @@ public final class CredentialResource {
             String keys,
             List<String> applications) {}
 
-    private final NodeAccess access;
     private final RegistryResource registry;
 
     public CredentialResource(NodeAccess access) {
-        this.access = access;
         this.registry = new RegistryResource(access);
     }
 
