@@ -185,6 +185,12 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
      * that has stored both still finds its key after a rotation.
      */
     public boolean matches(ObjectHandle object, Attributes attributes, Attributes wanted) {
+        // A match would confirm a guess of a disabled secret.
+        if (wanted.has(AttributeType.VALUE)
+                && attributes.objectClass().equals(Optional.of(ObjectClass.DATA))
+                && !state.lifecycles().states().of(object).holds().isEmpty()) {
+            return false;
+        }
         return attributes.matches(wanted)
                 || (VersionLabels.namesVersion(wanted)
                         && VersionLabels.matchesByName(

@@ -274,6 +274,7 @@ public record KeyConfiguration(KeyService keys) {
      * their changes of state, so repeating the import of a key pair adds none.
      */
     public Key addVersion(Key key, SuppliedKey material) {
+        requireImported(key);
         Octets publicKey = material.check(
                         keys.token(), it -> KeyProperties.DEFAULT.attributes(key.name(), it, material.type()))
                 .bytes(AttributeType.PUBLIC_KEY_INFO)
@@ -289,6 +290,13 @@ public record KeyConfiguration(KeyService keys) {
                     "The key already has this value, as version " + same.get().version() + ".");
         }
         return key;
+    }
+
+    /** The users of a generated key rely on nobody knowing its value, so only an operator may add a known one. */
+    public static void requireImported(Key key) {
+        if (key.main().isGenerated()) {
+            throw Refusal.conflict("The latest version of the key was generated, so it takes no imported versions.");
+        }
     }
 
     /** Destroys the versions before {@code oldest}, which must all be below both minimum versions. */

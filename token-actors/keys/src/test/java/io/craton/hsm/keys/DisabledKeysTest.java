@@ -67,6 +67,21 @@ class DisabledKeysTest {
     }
 
     @Test
+    void doesNotConfirmAGuessOfADisabledSecret() {
+        Key secret = keys.secrets().create("s", Octets.copyOf(DATA));
+        Attributes guess = Attributes.builder()
+                .put(AttributeType.VALUE, Octets.copyOf(DATA))
+                .build();
+        assertThat(keys.token().find(guess)).containsExactly(secret.selected());
+
+        keys.setEnabled(secret, false);
+        assertThat(keys.token().find(guess)).isEmpty();
+
+        keys.setEnabled(secret, true);
+        assertThat(keys.token().find(guess)).containsExactly(secret.selected());
+    }
+
+    @Test
     void stopsAllVersionsAndRotationUntilTheKeyIsEnabled() {
         keys.setEnabled(key, false);
 

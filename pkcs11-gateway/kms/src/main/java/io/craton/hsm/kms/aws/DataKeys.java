@@ -1,6 +1,7 @@
 package io.craton.hsm.kms.aws;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.KeyType;
@@ -86,6 +87,12 @@ final class DataKeys {
             throw Refusal.malformed("KeyPairSpec must be a type of RSA or ECC.");
         }
         Ciphers.Cipher cipher = Ciphers.Cipher.of(call, call.key(request.keyId()), null, request.encryptionContext());
+        if (!call.keys()
+                .token()
+                .permits(Right.ENCRYPT, cipher.key().key().main().attributes())) {
+            // The token refuses and records this before a pair has cost seconds.
+            var _ = cipher.encrypt(new byte[1]);
+        }
         SessionKeys.DataKeyPair pair = new SessionKeys(call.keys()).dataKeyPair(spec);
         byte[] key = call.secret(pair.privateKey());
         return new GeneratedPair(

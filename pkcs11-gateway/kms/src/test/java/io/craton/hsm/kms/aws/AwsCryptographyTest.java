@@ -40,6 +40,18 @@ class AwsCryptographyTest {
     private final AwsClient client = new AwsClient(fixture, "owner");
 
     @Test
+    void generatesNoDataKeyPairWithoutTheRightToEncrypt() {
+        String key = client.create();
+        AwsClient verifier = client.as("verifier", "slot=0 keys=all allow=verify");
+
+        assertThat(fixture.requestsOf(
+                        () -> verifier.call("GenerateDataKeyPair", "'KeyId':'%s','KeyPairSpec':'ECC_NIST_P256'", key)
+                                .fails("AccessDenied")))
+                .contains("Encrypt")
+                .doesNotContain("GenerateKeyPair");
+    }
+
+    @Test
     void bindsTheContextInAnyOrderAndEveryByteOfTheCiphertext() {
         String key = client.create();
         String encrypt = "'KeyId':'%s','Plaintext':'%s','EncryptionContext':{%s}";

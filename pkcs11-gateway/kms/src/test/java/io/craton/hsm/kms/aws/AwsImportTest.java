@@ -3,19 +3,25 @@ package io.craton.hsm.kms.aws;
 import static io.craton.hsm.kms.aws.AwsClient.ALL_RIGHTS;
 import static io.craton.hsm.kms.aws.AwsClient.DATA;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.keys.KeyEstablishment;
 import io.craton.hsm.keys.transfer.DeferredImport;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.aws.AwsClient.Reply;
+import io.craton.hsm.kms.vault.VaultClient;
 import java.io.ByteArrayOutputStream;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.util.function.Function;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -27,6 +33,42 @@ class AwsImportTest {
 
     private final KmsFixture fixture = new KmsFixture();
     private final AwsClient client = new AwsClient(fixture, "owner").as("shop", "slot=0 label=k*" + ALL_RIGHTS);
+
+    @Test
+    void doesNotReviveACompromisedKeyByASecondImport() throws GeneralSecurityException {
+        importValue(announce(client, "k", "", OAEP), VALUE).ok();
+        fixture.operatorKeys().states().set(client.stored("k"), KeyState.COMPROMISED, "Leaked");
+        client.on("k", "DisableKey").ok();
+
+        client.on("k", "DeleteImportedKeyMaterial").fails("KMSInvalidState", "compromised");
+    }
+
+    @Test
+    void doesNotUnwrapTheMaterialToAnExtractableKey() throws GeneralSecurityException {
+        byte[] wrapped = AwsCryptographyTest.oaep(announce(client, "k", "", OAEP), VALUE);
+        KeyEstablishment use = fixture.keys()
+                .operations()
+                .using(AwsAlgorithm.RSAES_OAEP_SHA_256.choice)
+                .establishment();
+        Function<KeyProperties, Key> unwrap = it -> use.unwrap(
+                "k.import-oaep-2048", 1, wrapped, new KeyEstablishment.NewKey("copy", KeySpec.named("aes-256"), it));
+
+        assertThatThrownBy(() -> unwrap.apply(KeyProperties.DEFAULT.withExposure(KeyProperties.Exposure.WRAPPED)))
+                .isInstanceOf(Refusal.class);
+        assertThat(unwrap.apply(KeyProperties.DEFAULT).name()).isEqualTo("copy");
+    }
+
+    @Test
+    void keepsAnEncryptionInTransitFromReplacingWithdrawnMaterial() throws GeneralSecurityException {
+        Reply parameters = announce(client, "k", "", OAEP);
+        importValue(parameters, VALUE).ok();
+        client.on("k", "DeleteImportedKeyMaterial").ok();
+        VaultClient vault = VaultClient.of(fixture);
+
+        assertThat(vault.post("transit/encrypt/k", "{'plaintext':'AAAA'}").error(400))
+                .contains("import");
+        importValue(parameters, VALUE).ok();
+    }
 
     @Test
     void acceptsOnlyTheSameMaterialAgain() throws GeneralSecurityException {

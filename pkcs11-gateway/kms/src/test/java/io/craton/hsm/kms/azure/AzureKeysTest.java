@@ -38,6 +38,16 @@ class AzureKeysTest {
     }
 
     @Test
+    void importsVersionsOnlyIntoImportedKeys() {
+        String known = "{'key':{'kty':'oct','k':'" + "A".repeat(43) + "'}}";
+        client.create("generated", "'kty':'oct'");
+        client.send("PUT /keys/imported", known).id();
+
+        client.send("PUT /keys/generated", known).isError(409, "takes no imported versions");
+        assertThat(client.send("PUT /keys/imported", known).id()).startsWith("/keys/imported/00000002");
+    }
+
+    @Test
     void addsAVersionWithItsOwnTagsForEachCreation() {
         String note = "a, b ".repeat(30);
         String first = client.create("a", EC + ",'tags':{'cost centre':'" + note + "'}");

@@ -122,7 +122,8 @@ class AzureOperationsTest {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(curve);
         KeyPair pair = generator.generateKeyPair();
-        client.create("a", "'kty':'EC-HSM','crv':'P-" + curve + "'");
+        client.send("PUT /keys/a", "{'key':{'kty':'EC-HSM','crv':'P-%d','d':'AQID'}}", curve)
+                .id();
         String key = client.send(
                         "PUT /keys/a",
                         "{'key':{'kty':'EC','crv':'P-%d','d':'%s'}}",

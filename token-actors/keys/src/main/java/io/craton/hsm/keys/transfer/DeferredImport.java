@@ -13,8 +13,10 @@ import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.lifecycle.KeyHold;
+import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.keys.ApplicationTags;
@@ -26,6 +28,7 @@ import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.WrappedImport;
 import io.craton.hsm.keys.exchange.SessionKeys;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -89,13 +92,29 @@ public record DeferredImport(KeyService keys, String name) {
 
     /** A key that can only unwrap with the mechanism. It is destroyed a day after the last call. */
     public Key wrappingKey(Mechanism mechanism, int bits) {
-        TokenObject key = new TransportKeys(keys).prepare(wrappingLabel(mechanism, bits), bits, mechanism);
+        TokenObject key =
+                new TransportKeys(keys).prepare(wrappingLabel(mechanism, bits), bits, restrictions(mechanism));
         return keys.scheduleDeletion(keys.find(new KeySelector.WithHandle(key.handle())), WRAPPING_KEY_LIFETIME);
     }
 
     /** Empty if there was no such {@link #wrappingKey}, or if it has been destroyed. */
     public Optional<TokenObject> findWrappingKey(Mechanism mechanism, int bits) {
-        return new TransportKeys(keys).find(wrappingLabel(mechanism, bits), mechanism);
+        return new TransportKeys(keys).find(wrappingLabel(mechanism, bits), restrictions(mechanism));
+    }
+
+    /**
+     * A key that also allowed RSA-OAEP could unwrap the inner key of CKM_RSA_AES_KEY_WRAP. Whoever has seen the wrapped
+     * value can unwrap it again, so the result must never be extractable.
+     */
+    private static Attributes restrictions(Mechanism only) {
+        Attributes result = Attributes.builder()
+                .put(AttributeType.SENSITIVE, true)
+                .put(AttributeType.EXTRACTABLE, false)
+                .build();
+        return Attributes.builder()
+                .put(AttributeType.ALLOWED_MECHANISMS, AttributeValue.of(List.of(only)))
+                .put(AttributeType.UNWRAP_TEMPLATE, AttributeValue.of(result))
+                .build();
     }
 
     private String wrappingLabel(Mechanism mechanism, int bits) {
@@ -138,6 +157,11 @@ public record DeferredImport(KeyService keys, String name) {
     /** Destroys a key that this class {@link #manages}, and waits for the same value again. */
     public void withdraw(Key key, KeySpec spec, KeyPurpose purpose) {
         requireNoHold(key, hold -> hold != KeyHold.APPLICATION);
+        KeyState state = key.current().stateIfEnabled(keys.time().millis());
+        if (state != KeyState.ACTIVE) {
+            throw Refusal.conflict("The key is " + state.word()
+                    + ", which a second import would undo. Schedule its deletion instead.");
+        }
         if (!keys.token().permits(Right.DESTROY, key.main().attributes())) {
             throw new Refusal(ProblemKind.NOT_ALLOWED, "The application needs the right destroy on the key.");
         }

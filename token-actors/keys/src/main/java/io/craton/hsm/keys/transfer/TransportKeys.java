@@ -102,42 +102,40 @@ public record TransportKeys(KeyService keys) {
     }
 
     public TokenObject prepare(String label, int bits) {
-        return prepare(label, bits, TransferFile.MECHANISM);
+        return prepare(label, bits, Attributes.NONE);
     }
 
-    /** @param only a key that also allowed RSA-OAEP could unwrap the inner key of CKM_RSA_AES_KEY_WRAP */
-    TokenObject prepare(String label, int bits, Mechanism only) {
+    /** @param only restrictions of the private key that replace those of a transport key */
+    TokenObject prepare(String label, int bits, Attributes only) {
         return find(label, only).orElseGet(() -> generate(label, bits, only));
     }
 
-    Optional<TokenObject> find(String label, Mechanism only) {
-        Attributes wanted = allowing(OWN, only).toBuilder()
+    Optional<TokenObject> find(String label, Attributes only) {
+        Attributes wanted = OWN.toBuilder()
+                .putAll(only)
                 .put(AttributeType.LABEL, KeyWords.utf8(label))
                 .build();
         return keys.token().search(wanted).stream().findFirst();
     }
 
-    private static Attributes allowing(Attributes key, Mechanism only) {
-        return key.toBuilder()
-                .put(AttributeType.ALLOWED_MECHANISMS, AttributeValue.of(List.of(only)))
-                .build();
-    }
-
-    private TokenObject generate(String label, int bits, Mechanism only) {
+    private TokenObject generate(String label, int bits, Attributes only) {
         Attributes identity = NewObjects.identity(label, NewObjects.randomId());
         Attributes publicKey = identity.toBuilder()
                 .putAll(PUBLIC_KEY)
+                .putAll(only)
+                .remove(AttributeType.UNWRAP_TEMPLATE)
                 .put(AttributeType.MODULUS_BITS, bits)
                 .build();
-        Attributes privateKey = identity.toBuilder().putAll(PRIVATE_KEY).build();
+        Attributes privateKey =
+                identity.toBuilder().putAll(PRIVATE_KEY).putAll(only).build();
         return keys.object(keys.token()
                 .create(
                         label,
                         session -> new HsmRequest.GenerateKeyPair(
                                 session,
                                 Mechanism.RSA_PKCS_KEY_PAIR_GEN,
-                                Template.of(allowing(publicKey, only)),
-                                Template.of(allowing(privateKey, only))))
+                                Template.of(publicKey),
+                                Template.of(privateKey)))
                 .privateKey());
     }
 

@@ -15,6 +15,7 @@ import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.keys.FaultText;
 import io.craton.hsm.keys.KeyConfiguration;
 import io.craton.hsm.keys.KeyOperations;
+import io.craton.hsm.keys.transfer.DeferredImport;
 import io.craton.hsm.kms.vault.Parameters;
 import io.craton.hsm.kms.vault.Reply;
 import io.craton.hsm.kms.vault.VaultCall;
@@ -74,6 +75,9 @@ final class TransitCiphers {
                     Fault.OBJECT_HANDLE_INVALID,
                     missing.getMessage()
                             + " Check the name, or create the key with keys/NAME and the right \"create\".");
+        }
+        if (new DeferredImport(call.keys(), call.name()).placeholder().isPresent()) {
+            throw Refusal.conflict("The key is pending import.");
         }
         try {
             configuration.generate(call.name(), type.spec(), properties, Duration.ZERO);

@@ -7,6 +7,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.keys.KeyConfiguration;
 import io.craton.hsm.keys.KeySettings;
 import io.craton.hsm.keys.PublishedKey;
 import io.craton.hsm.keys.WrappedImport;
@@ -57,9 +58,7 @@ final class TransitExchange {
         call.parameters().refuse("version", "The new version follows the latest one.");
         WrappedImport.Wrapped wrapped = wrapped(call.parameters());
         Key key = TransitKeys.find(call);
-        if (key.main().isGenerated()) {
-            throw Refusal.conflict("The latest version of the key was generated, so it takes no imported versions.");
-        }
+        KeyConfiguration.requireImported(key);
         new WrappingKey(call.keys()).imports().addVersion(key, wrapped);
         return Reply.noContent();
     }
