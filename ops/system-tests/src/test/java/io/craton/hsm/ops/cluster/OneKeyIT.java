@@ -56,7 +56,10 @@ class OneKeyIT {
 
     private final TestCluster cluster = TestCluster.shared().withOwnToken("one-key");
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final List<KubernetesPlugin> plugins = new ArrayList<>();
+    private Path directory;
     private AdminProgram admin;
+    private Signer grpc;
     private Signer.Pkcs11 pkcs11;
     private Signer.Rest rest;
     private Signer.Transit transit;
@@ -66,10 +69,12 @@ class OneKeyIT {
 
     @BeforeAll
     void connect(@TempDir Path directory) throws IOException {
+        this.directory = directory;
         admin = AdminProgram.demo(cluster, directory);
         pkcs11 = Signer.Pkcs11.start(application("pkcs11", "use"));
         signers.add(pkcs11);
-        signers.add(Signer.Rpc.connect(application("grpc", "use"), "n1"));
+        grpc = Signer.Rpc.connect(application("grpc", "use"), "n1");
+        signers.add(grpc);
         String rights = "use,create,lifecycle";
         rest = new Signer.Rest(Signer.Https.connect(application("rest", rights), "n2", HttpClient.Version.HTTP_2));
         transit = new Signer.Transit(
@@ -89,6 +94,7 @@ class OneKeyIT {
     @AfterAll
     void disconnect() throws IOException {
         threads.shutdownNow();
+        plugins.forEach(KubernetesPlugin::close);
         for (Signer signer : signers) {
             signer.close();
             admin.doneWhenAvailable("application revoke --yes " + name(signer));
@@ -181,13 +187,14 @@ class OneKeyIT {
         Key key = create("counted", AES);
         operator("limit set " + key.name() + " --operation encrypt --total " + LIMIT + " --yes");
         Map<String, Long> uses = new ConcurrentHashMap<>();
-        for (Encryption each : encryptions(key)) {
+        List<Encryption> encryptions = encryptions(key);
+        for (Encryption each : encryptions) {
             each.request().call();
             uses.merge(name(each.by()), 1L, Long::sum);
         }
 
         List<RefusedException> refusals = results(inParallel(
-                encryptions(key),
+                encryptions,
                 each -> catchThrowableOfType(RefusedException.class, () -> {
                     for (int i = 0; i < LIMIT; i++) {
                         each.request().call();
@@ -230,8 +237,9 @@ class OneKeyIT {
 
     private record Encryption(Signer by, Callable<?> request) {}
 
-    /** Through PKCS#11, REST, Transit, AWS KMS, XKS, Azure Key Vault and EKM. */
-    private List<Encryption> encryptions(Key key) {
+    /** Through PKCS#11, REST, Transit, AWS KMS, XKS, Azure Key Vault, EKM and the plugin for Kubernetes. */
+    private List<Encryption> encryptions(Key key) throws IOException {
+        plugins.add(KubernetesPlugin.start(grpc.application(), "n3", key.name(), directory));
         String name = key.name();
         String data = "QUJD".repeat(8);
         Map<String, Object> plain = Map.of("plaintext", data);
@@ -248,6 +256,7 @@ class OneKeyIT {
                     pkcs11.encrypt(key);
                     return key;
                 }),
+                new Encryption(grpc, plugins.getLast()::encrypt),
                 new Encryption(rest, () -> rest.https().post("/kms/v1/tokens/TOKEN/keys/" + name + "/encrypt", plain)),
                 new Encryption(transit, () -> transit.https().post("/v1/TOKEN/encrypt/" + name, plain)),
                 new Encryption(aws, () -> aws.call("Encrypt", Map.of("KeyId", "alias/" + name, "Plaintext", data))),
