@@ -40,7 +40,8 @@ public enum KeyRefusal {
             "The label of the key ends like the suffix of the staged version, which would confuse grants. Rename the key."),
     NO_LIMITS("The staged version lacks usage limits of the current one. Set them, or force the completion (--force)."),
     DISABLED("The key or secret is disabled. Enable it first."),
-    DELETED("The key or secret is waiting for its deletion. Cancel the deletion first.");
+    DELETED("The key or secret is waiting for its deletion. Recover it, or cancel the deletion."),
+    DISABLED_BY_OPERATOR("The key or secret is disabled by an operator. Only an operator can enable or destroy it.");
 
     private final Fault fault;
     private final String text;
@@ -65,6 +66,9 @@ public enum KeyRefusal {
 
     /** Why a key with these holds is refused. */
     public static KeyRefusal of(List<KeyHold> holds) {
-        return holds.contains(KeyHold.DELETION) ? DELETED : DISABLED;
+        if (holds.contains(KeyHold.DELETION)) {
+            return DELETED;
+        }
+        return holds.contains(KeyHold.OPERATOR) ? DISABLED_BY_OPERATOR : DISABLED;
     }
 }

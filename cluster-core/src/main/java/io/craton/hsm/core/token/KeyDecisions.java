@@ -98,12 +98,19 @@ final class KeyDecisions {
             case KeyChange.SetSchedule it -> rotation().schedule(key, it);
             case KeyChange.RemoveSchedule _ -> rotation().unschedule(key);
             case KeyChange.ScheduleDeletion it ->
-                access.refusal(allVersions(), Right.LIFECYCLE, Right.DESTROY).orElseGet(() -> scheduleDeletion(it));
+                access.refusal(allVersions(), Right.LIFECYCLE, Right.DESTROY)
+                        .or(this::protection)
+                        .orElseGet(() -> scheduleDeletion(it));
             case KeyChange.CancelDeletion _ ->
                 access.refusal(allVersions(), Right.LIFECYCLE).orElseGet(this::cancelDeletion);
-            case KeyChange.Destroy it -> destroy(it.allVersions() ? allVersions() : version());
+            case KeyChange.Destroy it ->
+                protection().orElseGet(() -> destroy(it.allVersions() ? allVersions() : version()));
             case KeyChange.DestroyIfDue _ -> destroyIfDue();
         };
+    }
+
+    private Optional<Decision<TokenEvent>> protection() {
+        return keys.protection(key, access.by().user()).map(KeyDecisions::refused);
     }
 
     private RotationDecisions rotation() {
@@ -208,8 +215,9 @@ final class KeyDecisions {
         return keys.versions()
                 .deletionOf(keys.versionOf(key).series())
                 .filter(it -> clock.hasReached(it.dueMillis()))
-                .map(it ->
-                        it.inEpoch(clock.epoch()).isHeld() ? refused(KeyRefusal.DELETION_HELD) : destroy(allVersions()))
+                .map(it -> keys.obstacle(key, it, clock.epoch())
+                        .map(KeyDecisions::refused)
+                        .orElseGet(() -> destroy(allVersions())))
                 .orElseGet(() -> refused(KeyRefusal.NOT_DUE));
     }
 

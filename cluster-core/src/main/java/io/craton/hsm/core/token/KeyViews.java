@@ -388,12 +388,10 @@ public final class KeyViews {
                 .map(it -> due(it.key(), false, obstacle(it.key())));
         Stream<DueKeys.Due> deletions = ledger.deletions().entrySet().stream()
                 .filter(it -> clock.hasReached(it.getValue().dueMillis()))
-                .map(it -> due(
-                        ledger.inSeries(it.getKey()).getLast().key(),
-                        true,
-                        Optional.of(KeyRefusal.DELETION_HELD)
-                                .filter(_ ->
-                                        it.getValue().inEpoch(clock.epoch()).isHeld())));
+                .map(it -> {
+                    ObjectHandle newest = ledger.inSeries(it.getKey()).getLast().key();
+                    return due(newest, true, keys.obstacle(newest, it.getValue(), clock.epoch()));
+                });
         Optional<Long> next = Stream.concat(
                         scheduled.stream().flatMap(it -> it.dueMillis().stream()),
                         ledger.deletions().values().stream().map(ScheduledDeletion::dueMillis))

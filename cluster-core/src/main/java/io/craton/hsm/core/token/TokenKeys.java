@@ -4,8 +4,10 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.Key.Part;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.PartRecord;
 import io.craton.hsm.core.key.Rotation;
+import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.KeyCopies;
@@ -15,6 +17,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.VersionLabels;
+import io.craton.hsm.core.usage.KeyUser;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -166,6 +169,19 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
                 .states()
                 .overlayWithOriginals(
                         part.handle(), state.lifecycles().limits().shown(part.handle(), part.attributes()));
+    }
+
+    /** Why this user may not destroy the key of an object, whatever the grants. */
+    Optional<KeyRefusal> protection(ObjectHandle object, KeyUser from) {
+        return Optional.of(KeyRefusal.DISABLED_BY_OPERATOR)
+                .filter(_ -> !from.isOperator() && state.lifecycles().states().isDisabledByOperator(mainOf(object)));
+    }
+
+    /** Why a deletion that is due is not carried out. */
+    Optional<KeyRefusal> obstacle(ObjectHandle object, ScheduledDeletion deletion, long epoch) {
+        return deletion.inEpoch(epoch).isHeld()
+                ? Optional.of(KeyRefusal.DELETION_HELD)
+                : protection(object, deletion.by().user());
     }
 
     KeyValidity validityWithoutHolds(ObjectHandle key) {

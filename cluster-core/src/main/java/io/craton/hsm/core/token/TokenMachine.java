@@ -419,6 +419,9 @@ public final class TokenMachine {
         if (current.isEmpty()) {
             return Decision.refused(Fault.OBJECT_HANDLE_INVALID);
         }
+        if (state.lifecycles().states().isDisabledByOperator(it.object())) {
+            return Decision.refused(Fault.ACTION_PROHIBITED);
+        }
         Optional<Fault> fault =
                 mayWrite(state, it.application(), it.session(), current.get().isPrivate());
         return fault.isPresent()

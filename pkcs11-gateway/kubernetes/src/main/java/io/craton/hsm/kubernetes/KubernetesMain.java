@@ -82,7 +82,7 @@ public final class KubernetesMain {
                             description = SOCKET)
                     Path socket)
             throws IOException, InterruptedException {
-        serve(socket, new KmsPlugin(application.key(key), System::nanoTime));
+        serve(socket, new KmsPlugin(checked(application.key(key)), System::nanoTime));
     }
 
     @Command(name = "token-signer", description = "Sign the API server's service-account tokens.")
@@ -101,7 +101,7 @@ public final class KubernetesMain {
                             description = SOCKET)
                     Path socket)
             throws IOException, InterruptedException {
-        serve(socket, new TokenSigner(application.key(key)));
+        serve(socket, new TokenSigner(checked(application.key(key))));
     }
 
     @Command(name = "csi-provider", description = "Deliver secrets, certificates and public keys to pods.")
@@ -123,10 +123,27 @@ public final class KubernetesMain {
         serve(socket, new CsiProvider(cluster.client(null), audience));
     }
 
+    /** Logs a wrong setting before the API server depends on it. The program starts anyway: the cluster may be down. */
+    private static RemoteKey checked(RemoteKey key) {
+        Thread.startVirtualThread(() -> {
+            try {
+                log().info("The key " + key.name() + " is " + key.describe().getState() + ".");
+            } catch (StatusRuntimeException e) {
+                log().warning("Cannot read the key " + key.name() + ": " + e.getMessage());
+            }
+        });
+        return key;
+    }
+
+    /** Not a constant, because {@link #main} first sets the format. */
+    private static Logger log() {
+        return Logger.getLogger(KubernetesMain.class.getName());
+    }
+
     private static void serve(Path socket, BindableService service) throws IOException, InterruptedException {
         SocketServer server = new SocketServer(socket, service);
         Runtime.getRuntime().addShutdownHook(new Thread(server::close));
-        Logger.getLogger(KubernetesMain.class.getName()).info("Listening on " + socket);
+        log().info("Listening on " + socket);
         server.awaitClosed();
     }
 }

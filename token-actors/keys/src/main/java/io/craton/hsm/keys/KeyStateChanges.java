@@ -7,6 +7,7 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
@@ -74,9 +75,7 @@ public final class KeyStateChanges {
 
     Key setEnabled(Key key, KeyHold hold, boolean isEnabled) {
         if (isEnabled && key.current().holds().contains(KeyHold.OPERATOR)) {
-            throw new Refusal(
-                    ProblemKind.NOT_ALLOWED,
-                    "An operator has disabled this key or secret. Only an operator can enable it, with \"key enable\".");
+            throw new Refusal(ProblemKind.NOT_ALLOWED, KeyRefusal.DISABLED_BY_OPERATOR.text());
         }
         return setHold(key, hold, !isEnabled);
     }

@@ -185,7 +185,7 @@ public final class TokenAccess {
             case NO_SUCH_KEY -> ProblemKind.NOT_FOUND;
             case AMBIGUOUS -> ProblemKind.AMBIGUOUS_NAME;
             case NAME_TAKEN, ID_TAKEN -> ProblemKind.NAME_TAKEN;
-            case DISABLED -> ProblemKind.KEY_DISABLED;
+            case DISABLED, DISABLED_BY_OPERATOR -> ProblemKind.KEY_DISABLED;
             case DELETED -> ProblemKind.KEY_DELETED;
             case NOT_GRANTED -> ProblemKind.NOT_ALLOWED;
             default -> ProblemKind.CONFLICT;

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class DisabledKeysTest {
     private static final byte[] DATA = utf8("a message");
     private static final Duration WEEK = Duration.ofDays(7);
+    private static final Principal OPERATOR = Principal.operator("anne");
 
     private final UnattendedToken token;
     private final KeyService keys;
@@ -120,18 +121,38 @@ class DisabledKeysTest {
 
     @Test
     void keepsApplicationsFromLiftingTheHoldOfAnOperator() {
-        Refusal.valueOf(token.cluster
-                .service("n1")
-                .ask(
-                        Call.withoutSession(Principal.operator("anne"), UnattendedToken.deadline()),
-                        new KeyRequest.Change(
-                                KeyScope.of(token.slot),
-                                key.selected(),
-                                new KeyChange.SetHold(KeyHold.OPERATOR, true))));
+        change(OPERATOR, new KeyChange.SetHold(KeyHold.OPERATOR, true));
 
         assertRefused(() -> keys.setEnabled(use.key("k"), true), ProblemKind.NOT_ALLOWED, "operator");
         assertRefused(() -> keys.states().setHold(key, KeyHold.OPERATOR, false), ProblemKind.NOT_ALLOWED, "right");
         assertRefused(this::decrypt, ProblemKind.KEY_DISABLED, "disabled");
+    }
+
+    @Test
+    void keepsApplicationsFromDestroyingWhatAnOperatorHasDisabled() {
+        keys.softDelete(key, Duration.ZERO);
+        change(OPERATOR, new KeyChange.SetHold(KeyHold.OPERATOR, true));
+
+        assertRefused(() -> keys.destroy(key, true), ProblemKind.KEY_DISABLED, "operator");
+        assertRefused(() -> keys.softDelete(key, WEEK), ProblemKind.KEY_DISABLED, "operator");
+        assertRefused(
+                () -> keys.destroyObjects(List.of(keys.object(key.selected()))),
+                ProblemKind.CONFLICT,
+                "ACTION_PROHIBITED");
+        assertRefused(
+                () -> change(Principal.NODE, new KeyChange.DestroyIfDue()), ProblemKind.CONFLICT, "ACTION_PROHIBITED");
+
+        change(OPERATOR, new KeyChange.SetHold(KeyHold.OPERATOR, false));
+        change(Principal.NODE, new KeyChange.DestroyIfDue());
+        assertRefused(this::decrypt, ProblemKind.NOT_FOUND, "no key");
+    }
+
+    private void change(Principal by, KeyChange change) {
+        Refusal.valueOf(token.cluster
+                .service("n1")
+                .ask(
+                        Call.withoutSession(by, UnattendedToken.deadline()),
+                        new KeyRequest.Change(KeyScope.of(token.slot), key.selected(), change)));
     }
 
     @Test

@@ -141,6 +141,7 @@ class KubernetesIT {
         assertMounts();
         assertThat(host.log())
                 .content()
+                .contains("The key kubernetes-secrets is active.", "The key kubernetes-tokens is active.")
                 .doesNotContain(
                         PASSWORD, Files.readString(root.resolve("api.token")).strip());
     }

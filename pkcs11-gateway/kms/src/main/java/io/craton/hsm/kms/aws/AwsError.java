@@ -115,7 +115,7 @@ enum AwsError {
             case DEFECT, STORAGE_FAILED -> INTERNAL;
             case UNAVAILABLE, OUTCOME_UNKNOWN, SEALED -> DEPENDENCY_TIMEOUT;
         };
-        return error == INVALID_CIPHERTEXT ? undecryptable() : error.because(FaultText.of(refusal));
+        return refusal.is(Fault.ENCRYPTED_DATA_INVALID) ? undecryptable() : error.because(FaultText.of(refusal));
     }
 
     private static AwsError ofInput(Refusal refusal) {

@@ -78,8 +78,9 @@ record AwsKey(String id, Key key, AwsKeySpec spec, List<Usage> usages) {
     /** The state is left to the token, which records the attempt. */
     AwsKey usedFor(Usage usage, AwsAlgorithm algorithm) {
         if (algorithm.usage != usage || !usages.contains(usage) || !spec.algorithms.contains(algorithm)) {
-            throw AwsError.INVALID_KEY_USAGE.because("A key of the type " + spec + " with the usage " + usage()
-                    + " cannot be used for " + usage + " with " + algorithm + ".");
+            throw AwsError.INVALID_KEY_USAGE.because(
+                    "A key of the type " + spec + " with the usage " + usage() + " cannot be used for " + usage
+                            + " with " + algorithm + ". Its algorithms are " + algorithms(usage()) + ".");
         }
         return withMaterial();
     }

@@ -5,6 +5,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.lifecycle.KeyHold;
+import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.usage.KeyHistory;
@@ -47,7 +48,9 @@ final class KeyRecords {
                 facts.type().map(KeyWords::word).orElse(null),
                 facts.algorithm(),
                 facts.usages(),
-                facts.main().isKey() ? version.state().word() : "",
+                facts.main().isKey() || version.state() == KeyState.DISABLED
+                        ? version.state().word()
+                        : "",
                 unusable(keys, facts, isApprovedMode).orElse(null),
                 facts.validFrom().map(LocalDate::toString).orElse(null),
                 facts.validUntil().map(LocalDate::toString).orElse(null),

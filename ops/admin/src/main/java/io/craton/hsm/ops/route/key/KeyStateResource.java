@@ -70,7 +70,8 @@ final class KeyStateResource {
         return new StateChanged(
                 changed.state().word(),
                 KeyWords.handle(key.current().handle()),
-                KeyWords.capitalized(call.keys().inWords(key)) + " is "
+                KeyWords.capitalized(call.keys().inWords(key))
+                        + (!disables && changed.state() == KeyState.DISABLED ? " stays " : " is ")
                         + changed.state().word() + " on all nodes" + (disables ? ", in all versions." : ".")
                         + (changed.isSoftDeleted()
                                 ? " It is waiting for its deletion; see \"key deletion cancel\"."

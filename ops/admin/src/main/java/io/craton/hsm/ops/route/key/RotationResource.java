@@ -96,11 +96,13 @@ final class RotationResource {
                 : List.of();
         return applications.isEmpty()
                 ? Optional.empty()
-                : Optional.of("Warning: PKCS#11 applications use " + KeyWords.of(current) + " ("
-                        + KeyWords.list(applications) + "). After a rotation, an application that finds the key by its"
+                : Optional.of("Warning: applications use " + KeyWords.of(current) + " ("
+                        + KeyWords.list(applications)
+                        + "). After a rotation, a PKCS#11 program that finds the key by its"
                         + " label alone gets the new version, and cannot decrypt, unwrap or derive its existing data."
                         + " It must also give the ID of the old version, or use the label "
-                        + Wording.quote(key.name() + ".v" + current.number()) + ".");
+                        + Wording.quote(key.name() + ".v" + current.number())
+                        + ". Programs that use HTTPS or gRPC still decrypt their data.");
     }
 
     private static Plan<Rotations.Result> rotate(KeyCall<Rotations.Rotate> call) {

@@ -93,6 +93,17 @@ class KeyStateResourceTest {
         assertThat(states()).containsExactly("deactivated", "suspended", "suspended");
     }
 
+    @Test
+    void destroysADisabledKeyWithoutEnablingIt() {
+        KeyFixture.done(keys.call(AdminOperation.KEY_DISABLE, key, REASON));
+        KeyFixture.done(keys.call(AdminOperation.KEY_DESTROY, key, Map.of()));
+
+        assertThat(KeyFixture.done(keys.call(AdminOperation.KEY_SHOW_STATE, key, Map.of()))
+                        .path("state")
+                        .asText())
+                .isEqualTo("destroyed");
+    }
+
     private List<String> states() {
         return Stream.of("signing.v1", "signing.v2", "signing")
                 .map(name -> keys.show(name).at("/key/state").asText())

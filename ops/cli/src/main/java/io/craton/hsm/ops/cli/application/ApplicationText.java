@@ -64,8 +64,8 @@ final class ApplicationText {
     }
 
     private static String settings(JsonNode settings) {
-        List<String> lines =
-                new ArrayList<>(List.of("", "Settings for clients. ca.pem is the CA certificate of the nodes."));
+        List<String> lines = new ArrayList<>(
+                List.of("", "Settings for clients. ca.pem is the CA certificate of the nodes, as in CRATON_ADMIN_CA."));
         settings.path("hints").forEach(hint -> lines.add(hint.asText()));
         for (JsonNode each : settings.path("interfaces")) {
             lines.add("");

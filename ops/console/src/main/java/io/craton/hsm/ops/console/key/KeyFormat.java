@@ -166,6 +166,7 @@ public final class KeyFormat {
     public static boolean mayBecome(KeyDetails details, KeyState next) {
         String state = details.key().state();
         return details.stateRecord() != null
+                && !details.key().kind().equals("data")
                 && Stream.of(KeyState.values()).anyMatch(from -> from.word().equals(state) && from.mayBecome(next));
     }
 

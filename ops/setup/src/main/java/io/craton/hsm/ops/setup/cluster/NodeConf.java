@@ -291,7 +291,7 @@ public final class NodeConf {
                         string("gateway.tls.advertised-port").orElseGet(() -> config.getString("gateway.tls.port"))));
     }
 
-    /** Where applications use the native API and the Vault API. */
+    /** Where applications use HTTPS and gRPC. */
     public Optional<String> kmsUrl() {
         return string("kms.host").or(() -> string("gateway.tls.host")).flatMap(host -> url("https", "kms", host));
     }
