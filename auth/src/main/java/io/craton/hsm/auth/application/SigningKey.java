@@ -13,7 +13,8 @@ public final class SigningKey {
     private static final String HMAC = "HmacSHA256";
     private static final byte[] PREFIX = {'A', 'W', 'S', '4'};
 
-    private final byte[] key;
+    /** Only ever copied, which saves a provider lookup for each request. */
+    private final Mac keyed;
 
     /**
      * @param secret the text of the secret access key
@@ -24,15 +25,21 @@ public final class SigningKey {
         System.arraycopy(secret, 0, derived, PREFIX.length, secret.length);
         for (String part : scope.split("/", -1)) {
             byte[] previous = derived;
-            derived = hmac(previous, part);
+            derived = hmac(previous).doFinal(part.getBytes(StandardCharsets.UTF_8));
             Arrays.fill(previous, (byte) 0);
         }
-        key = derived;
+        keyed = hmac(derived);
+        Arrays.fill(derived, (byte) 0);
     }
 
     /** The signature in lower-case hexadecimal. */
     public String sign(String stringToSign) {
-        return HexFormat.of().formatHex(hmac(key, stringToSign));
+        try {
+            return HexFormat.of()
+                    .formatHex(((Mac) keyed.clone()).doFinal(stringToSign.getBytes(StandardCharsets.UTF_8)));
+        } catch (CloneNotSupportedException e) {
+            throw new IllegalStateException("the JDK's " + HMAC + " can be copied", e);
+        }
     }
 
     /** Compares in constant time. */
@@ -41,11 +48,11 @@ public final class SigningKey {
                 sign(stringToSign).getBytes(StandardCharsets.UTF_8), signature.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static byte[] hmac(byte[] key, String message) {
+    private static Mac hmac(byte[] key) {
         try {
-            Mac mac = Mac.getInstance(HMAC);
+            Mac mac = Mac.getInstance(HMAC, "SunJCE");
             mac.init(new SecretKeySpec(key, HMAC));
-            return mac.doFinal(message.getBytes(StandardCharsets.UTF_8));
+            return mac;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java runtime has " + HMAC, e);
         }

@@ -2,6 +2,7 @@ package io.craton.hsm.core.key;
 
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lifecycle.Duplicates;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.limit.LimitLedger;
 
@@ -47,5 +48,12 @@ public record KeyLifecycles(
     /** What remains after the token was initialised again or blanked. */
     public KeyLifecycles afterInitialization() {
         return EMPTY.with(states.afterInitialization()).with(limits.afterInitialization());
+    }
+
+    /** Whether the object is part of such a key. Destroying or renaming it would let another key take its name. */
+    public boolean isDisabledByOperator(ObjectHandle object) {
+        return states.of(parts.of(object).map(PartRecord::main).orElse(object))
+                .holds()
+                .contains(KeyHold.OPERATOR);
     }
 }

@@ -37,11 +37,6 @@ public record KeyStates(PSortedMap<ObjectHandle, StateRecord> records, PSortedSe
         return new KeyStates(changed, destroyed);
     }
 
-    /** Applications cannot destroy such an object, which would also free its name. */
-    public boolean isDisabledByOperator(ObjectHandle object) {
-        return of(object).holds().contains(KeyHold.OPERATOR);
-    }
-
     /** Places or lifts a hold. */
     public KeyStates with(List<ObjectHandle> objects, KeyHold hold, boolean isPlaced) {
         PSortedMap<ObjectHandle, StateRecord> changed = records;

@@ -174,7 +174,7 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
     /** Why this user may not destroy the key of an object, whatever the grants. */
     Optional<KeyRefusal> protection(ObjectHandle object, KeyUser from) {
         return Optional.of(KeyRefusal.DISABLED_BY_OPERATOR)
-                .filter(_ -> !from.isOperator() && state.lifecycles().states().isDisabledByOperator(mainOf(object)));
+                .filter(_ -> !from.isOperator() && state.lifecycles().isDisabledByOperator(object));
     }
 
     /** Why a deletion that is due is not carried out. */

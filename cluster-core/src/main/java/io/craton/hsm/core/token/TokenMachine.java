@@ -404,6 +404,9 @@ public final class TokenMachine {
         if (current.isEmpty()) {
             return Decision.refused(Fault.OBJECT_HANDLE_INVALID);
         }
+        if (state.lifecycles().isDisabledByOperator(it.object().handle())) {
+            return Decision.refused(Fault.ACTION_PROHIBITED);
+        }
         boolean isPrivate = current.get().isPrivate() || it.object().isPrivate();
         Optional<Fault> fault = mayWrite(state, it.application(), it.session(), isPrivate);
         return fault.isPresent()
@@ -419,7 +422,7 @@ public final class TokenMachine {
         if (current.isEmpty()) {
             return Decision.refused(Fault.OBJECT_HANDLE_INVALID);
         }
-        if (state.lifecycles().states().isDisabledByOperator(it.object())) {
+        if (state.lifecycles().isDisabledByOperator(it.object())) {
             return Decision.refused(Fault.ACTION_PROHIBITED);
         }
         Optional<Fault> fault =

@@ -8,7 +8,9 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperty;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
@@ -31,6 +33,9 @@ public final class KeyPropertyChanges {
     public void set(Key key, KeyProperty property, String text) {
         if (!key.main().isKey() && !Placeholder.isAny(key.current())) {
             throw Refusal.conflict("Only keys have " + property.field() + ". This is a certificate or other data.");
+        }
+        if (key.current().holds().contains(KeyHold.OPERATOR)) {
+            throw TokenAccess.refusal(KeyRefusal.DISABLED_BY_OPERATOR);
         }
         // A staged version has already inherited the old text. It goes first, so that a half-made change is not shown.
         holders(key).forEach(it -> set(it, property, text));

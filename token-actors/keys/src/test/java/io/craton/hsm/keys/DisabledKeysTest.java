@@ -147,6 +147,21 @@ class DisabledKeysTest {
         assertRefused(this::decrypt, ProblemKind.NOT_FOUND, "no key");
     }
 
+    @Test
+    void keepsApplicationsFromRenamingWhatAnOperatorHasDisabled() {
+        change(OPERATOR, new KeyChange.SetHold(KeyHold.OPERATOR, true));
+        Attributes label = Attributes.builder()
+                .put(AttributeType.LABEL, KeyWords.utf8("other"))
+                .build();
+
+        assertRefused(
+                () -> keys.token()
+                        .inSession(
+                                session -> new HsmRequest.SetAttributes(session, key.selected(), Template.of(label))),
+                ProblemKind.CONFLICT,
+                "ACTION_PROHIBITED");
+    }
+
     private void change(Principal by, KeyChange change) {
         Refusal.valueOf(token.cluster
                 .service("n1")

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /** The signature of a request (AWS Signature Version 4, in the Authorization header), ready to be verified. */
 record SignatureV4(String region, ApplicationAuthenticator.Proof.SignedRequest proof) {
-    /** As at AWS. Whoever can read a request can repeat it for this long. */
+    /** As at AWS. An intercepted request can be repeated for this long. */
     static final Duration MAX_SKEW = Duration.ofMinutes(5);
 
     private static final Pattern AUTHORIZATION = Pattern.compile("AWS4-HMAC-SHA256 +Credential=(?<id>[^/]{1,128}+)/"

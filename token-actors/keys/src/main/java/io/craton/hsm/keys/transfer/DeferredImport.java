@@ -103,8 +103,8 @@ public record DeferredImport(KeyService keys, String name) {
     }
 
     /**
-     * A key that also allowed RSA-OAEP could unwrap the inner key of CKM_RSA_AES_KEY_WRAP. Whoever has seen the wrapped
-     * value can unwrap it again, so the result must never be extractable.
+     * A key that also allowed RSA-OAEP could unwrap the inner key of CKM_RSA_AES_KEY_WRAP. The wrapped value
+     * can be unwrapped again, so the result must never be extractable.
      */
     private static Attributes restrictions(Mechanism only) {
         Attributes result = Attributes.builder()
