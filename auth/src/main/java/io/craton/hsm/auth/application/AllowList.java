@@ -86,10 +86,16 @@ public final class AllowList {
 
     /** What the sign-in token of an admitted certificate is bound to, like {@link BearerCredentials.Held#binding}. */
     Octets binding(Peer.Named peer) {
-        RegisteredApplication application = Optional.ofNullable(byName.get(peer.name()))
+
+        return BearerCredentials.digest(peer.generation() + "\n" + peer.name() + "\n"
+                + applicationOf(peer).unblockings());
+    }
+
+    /** The entry that has admitted a certificate. */
+    RegisteredApplication applicationOf(Peer.Named peer) {
+        return Optional.ofNullable(byName.get(peer.name()))
                 .or(() -> wildcard(new Credential.AnyCertificate()))
                 .orElseThrow();
-        return BearerCredentials.digest(peer.generation() + "\n" + peer.name() + "\n" + application.unblockings());
     }
 
     private static boolean isTriedFirst(Entry entry) {

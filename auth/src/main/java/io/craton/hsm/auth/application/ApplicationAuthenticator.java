@@ -1,6 +1,7 @@
 package io.craton.hsm.auth.application;
 
 import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.Peer;
 import java.security.cert.X509Certificate;
@@ -45,7 +46,7 @@ public interface ApplicationAuthenticator {
 
     /** @param expires when the proof stops being valid; null if it does not say */
     record Authenticated(
-            Peer.Named peer, AccessPolicy policy, @Nullable Instant expires) {}
+            Peer.Named peer, AccessPolicy policy, @Nullable Instant expires, ClientProfile profile) {}
 
     /** A short-lived bearer token that every node accepts while the credential that obtained it stays valid. */
     record SignInToken(String token, Authenticated application, Instant expires) {

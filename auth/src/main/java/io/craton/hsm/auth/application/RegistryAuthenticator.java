@@ -159,7 +159,12 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
             throw new InvalidProof("the certificate of the sign-in token was removed from its application");
         }
         return new Proven(
-                new Authenticated(now.application().peer(), now.application().policy(), content.expires()), content);
+                new Authenticated(
+                        now.application().peer(),
+                        now.application().policy(),
+                        content.expires(),
+                        now.application().profile()),
+                content);
     }
 
     private static Proven proven(Held held, String address, Instant expires, Instant signInExpires) {
@@ -168,7 +173,8 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
                 new Authenticated(
                         new Peer.Named(application.name(), address, application.generation()),
                         application.policy(),
-                        expires),
+                        expires,
+                        application.profile()),
                 new SignInTokens.Content(signInExpires, held.binding(), List.of()));
     }
 
@@ -188,7 +194,10 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
             case Admission admitted ->
                 new Proven(
                         new Authenticated(
-                                (Peer.Named) admitted.peer(), admitted.policy().within(admitted.issued()), expires),
+                                (Peer.Named) admitted.peer(),
+                                admitted.policy().within(admitted.issued()),
+                                expires,
+                                list.applicationOf((Peer.Named) admitted.peer()).profile()),
                         new SignInTokens.Content(expires, list.binding((Peer.Named) admitted.peer()), chain));
         };
     }

@@ -107,6 +107,7 @@ public final class ApplicationCodec {
         out.writeUTF(application.changed().name());
         out.writeLong(application.changed().atMillis());
         out.writeInt(application.unblockings());
+        out.writeUTF(application.profile().text());
     }
 
     private static RegisteredApplication application(DataInputStream in) throws IOException {
@@ -121,7 +122,8 @@ public final class ApplicationCodec {
                 new ResourceLimits(in.readInt(), in.readInt(), in.readInt()),
                 in.readBoolean(),
                 new Author(in.readUTF(), in.readLong()),
-                in.readInt());
+                in.readInt(),
+                ClientProfile.parse(in.readUTF()));
     }
 
     private static void write(DataOutputStream out, Credential credential) throws IOException {

@@ -16,10 +16,11 @@ public sealed interface ApplicationCommand {
             @Nullable Integer sessions,
             @Nullable Integer requestMegabytes,
             @Nullable Integer signaturesPerSecond,
-            @Nullable Integer operationsPerSecond) {
+            @Nullable Integer operationsPerSecond,
+            @Nullable ClientProfile profile) {
         /** Changes only credentials. */
         public static Settings of(List<Credential> added, List<Credential> removed) {
-            return new Settings(null, added, removed, null, null, null, null, null);
+            return new Settings(null, added, removed, null, null, null, null, null, null);
         }
     }
 

@@ -254,6 +254,7 @@ public final class ApplicationMachine {
                         Objects.requireNonNullElse(settings.connections(), limits.connections()),
                         Objects.requireNonNullElse(settings.sessions(), limits.sessions()),
                         Objects.requireNonNullElse(settings.requestMegabytes(), limits.requestMegabytes())),
+                Objects.requireNonNullElse(settings.profile(), application.profile()),
                 author);
     }
 
@@ -312,8 +313,8 @@ public final class ApplicationMachine {
         AccessPolicy policy = new AccessPolicy(grants, application.policy().rates());
         return policy.equals(application.policy())
                 ? List.of()
-                : List.of(new ApplicationEvent.Stored(
-                        application.withSettings(application.description(), policy, application.limits(), author)));
+                : List.of(new ApplicationEvent.Stored(application.withSettings(
+                        application.description(), policy, application.limits(), application.profile(), author)));
     }
 
     private Decision revoke(RegisteredApplication application) {

@@ -25,7 +25,8 @@ public record RegisteredApplication(
         ResourceLimits limits,
         boolean revoked,
         Author changed,
-        int unblockings) {
+        int unblockings,
+        ClientProfile profile) {
     /** The generation of entries from the configuration file. Their processes keep their sessions at the import. */
     public static final long IMPORTED = 0;
 
@@ -44,7 +45,7 @@ public record RegisteredApplication(
         }
     }
 
-    /** An application that has never unblocked a credential. */
+    /** An application without a profile that has never unblocked a credential. */
     public RegisteredApplication(
             String name,
             long generation,
@@ -55,7 +56,18 @@ public record RegisteredApplication(
             ResourceLimits limits,
             boolean revoked,
             Author changed) {
-        this(name, generation, description, credentials, blocked, policy, limits, revoked, changed, 0);
+        this(
+                name,
+                generation,
+                description,
+                credentials,
+                blocked,
+                policy,
+                limits,
+                revoked,
+                changed,
+                0,
+                ClientProfile.NONE);
     }
 
     public boolean isImported() {
@@ -93,11 +105,12 @@ public record RegisteredApplication(
     RegisteredApplication withCredentials(List<Credential> admitted, List<Credential> refused) {
         int count = refused.containsAll(blocked) ? unblockings : unblockings + 1;
         return new RegisteredApplication(
-                name, generation, description, admitted, refused, policy, limits, revoked, changed, count);
+                name, generation, description, admitted, refused, policy, limits, revoked, changed, count, profile);
     }
 
-    RegisteredApplication withSettings(String text, AccessPolicy access, ResourceLimits resources, Author author) {
+    RegisteredApplication withSettings(
+            String text, AccessPolicy access, ResourceLimits resources, ClientProfile product, Author author) {
         return new RegisteredApplication(
-                name, generation, text, credentials, blocked, access, resources, revoked, author, unblockings);
+                name, generation, text, credentials, blocked, access, resources, revoked, author, unblockings, product);
     }
 }

@@ -223,12 +223,13 @@ class ApplicationMachineTest {
         assertRefused(create("web", "cn:web", "any-certificate"), Reason.INVALID);
         accept(create("web", "cn:web"));
         assertRefused(
-                new Change("web", new Settings("a\nb", List.of(), List.of(), null, null, null, null, null)),
+                new Change("web", new Settings("a\nb", List.of(), List.of(), null, null, null, null, null, null)),
                 Reason.INVALID);
         assertRefused(
-                new Change("web", new Settings(null, List.of(), List.of(), null, null, 1, null, null)), Reason.INVALID);
+                new Change("web", new Settings(null, List.of(), List.of(), null, null, 1, null, null, null)),
+                Reason.INVALID);
         assertRefused(
-                new Change("web", new Settings(null, List.of(), List.of(), null, null, null, -1, null)),
+                new Change("web", new Settings(null, List.of(), List.of(), null, null, null, -1, null, null)),
                 Reason.INVALID);
         for (String text : List.of(
                 "web", "cn:", "cn:*", "user:a\nb", "subject:web", "any-certificate:x", "cn:" + "a".repeat(510))) {
@@ -314,7 +315,8 @@ class ApplicationMachineTest {
                         2,
                         3,
                         4,
-                        5)));
+                        5,
+                        ClientProfile.MONGODB_DELEGATED)));
         accept(grant("web", "slot=0,2 label=tls-* allow=use,create"));
         accept(create("anyone", "any-local-user"));
         accept(create("old", "any-certificate"));

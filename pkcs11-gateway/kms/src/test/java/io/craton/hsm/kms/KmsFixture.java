@@ -10,6 +10,7 @@ import io.craton.hsm.auth.application.SigningKey;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Rates;
+import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
@@ -96,7 +97,8 @@ public final class KmsFixture {
     public String application(String name, String... grants) {
         AccessPolicy policy =
                 new AccessPolicy(Stream.of(grants).map(Grant::parse).toList(), Rates.UNLIMITED);
-        applications.put(name + "-token", new Authenticated(new Peer.Named(name, "test"), policy, null));
+        applications.put(
+                name + "-token", new Authenticated(new Peer.Named(name, "test"), policy, null, ClientProfile.NONE));
         applications.put(accessKeyId(name), applications.get(name + "-token"));
         return name + "-token";
     }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A registered application, as the API shows it.
  *
+ * @param profile the KMIP product, or {@code none}
  * @param state {@code active} or {@code revoked}
  * @param imported whether it comes from a configuration file; the slots in its certificates then restrict it too
  * @param wildcard whether it admits callers that no other application names
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record ApplicationEntry(
         String name,
         String description,
+        String profile,
         String state,
         boolean imported,
         boolean wildcard,
@@ -69,6 +71,7 @@ public record ApplicationEntry(
         return new ApplicationEntry(
                 application.name(),
                 application.description(),
+                application.profile().text(),
                 application.revoked() ? "revoked" : "active",
                 application.isImported(),
                 application.isWildcard(),

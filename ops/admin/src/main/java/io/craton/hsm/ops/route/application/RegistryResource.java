@@ -9,6 +9,7 @@ import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.ApplicationCommand.Settings;
 import io.craton.hsm.core.application.ApplicationMachine.Decision;
 import io.craton.hsm.core.application.ApplicationRegistry;
+import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.fault.ProblemKind;
@@ -65,7 +66,8 @@ public final class RegistryResource {
             @Nullable Integer operationsPerSecond,
             @Nullable Integer connections,
             @Nullable Integer sessions,
-            @Nullable Integer requestMegabytes)
+            @Nullable Integer requestMegabytes,
+            @Nullable String profile)
             implements OnRecord {}
 
     /** An absent field stays as it is. A limit of 0 removes the limit. */
@@ -77,7 +79,8 @@ public final class RegistryResource {
             @Nullable Integer operationsPerSecond,
             @Nullable Integer connections,
             @Nullable Integer sessions,
-            @Nullable Integer requestMegabytes)
+            @Nullable Integer requestMegabytes,
+            @Nullable String profile)
             implements OnRecord {}
 
     /** @param grant for example {@code slot=0 label=web allow=use} */
@@ -216,7 +219,8 @@ public final class RegistryResource {
                         request.sessions(),
                         request.requestMegabytes(),
                         request.signaturesPerSecond(),
-                        request.operationsPerSecond()));
+                        request.operationsPerSecond(),
+                        profile(request.profile())));
     }
 
     private static Settings settings(ApplicationChange request) {
@@ -228,7 +232,12 @@ public final class RegistryResource {
                 request.sessions(),
                 request.requestMegabytes(),
                 request.signaturesPerSecond(),
-                request.operationsPerSecond());
+                request.operationsPerSecond(),
+                profile(request.profile()));
+    }
+
+    private static @Nullable ClientProfile profile(@Nullable String text) {
+        return text == null ? null : ClientProfile.parse(text);
     }
 
     private static List<Credential> credentials(@Nullable List<String> texts) {

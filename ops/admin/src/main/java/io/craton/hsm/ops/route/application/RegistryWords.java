@@ -142,6 +142,7 @@ final class RegistryWords {
         limit("connections", settings.connections()).ifPresent(parts::add);
         limit("sessions", settings.sessions()).ifPresent(parts::add);
         limit("MiB of requests", settings.requestMegabytes()).ifPresent(parts::add);
+        Optional.ofNullable(settings.profile()).ifPresent(it -> parts.add("profile " + it.text()));
         String description = settings.description();
         if (description != null) {
             parts.add("description " + quote(description));

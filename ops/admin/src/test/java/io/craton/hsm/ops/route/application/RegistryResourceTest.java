@@ -306,7 +306,7 @@ class RegistryResourceTest {
     }
 
     private static NewApplication named(String name, String... credentials) {
-        return new NewApplication(name, null, List.of(credentials), null, null, null, null, null);
+        return new NewApplication(name, null, List.of(credentials), null, null, null, null, null, null);
     }
 
     private void create(String name, String grant) {
