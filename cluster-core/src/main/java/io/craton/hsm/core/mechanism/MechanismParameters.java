@@ -193,6 +193,14 @@ public sealed interface MechanismParameters {
         }
     }
 
+    /** The value of an AES key as the key of an HMAC, as KMIP uses it. The key must be permitted to sign or verify. */
+    record ValueAsHmacKey() implements Subkey {
+        @Override
+        public MechanismParameters inner() {
+            return None.NONE;
+        }
+    }
+
     /** CK_HEDGE_TYPE: whether a signature uses fresh random bytes. PREFERRED is treated as REQUIRED. */
     enum Hedge {
         PREFERRED,

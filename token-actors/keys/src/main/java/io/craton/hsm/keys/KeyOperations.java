@@ -289,32 +289,14 @@ public final class KeyOperations {
     }
 
     private Result sign(Purpose purpose, String name, byte[] data) {
-        checkLength("message", data, MAX_DATA_BYTES);
         return withChosen(name, version -> {
             VersionInUse key = inUse(name, version, Operation.SIGN, purpose);
-            Input input = key.scheme().toBeSigned(data);
-            SignatureFormat format = key.signatures();
-            byte[] signature = key.ask(format.toSign(), (session, use) -> new HsmRequest.Sign(session, use, input));
-            return new Result(version.number(), key.scheme().mechanism(), Octets.wrap(format.encoded(signature)));
+            return new Result(version.number(), key.scheme().mechanism(), Octets.wrap(key.sign(data)));
         });
     }
 
     private boolean verify(Purpose purpose, String name, int version, byte[] data, byte[] signature) {
-        checkLength("message", data, MAX_DATA_BYTES);
-        checkLength("signature", signature, MAX_DATA_BYTES);
-        VersionInUse key = inUse(name, version(name, version), Operation.VERIFY, purpose);
-        Input input = key.scheme().toBeSigned(data);
-        SignatureFormat format = key.signatures();
-        byte[] decoded = format.decoded(signature);
-        try {
-            key.ask(format.toVerify(decoded), (session, use) -> new HsmRequest.Verify(session, use, input, decoded));
-            return true;
-        } catch (Refusal refusal) {
-            if (refusal.is(Fault.SIGNATURE_INVALID) || refusal.is(Fault.SIGNATURE_LEN_RANGE)) {
-                return false;
-            }
-            throw refusal;
-        }
+        return inUse(name, version(name, version), Operation.VERIFY, purpose).verify(data, signature);
     }
 
     /** A rotation without an overlap can deactivate the version after the lookup. Its successor then does the work. */
@@ -366,7 +348,7 @@ public final class KeyOperations {
         return new VersionInUse(keys, name, whole, operation, purpose, choice, context);
     }
 
-    static void checkLength(String what, byte[] data, int maxBytes) {
+    public static void checkLength(String what, byte[] data, int maxBytes) {
         if (data.length > maxBytes) {
             throw new Refusal(
                     ProblemKind.TOO_LARGE, "The " + what + " must not be longer than " + maxBytes + " bytes.");

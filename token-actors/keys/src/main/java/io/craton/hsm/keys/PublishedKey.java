@@ -13,6 +13,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.core.x509.Der;
+import io.craton.hsm.keys.file.KeyEncodings;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Collections;
@@ -53,10 +54,7 @@ public record PublishedKey(int version, KeyState state, Octets info) {
     /** RFC 5280, section 4.1. */
     static Octets valueOf(Octets info) {
         try {
-            Der.Reader fields = new Der.Reader(info.toByteArray()).enter(Der.SEQUENCE);
-            fields.enter(Der.SEQUENCE);
-            byte[] bits = fields.enter(Der.BIT_STRING).rest();
-            return bits.length == 0 ? Octets.EMPTY : Octets.copyOf(bits, 1, bits.length - 1);
+            return Octets.wrap(KeyEncodings.publicValue(info.toByteArray()));
         } catch (Der.MalformedException e) {
             throw Refusal.malformed("The public key is malformed.");
         }

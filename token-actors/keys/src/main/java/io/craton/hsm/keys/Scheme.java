@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param hash also if it is a parameter of the mechanism, or if the caller has applied it
  */
-record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) {
+public record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) {
     /** What a scheme is for, with its algorithms in order of preference. */
-    enum Purpose {
+    public enum Purpose {
         SIGNATURE(
                 "signatures",
                 Algorithm.RSA_PSS,
@@ -48,6 +48,10 @@ record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) {
         DERIVATION("deriving keys", Algorithm.ECDH, Algorithm.HKDF),
         ENCAPSULATION("encapsulation", Algorithm.ML_KEM, Algorithm.XWING),
         MAC("MACs", Algorithm.AES_CMAC, Algorithm.HMAC),
+        /** An HMAC is keyed with the value of the key, and never with a subkey. */
+        MAC_OF_VALUE("MACs", Algorithm.AES_CMAC, Algorithm.HMAC),
+        /** A cipher or derivation whose algorithm and parameters the caller gives. */
+        EXPLICIT("this operation", Algorithm.values()),
         TRUNCATED_MAC("truncated MACs", Algorithm.AES_CMAC),
         ENCRYPTION("encryption", Algorithm.AES_GCM, Algorithm.CHACHA20_POLY1305, Algorithm.RSA_OAEP);
 
@@ -100,7 +104,7 @@ record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) {
             .collect(Collectors.groupingBy(Mechanism::algorithm));
 
     /** The preferred scheme that fits the choice, the key's type and its CKA_ALLOWED_MECHANISMS, if there is one. */
-    static Optional<Scheme> of(Purpose purpose, Attributes key, MechanismChoice choice) {
+    public static Optional<Scheme> of(Purpose purpose, Attributes key, MechanismChoice choice) {
         Optional<KeyType> type = key.keyType();
         if (type.isEmpty()) {
             return Optional.empty();
@@ -155,6 +159,7 @@ record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) {
     private static Stream<Scheme> variants(Purpose purpose, Algorithm algorithm, Optional<Hash> hash, KeyType type) {
         boolean hashesItself = purpose != Purpose.DIGEST_SIGNATURE
                 && purpose != Purpose.UNHASHED_SIGNATURE
+                && (purpose != Purpose.EXPLICIT || algorithm == Algorithm.HASHED_KEY)
                 && !HASH_AS_PARAMETER.contains(algorithm);
         List<Mechanism> variants = VARIANTS.getOrDefault(algorithm, List.of());
         // A digest can be signed only with a hash that a message can be signed with.

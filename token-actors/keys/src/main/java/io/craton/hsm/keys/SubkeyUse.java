@@ -13,13 +13,15 @@ import java.util.function.Supplier;
 enum SubkeyUse {
     NONE,
     HMAC_KEY,
+    VALUE_AS_HMAC_KEY,
     DERIVED;
 
     /**
      * @param subject names the key at the start of a sentence
      * @throws Refusal if the context is missing, or would have no effect
      */
-    static SubkeyUse of(Attributes key, MechanismChoice choice, Octets context, Supplier<String> subject) {
+    static SubkeyUse of(
+            Attributes key, Scheme.Purpose purpose, MechanismChoice choice, Octets context, Supplier<String> subject) {
         boolean isHmac = choice.algorithm() == Algorithm.HMAC;
         boolean isDerived = !isHmac && KeyDerivation.of(key) != KeyDerivation.NONE;
         if (isDerived && context.isEmpty()) {
@@ -32,6 +34,9 @@ enum SubkeyUse {
                             : subject.get() + " is not derived, so a \"context\" would have no effect. Leave it out,"
                                     + " or give it as associated data.");
         }
+        if (isHmac && purpose == Scheme.Purpose.MAC_OF_VALUE) {
+            return key.keyType().filter(KeyType.AES::equals).isPresent() ? VALUE_AS_HMAC_KEY : NONE;
+        }
         if (isHmac) {
             return key.keyType().filter(KeyType::hasHmacKey).isPresent() ? HMAC_KEY : NONE;
         }
@@ -40,13 +45,16 @@ enum SubkeyUse {
 
     /** The attributes from which the mechanism follows. */
     Attributes attributes(Attributes key) {
-        return this == HMAC_KEY ? key.toBuilder().put(KeyType.GENERIC_SECRET).build() : key;
+        return this == HMAC_KEY || this == VALUE_AS_HMAC_KEY
+                ? key.toBuilder().put(KeyType.GENERIC_SECRET).build()
+                : key;
     }
 
     MechanismParameters parameters(MechanismParameters ofMechanism, Octets context) {
         return switch (this) {
             case NONE -> ofMechanism;
             case HMAC_KEY -> new MechanismParameters.HmacKey();
+            case VALUE_AS_HMAC_KEY -> new MechanismParameters.ValueAsHmacKey();
             case DERIVED -> new MechanismParameters.Derived(context, ofMechanism);
         };
     }

@@ -209,7 +209,7 @@ public record VersionDetails(Key.Version version) {
     }
 
     /** Whether it is a secret key that may protect keys of the token. */
-    private boolean wrapsKeys() {
+    public boolean wrapsKeys() {
         return version.main().is(ObjectClass.SECRET_KEY)
                 && (attributes().flag(AttributeType.WRAP) || attributes().flag(AttributeType.UNWRAP));
     }

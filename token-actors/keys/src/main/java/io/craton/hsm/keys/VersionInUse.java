@@ -9,6 +9,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
@@ -16,18 +17,22 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.NameRules;
+import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.LimitedOperation;
-import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.KeyRule;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/** One operation with one version of a key. The token decides whether it is allowed, and this class explains why not. */
-final class VersionInUse {
+/**
+ * One operation with one version of a key. The token decides whether it is allowed, and this class explains why not. It
+ * is for the packages of this module.
+ */
+public final class VersionInUse {
     private final TokenAccess token;
     private final String name;
     private final Key.Version version;
@@ -55,11 +60,34 @@ final class VersionInUse {
         this.attributes = details.attributes();
         this.choice = choice;
         this.context = context;
-        this.subkey = SubkeyUse.of(attributes, choice, context, this::subject);
+        this.subkey = SubkeyUse.of(attributes, purpose, choice, context, this::subject);
         this.scheme = Scheme.of(purpose, subkey.attributes(attributes), choice).orElseThrow(() -> unsuitable(purpose));
         details.obstacle(operation, purpose, keys.time()).ifPresent(reason -> {
             throw Refusal.of(Fault.KEY_FUNCTION_NOT_PERMITTED, subject() + reason);
         });
+    }
+
+    /** Uses the selected part of a key, whatever the stage of its version. */
+    public static VersionInUse ofSelected(
+            KeyService keys, Key key, Operation operation, Scheme.Purpose purpose, MechanismChoice choice) {
+        Key.Version version = key.selectedVersion();
+        if (KeyState.DEACTIVATED.permits(operation)) {
+            KeySettings.of(key).checkReads(version.number());
+        } else {
+            KeySettings.of(key).checkProtects(version.number());
+        }
+        List<Key.Part> parts = version.parts().stream()
+                .filter(it ->
+                        it.handle().equals(version.handle()) || it.handle().equals(key.selected()))
+                .toList();
+        VersionInUse use =
+                new VersionInUse(keys, key.name(), version.with(parts), operation, purpose, choice, Octets.EMPTY);
+        if (!use.part().equals(key.selected())) {
+            throw Refusal.of(
+                    Fault.KEY_FUNCTION_NOT_PERMITTED,
+                    "This part of " + use.key() + " cannot " + KeyWords.word(operation) + ".");
+        }
+        return use;
     }
 
     Scheme scheme() {
@@ -71,21 +99,49 @@ final class VersionInUse {
     }
 
     /** Those of the main part. */
-    Attributes attributes() {
+    public Attributes attributes() {
         return attributes;
     }
 
-    SignatureFormat signatures() {
-        return new SignatureFormat(scheme, attributes, choice);
+    public byte[] sign(byte[] data) {
+        KeyOperations.checkLength("message", data, KeyOperations.MAX_DATA_BYTES);
+        Input input = scheme.toBeSigned(data);
+        SignatureFormat format = new SignatureFormat(scheme, attributes, choice);
+        return format.encoded(ask(format.toSign(), (session, use) -> new HsmRequest.Sign(session, use, input)));
     }
 
-    <R> R ask(MechanismParameters parameters, BiFunction<SessionHandle, OperationSpec, HsmRequest<R>> request) {
+    /** False if the signature or MAC is wrong or malformed. */
+    public boolean verify(byte[] data, byte[] signature) {
+        KeyOperations.checkLength("message", data, KeyOperations.MAX_DATA_BYTES);
+        KeyOperations.checkLength("signature", signature, KeyOperations.MAX_DATA_BYTES);
+        Input input = scheme.toBeSigned(data);
+        SignatureFormat format = new SignatureFormat(scheme, attributes, choice);
+        byte[] decoded = format.decoded(signature);
+        try {
+            ask(format.toVerify(decoded), (session, use) -> new HsmRequest.Verify(session, use, input, decoded));
+            return true;
+        } catch (Refusal refusal) {
+            if (refusal.is(Fault.SIGNATURE_INVALID) || refusal.is(Fault.SIGNATURE_LEN_RANGE)) {
+                return false;
+            }
+            throw refusal;
+        }
+    }
+
+    /** For a use that the token does not see as such. */
+    public void require(Right right, String action) {
+        if (!token.permits(right, attributes)) {
+            throw TokenRefusals.notGranted(Fault.KEY_FUNCTION_NOT_PERMITTED, action + " with " + key(), right.text());
+        }
+    }
+
+    public <R> R ask(MechanismParameters parameters, BiFunction<SessionHandle, OperationSpec, HsmRequest<R>> request) {
         OperationSpec use = new OperationSpec(scheme.mechanism(), subkey.parameters(parameters, context), part());
         return token.inSession(session -> request.apply(session, use), this::explained);
     }
 
     /** The same for a request that creates a key, whose name must be free. */
-    <R> R create(
+    public <R> R create(
             String newName,
             MechanismParameters parameters,
             BiFunction<SessionHandle, OperationSpec, HsmRequest<R>> request) {
@@ -141,15 +197,22 @@ final class VersionInUse {
                         fault,
                         "This node does not serve the mechanism " + scheme.mechanism()
                                 + (subkey == SubkeyUse.NONE
-                                        ? ". In approved mode, sign the message instead of its digest. See 'craton-admin mechanism list'."
+                                        ? (scheme.purpose() == Scheme.Purpose.EXPLICIT
+                                                        ? " to " + KeyWords.word(operation)
+                                                                + ". Approved mode has fewer mechanisms."
+                                                        : ". In approved mode, sign the message instead of its digest.")
+                                                + " See 'craton-admin mechanism list'."
                                         : " with " + key()
                                                 + ". In approved mode, keys cannot be derived, and HMAC needs a key of its own type."));
             case DATA_LEN_RANGE ->
                 Refusal.of(
                         fault,
-                        (scheme.mechanism().algorithm() == Algorithm.AES_KW
-                                        ? "The data must have 16, 24 or a larger multiple of 8 bytes for "
-                                        : "The data is too long for ")
+                        switch (scheme.mechanism().algorithm()) {
+                                    case AES_KW -> "The data must have 16, 24 or a larger multiple of 8 bytes for ";
+                                    case AES_ECB, AES_CBC ->
+                                        "Without padding, the data must have a multiple of 16 bytes for ";
+                                    default -> "The data is too long for ";
+                                }
                                 + key() + ".");
             case ENCRYPTED_DATA_INVALID, ENCRYPTED_DATA_LEN_RANGE -> undecryptable();
             case MECHANISM_PARAM_INVALID ->
@@ -173,7 +236,7 @@ final class VersionInUse {
     }
 
     /** The same for every cause, so that it tells an attacker nothing. */
-    static Refusal undecryptable() {
+    public static Refusal undecryptable() {
         return Refusal.of(
                 Fault.ENCRYPTED_DATA_INVALID,
                 "The ciphertext is damaged, or was made with another key, version, context or associated data.");

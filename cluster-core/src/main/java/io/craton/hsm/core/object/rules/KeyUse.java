@@ -66,6 +66,10 @@ final class KeyUse {
         }
         Outcome<Unit> usable = switch (subkey) {
             case MechanismParameters.HmacKey _ -> hasHmacKey(key, mechanism);
+            case MechanismParameters.ValueAsHmacKey _ ->
+                mechanism.algorithm() == Algorithm.HMAC && key.keyType().equals(Optional.of(KeyType.AES))
+                        ? usable(key.toBuilder().put(KeyType.GENERIC_SECRET).build(), operation, mechanism)
+                        : Outcome.refused(Fault.KEY_TYPE_INCONSISTENT);
             case MechanismParameters.Derived derived -> derives(key, operation, mechanism, derived.context());
         };
         return usable.flatMap(_ -> parametersFit(mechanism, subkey.inner()));

@@ -53,6 +53,8 @@ final class Subkeys {
             case HmacKey _ ->
                 closing(hmacKey(key, material), value -> load(KeyType.GENERIC_SECRET, value))
                         .map(loaded -> new SoftwareKey(module, loaded));
+            case MechanismParameters.ValueAsHmacKey _ ->
+                load(KeyType.GENERIC_SECRET, material).map(loaded -> new SoftwareKey(module, loaded));
             case Derived(Octets context, var _) ->
                 key.keyType().orElseThrow().isSecret()
                         ? cipher(key, material, operation, context)

@@ -62,6 +62,11 @@ public final class KeyTemplates {
                 .build();
     }
 
+    /** The key type and the parameters in the fields of an AlgorithmIdentifier. */
+    public static Attributes algorithm(Der.Reader fields) throws Der.MalformedException {
+        return KeyAlgorithm.read(fields);
+    }
+
     private static byte[] publicValue(Attributes kind, Der.Reader bitString) throws Der.MalformedException {
         byte[] bits = bitString.rest();
         if (bits.length < 2 || bits[0] != 0) {

@@ -78,6 +78,11 @@ public final class ReadableKey implements AutoCloseable {
         return part(AttributeType.VALUE);
     }
 
+    /** A secret key as it is, or a private key as PKCS#8. The caller wipes it. */
+    public byte[] encoded() {
+        return key.attributes().keyType().orElseThrow().isSecret() ? value() : Pkcs8.encode(key);
+    }
+
     /** The numbers of an RSA key, which cannot be wiped. */
     public RSAPrivateCrtKeySpec rsa() {
         return new RSAPrivateCrtKeySpec(
@@ -116,7 +121,7 @@ public final class ReadableKey implements AutoCloseable {
             if (type != KeyType.RSA && type != KeyType.EC) {
                 return PemText.of("PRIVATE KEY", info);
             }
-            inner = Pkcs8.traditional(key, info);
+            inner = Pkcs8.traditional(info);
             return PemText.of(type == KeyType.RSA ? "RSA PRIVATE KEY" : "EC PRIVATE KEY", inner);
         } finally {
             Arrays.fill(info, (byte) 0);
@@ -165,6 +170,11 @@ public final class ReadableKey implements AutoCloseable {
             throw refused(
                     "its state is " + state.map(KeyState::word).orElse("unknown") + ", which a copy would not enforce");
         }
+    }
+
+    /** Whether the attributes of a key and the caller's grants allow reading it, whatever its state. */
+    public static boolean isPermitted(KeyService keys, Attributes key) {
+        return obstacle(key).isEmpty() && keys.token().permits(Right.EXPORT, key);
     }
 
     /** The reason in the attributes of the key, as a clause. */

@@ -1,6 +1,5 @@
 package io.craton.hsm.keys.file;
 
-import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.ParameterSet;
 import io.craton.hsm.core.object.AttributeType;
@@ -46,14 +45,14 @@ public final class Pkcs8 {
     /**
      * The RSAPrivateKey (RFC 8017) or ECPrivateKey (RFC 5915) in the result of {@link #encode}. The caller wipes both.
      */
-    public static byte[] traditional(Template key, byte[] info) {
+    public static byte[] traditional(byte[] info) {
         try {
             Der.Reader fields = new Der.Reader(info).enter(Der.SEQUENCE);
             fields.unsigned();
-            fields.enter(Der.SEQUENCE);
+            Der.Reader algorithm = fields.enter(Der.SEQUENCE);
+            algorithm.enter(Der.OBJECT_IDENTIFIER);
             Der.Reader content = fields.enter(Der.OCTET_STRING);
-            Octets curve = key.attributes().bytes(AttributeType.EC_PARAMS).orElse(null);
-            if (curve == null) {
+            if (!algorithm.nextIs(Der.OBJECT_IDENTIFIER)) {
                 return content.rest();
             }
             // Outside PKCS#8, the key must name its curve itself.
@@ -65,7 +64,7 @@ public final class Pkcs8 {
                 ec.enter(Der.CONTEXT_0);
             }
             return Der.secretElement(
-                    Der.SEQUENCE, version, scalar, Der.element(Der.CONTEXT_0, curve.toByteArray()), ec.rest());
+                    Der.SEQUENCE, version, scalar, Der.element(Der.CONTEXT_0, algorithm.rest()), ec.rest());
         } catch (Der.MalformedException e) {
             throw new IllegalArgumentException("not the encoding of an RSA or EC key", e);
         }

@@ -1,0 +1,65 @@
+package io.craton.hsm.keys.explicit;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.mechanism.Algorithm;
+import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.crypto.random.ModuleRandom;
+import io.craton.hsm.keys.MechanismChoice;
+import java.util.Set;
+
+/**
+ * A cipher with all its parameters. Immutable.
+ *
+ * @param parameters the length of the data in those of CCM is ignored
+ * @param randomIv the IV in the parameters if it is the result of {@link #newIv}; otherwise empty
+ */
+public record CipherChoice(Algorithm algorithm, MechanismParameters parameters, Padding padding, Octets randomIv) {
+    /** SP 800-38D, section 8.2.2. */
+    private static final int MIN_RANDOM_IV_BYTES = 12;
+
+    private static final int MAX_RANDOM_IV_BYTES = 256;
+
+    public static Octets newIv(int bytes) {
+        if (bytes < MIN_RANDOM_IV_BYTES || bytes > MAX_RANDOM_IV_BYTES) {
+            throw Refusal.malformed("A random IV must have between " + MIN_RANDOM_IV_BYTES * Byte.SIZE + " and "
+                    + MAX_RANDOM_IV_BYTES * Byte.SIZE + " bits.");
+        }
+        byte[] iv = new byte[bytes];
+        ModuleRandom.fill(iv);
+        return Octets.wrap(iv);
+    }
+
+    /** The length of the tag at the end of a ciphertext; 0 if it has none. */
+    public int tagBytes() {
+        if (parameters instanceof MechanismParameters.Gcm gcm) {
+            return gcm.tagBits() / Byte.SIZE;
+        }
+        return parameters instanceof MechanismParameters.Ccm ccm ? ccm.tagBytes() : 0;
+    }
+
+    MechanismChoice mechanism() {
+        return new MechanismChoice(algorithm, null);
+    }
+
+    MechanismParameters parametersFor(int plaintextBytes) {
+        return parameters instanceof MechanismParameters.Ccm ccm
+                ? new MechanismParameters.Ccm(Math.max(0, plaintextBytes), ccm.nonce(), ccm.aad(), ccm.tagBytes())
+                : parameters;
+    }
+
+    boolean isKeyWrap() {
+        return algorithm == Algorithm.AES_KW || algorithm == Algorithm.AES_KWP;
+    }
+
+    /** Whether it applies AES to single blocks without authentication, from which a caller can build other modes. */
+    boolean isUnauthenticated() {
+        return Set.of(Algorithm.AES_ECB, Algorithm.AES_CBC, Algorithm.AES_CBC_PAD, Algorithm.AES_CTR)
+                .contains(algorithm);
+    }
+
+    /** Whether an encryption can give the key stream of somebody else's message. */
+    boolean revealsKeyStream() {
+        return randomIv.isEmpty() && (isUnauthenticated() || tagBytes() > 0);
+    }
+}
