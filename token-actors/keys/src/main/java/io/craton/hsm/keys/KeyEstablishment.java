@@ -272,8 +272,12 @@ public final class KeyEstablishment {
         return taken(key, secret, Octets.EMPTY);
     }
 
-    /** @param bytes 0 for all that the mechanism gives */
-    private static Template readable(int bytes) {
+    /**
+     * A readable session key, for the packages of this module.
+     *
+     * @param bytes 0 for all that the mechanism gives
+     */
+    public static Template readable(int bytes) {
         Attributes.Builder secret = Attributes.builder()
                 .put(ObjectClass.SECRET_KEY)
                 .put(KeyType.GENERIC_SECRET)
@@ -284,8 +288,12 @@ public final class KeyEstablishment {
         return Template.of((bytes == 0 ? secret : secret.put(AttributeType.VALUE_LEN, bytes)).build());
     }
 
-    /** Reads and destroys a session object. If the token does not answer, the object ends with the session. */
     private SharedSecret taken(VersionInUse key, ObjectHandle secret, Octets ciphertext) {
+        return new SharedSecret(key.number(), key.scheme().mechanism(), taken(secret), ciphertext);
+    }
+
+    /** Reads and destroys a session object. If the token does not answer, the object ends with the session. */
+    public byte[] taken(ObjectHandle secret) {
         byte[] value = new byte[0];
         try {
             try {
@@ -293,7 +301,7 @@ public final class KeyEstablishment {
             } finally {
                 token.inSession(session -> new HsmRequest.DestroyObject(session, secret));
             }
-            return new SharedSecret(key.number(), key.scheme().mechanism(), value, ciphertext);
+            return value;
         } catch (RuntimeException e) {
             Arrays.fill(value, (byte) 0);
             throw e;

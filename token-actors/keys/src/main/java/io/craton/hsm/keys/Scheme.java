@@ -159,7 +159,7 @@ public record Scheme(Purpose purpose, Mechanism mechanism, Optional<Hash> hash) 
     private static Stream<Scheme> variants(Purpose purpose, Algorithm algorithm, Optional<Hash> hash, KeyType type) {
         boolean hashesItself = purpose != Purpose.DIGEST_SIGNATURE
                 && purpose != Purpose.UNHASHED_SIGNATURE
-                && (purpose != Purpose.EXPLICIT || algorithm == Algorithm.HASHED_KEY)
+                && (purpose != Purpose.EXPLICIT || algorithm != Algorithm.RSA_PKCS1)
                 && !HASH_AS_PARAMETER.contains(algorithm);
         List<Mechanism> variants = VARIANTS.getOrDefault(algorithm, List.of());
         // A digest can be signed only with a hash that a message can be signed with.

@@ -89,7 +89,8 @@ public record SessionKeys(KeyService keys) {
                 });
     }
 
-    private <T> T withKey(ObjectHandle key, Function<ObjectHandle, T> work) {
+    /** Destroys a session object after the work. */
+    public <T> T withKey(ObjectHandle key, Function<ObjectHandle, T> work) {
         try {
             return work.apply(key);
         } finally {

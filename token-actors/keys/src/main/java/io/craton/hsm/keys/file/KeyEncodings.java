@@ -50,7 +50,11 @@ public final class KeyEncodings {
         Der.Reader fields = new Der.Reader(key).enter(Der.SEQUENCE);
         fields.unsigned();
         fields.enter(Der.OCTET_STRING);
-        return info(true, EC, fields.enter(Der.CONTEXT_0).rest(), key);
+        return info(
+                true,
+                EC,
+                fields.enter(Der.CONTEXT_0).whole(Der.OBJECT_IDENTIFIER).toByteArray(),
+                key);
     }
 
     /** @param numbers in the order of PKCS#1: two of a public key, or eight of a private key */
