@@ -71,7 +71,8 @@ public final class Vectors {
         return Octets.ofHex(hex.asText()).toByteArray();
     }
 
-    private static Stream<Path> files(String suffix) {
+    /** Skips the test if CRATON_VECTORS is not set. */
+    public static Stream<Path> files(String suffix) {
         String folder = System.getenv("CRATON_VECTORS");
         Assumptions.assumeTrue(folder != null, "CRATON_VECTORS is not set: no outside vectors to run");
         Path root = Path.of(folder);
@@ -92,9 +93,12 @@ public final class Vectors {
     }
 
     private static boolean mentions(Path file, String word) {
+        return contains(file, "\"" + word + "\"");
+    }
+
+    public static boolean contains(Path file, String text) {
         try {
-            String content = Files.readString(file, StandardCharsets.UTF_8);
-            return content.contains("\"" + word + "\"");
+            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).contains(text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

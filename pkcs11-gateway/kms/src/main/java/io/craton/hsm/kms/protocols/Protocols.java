@@ -7,6 +7,7 @@ import io.craton.hsm.kms.aws.AwsAdapter;
 import io.craton.hsm.kms.aws.XksAdapter;
 import io.craton.hsm.kms.azure.EkmAdapter;
 import io.craton.hsm.kms.azure.KeyVaultAdapter;
+import io.craton.hsm.kms.kmip.server.KmipAdapter;
 import io.craton.hsm.kms.rpc.GrpcAdapter;
 import io.craton.hsm.kms.rpc.RestAdapter;
 import io.craton.hsm.kms.vault.adapter.VaultAdapter;
@@ -19,6 +20,7 @@ public final class Protocols {
     /** In the order in which they are asked whether they serve a request. */
     public static List<KmsAdapter> all(KmsAccess access, KmsNode node) {
         return List.of(
+                new KmipAdapter(access, node),
                 new GrpcAdapter(access, node),
                 new AwsAdapter(access),
                 new XksAdapter(access, node),

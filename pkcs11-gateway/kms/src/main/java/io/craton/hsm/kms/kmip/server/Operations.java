@@ -2,12 +2,13 @@ package io.craton.hsm.kms.kmip.server;
 
 import io.craton.hsm.kms.KmsNode;
 import io.craton.hsm.kms.kmip.KmipCall;
+import io.craton.hsm.kms.kmip.ttlv.ResultReason;
 import io.craton.hsm.kms.kmip.ttlv.Ttlv;
+import io.craton.hsm.kms.kmip.ttlv.Version;
 import io.craton.hsm.kms.kmip.ttlv.value.Operation;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** The operations that the server offers. */
 final class Operations {
@@ -20,6 +21,11 @@ final class Operations {
 
     Operations(KmsNode node) {
         // The server itself.
+        ServerOperations server = new ServerOperations(node, table.keySet());
+        table.put(Operation.DISCOVER_VERSIONS, (_, payload) -> ServerOperations.discoverVersions(payload));
+        table.put(Operation.QUERY, (_, payload) -> server.query(payload));
+        table.put(Operation.INTEROP, (_, payload) -> ServerOperations.interop(payload));
+        table.put(Operation.LOG, server::log);
         table.put(Operation.PING, (_, _) -> List.of());
 
         // Objects and their attributes.
@@ -27,7 +33,12 @@ final class Operations {
         // Cryptography.
     }
 
-    Optional<Handler> handler(Operation operation) {
-        return Optional.ofNullable(table.get(operation));
+    Handler handler(Ttlv operation, Version version) {
+        return table.entrySet().stream()
+                .filter(it -> operation.is(it.getKey()) && version.knows(it.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElseThrow(() -> ResultReason.OPERATION_NOT_SUPPORTED.because(
+                        "The operation " + operation.valueName() + " is not supported in KMIP " + version + "."));
     }
 }

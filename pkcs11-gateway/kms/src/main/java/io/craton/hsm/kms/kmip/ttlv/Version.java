@@ -2,7 +2,6 @@ package io.craton.hsm.kms.kmip.ttlv;
 
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -53,13 +52,13 @@ public enum Version {
         this.lastTag = lastTag;
     }
 
-    /** Reads a ProtocolVersion. Empty if the server does not speak it. */
-    public static Optional<Version> of(Ttlv item) {
+    /** Reads a ProtocolVersion. One that the server does not speak gives the newest before it, or else 1.0. */
+    public static Version nearest(Ttlv item) {
         int major = item.get(Tag.PROTOCOL_VERSION_MAJOR).integer();
         int minor = item.get(Tag.PROTOCOL_VERSION_MINOR).integer();
         return Stream.of(values())
-                .filter(it -> it.major == major && it.minor == minor)
-                .findFirst();
+                .filter(it -> it.major < major || (it.major == major && it.minor <= minor))
+                .reduce(V1_0, (_, newer) -> newer);
     }
 
     public Ttlv item() {
