@@ -274,9 +274,9 @@ class OperatorSettingsTest {
 
     @Test
     void aRuleCoversOtherOperationsWithTheSameEffect() {
-        Record credential =
-                new RegistryResource.ApplicationChange(null, List.of("cn:mine"), null, null, null, null, null, null);
-        Record limit = new RegistryResource.ApplicationChange(null, null, null, 5, null, null, null, null);
+        Record credential = new RegistryResource.ApplicationChange(
+                null, List.of("cn:mine"), null, null, null, null, null, null, null);
+        Record limit = new RegistryResource.ApplicationChange(null, null, null, 5, null, null, null, null, null);
         assertThat(needed("application.grant", AdminOperation.APPLICATION_SET, credential))
                 .isEqualTo(2);
         assertThat(needed("application.create", AdminOperation.APPLICATION_SET, credential))
