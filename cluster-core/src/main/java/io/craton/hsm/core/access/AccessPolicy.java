@@ -2,9 +2,13 @@ package io.craton.hsm.core.access;
 
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.SlotSet;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The grants and rate limits of an application. Grants add up, and nothing else is permitted. Immutable. */
@@ -106,6 +110,28 @@ public final class AccessPolicy {
             }
         }
         return false;
+    }
+
+    /** The owner that the first grant to create objects names, if one does. */
+    public Optional<AttributeValue> ownerOfNewObjects(SlotId slot) {
+        return ownersToCreate(slot)
+                .filter(it -> !it.isPrefix())
+                .map(KeyCondition::value)
+                .findFirst();
+    }
+
+    /** Whether a new object may have its owner. A grant by label must not let an application plant keys on another. */
+    public boolean permitsOwner(SlotId slot, Attributes object) {
+        return !object.has(AttributeType.VENDOR_OWNER)
+                || permitsAll(Right.CREATE, slot)
+                || ownersToCreate(slot).anyMatch(it -> it.matches(object));
+    }
+
+    private Stream<KeyCondition> ownersToCreate(SlotId slot) {
+        return grants.stream()
+                .filter(grant -> grant.rights().contains(Right.CREATE) && grant.covers(slot))
+                .flatMap(grant -> grant.keys().stream())
+                .filter(condition -> condition.type() == AttributeType.VENDOR_OWNER);
     }
 
     /** Whether a grant permits at least one of the operations on a token object. */

@@ -29,7 +29,7 @@ public record KeyCondition(AttributeType type, AttributeValue value, boolean isP
     }
 
     /**
-     * Reads a condition. A label is text, other byte strings are hexadecimal, and both may end in {@code *}.
+     * Reads a condition. A label or owner is text, other byte strings are hexadecimal, and both may end in {@code *}.
      *
      * @param name the attribute without {@code CKA_}, in lower case and with hyphens
      * @throws IllegalArgumentException with a message for the operator
@@ -38,7 +38,7 @@ public record KeyCondition(AttributeType type, AttributeValue value, boolean isP
         AttributeType type = named(AttributeType.values(), name)
                 .filter(it -> !it.isKeyMaterial())
                 // Operators change tags without the approvals that a grant needs.
-                .filter(it -> it != AttributeType.VENDOR_TAGS)
+                .filter(it -> it != AttributeType.VENDOR_TAGS && it != AttributeType.VENDOR_METADATA)
                 .orElseThrow(() -> notSelectable(name));
         return switch (type.kind()) {
             case BYTES -> bytes(type, text);
@@ -78,14 +78,14 @@ public record KeyCondition(AttributeType type, AttributeValue value, boolean isP
     /** For example {@code label starting with "web-"}. */
     String describe() {
         String attribute = type == AttributeType.ID ? "ID" : name().replace('-', ' ');
-        String shown = type == AttributeType.LABEL ? '"' + plainValue() + '"' : plainValue();
+        String shown = isText(type) ? '"' + plainValue() + '"' : plainValue();
         return attribute + (isPrefix ? " starting with " : " ") + shown;
     }
 
     private String plainValue() {
         return switch (value) {
             case AttributeValue.Bytes(Octets bytes) ->
-                type == AttributeType.LABEL ? new String(bytes.toByteArray(), StandardCharsets.UTF_8) : bytes.toHex();
+                isText(type) ? new String(bytes.toByteArray(), StandardCharsets.UTF_8) : bytes.toHex();
             case AttributeValue.Flag(boolean flag) -> Boolean.toString(flag);
             case AttributeValue.Number(long number) -> Long.toUnsignedString(number);
             case AttributeValue.ClassName(ObjectClass objectClass) -> nameOf(objectClass);
@@ -107,11 +107,10 @@ public record KeyCondition(AttributeType type, AttributeValue value, boolean isP
             throw new IllegalArgumentException(
                     nameOf(type) + " may contain * only at the end, and no control characters");
         }
-        if (type != AttributeType.LABEL && (plain.length() % 2 != 0 || !plain.matches("\\p{XDigit}+"))) {
+        if (!isText(type) && (plain.length() % 2 != 0 || !plain.matches("\\p{XDigit}+"))) {
             throw new IllegalArgumentException(nameOf(type) + " must be hexadecimal bytes, such as 0a1b");
         }
-        Octets bytes =
-                type == AttributeType.LABEL ? Octets.wrap(plain.getBytes(StandardCharsets.UTF_8)) : Octets.ofHex(plain);
+        Octets bytes = isText(type) ? Octets.wrap(plain.getBytes(StandardCharsets.UTF_8)) : Octets.ofHex(plain);
         if (bytes.length() > MAX_VALUE_BYTES) {
             throw new IllegalArgumentException(nameOf(type) + " is longer than " + MAX_VALUE_BYTES + " bytes");
         }
@@ -143,7 +142,15 @@ public record KeyCondition(AttributeType type, AttributeValue value, boolean isP
     }
 
     private static String nameOf(Enum<?> constant) {
+        if (constant == AttributeType.VENDOR_OWNER || constant == AttributeType.OWNER) {
+            // CKA_OWNER exists only in attribute certificates, and gives up the short name.
+            return constant == AttributeType.OWNER ? "ac-owner" : "owner";
+        }
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    private static boolean isText(AttributeType type) {
+        return type == AttributeType.LABEL || type == AttributeType.VENDOR_OWNER;
     }
 
     private static IllegalArgumentException notSelectable(String name) {

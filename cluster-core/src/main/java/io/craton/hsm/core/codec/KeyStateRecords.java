@@ -31,7 +31,8 @@ final class KeyStateRecords {
 
     static void write(KeyStates states, TokenStateProto.Builder proto) {
         states.records().forEach((key, record) -> {
-            KeyStateProto.Builder entry = KeyStateProto.newBuilder().setKey(key.value());
+            KeyStateProto.Builder entry =
+                    KeyStateProto.newBuilder().setKey(key.value()).setTimesDisabled(record.timesDisabled());
             record.last().ifPresent(change -> entry.setLast(write(change)));
             record.earlyStartMillis().ifPresent(entry::setEarlyStartMillis);
             record.scheduledEnd().ifPresent(change -> entry.setScheduledEnd(write(change)));
@@ -66,7 +67,8 @@ final class KeyStateRecords {
                         .map(KeyStateRecords::hold)
                         .distinct()
                         .sorted()
-                        .toList());
+                        .toList(),
+                proto.getTimesDisabled());
     }
 
     private static KeyHold hold(int ordinal) {

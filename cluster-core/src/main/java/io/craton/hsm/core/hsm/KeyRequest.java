@@ -14,6 +14,7 @@ import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
+import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.VersionTerms;
 import io.craton.hsm.core.lifecycle.KeyStatus;
@@ -50,6 +51,14 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
 
     /** Lists single objects, whichever key they belong to. */
     record ListObjects(KeyScope scope, ObjectQuery query) implements KeyRequest<ObjectPage> {}
+
+    /**
+     * Finds the objects that have a value as their CKA_UNIQUE_ID, their label, or a term of their metadata. The time does not
+     * depend on the size of the token. The result can include other objects.
+     *
+     * @param term empty for all objects
+     */
+    record Search(KeyScope scope, Octets term, ObjectHandle after) implements KeyRequest<SearchPage> {}
 
     /** Also answered for a destroyed key. It contains nothing that the PIN protects. */
     record ReadState(KeyScope scope, ObjectHandle key) implements KeyRequest<KeyStatus> {}

@@ -14,8 +14,14 @@ public sealed interface KeyChange {
      * @param to active, suspended, deactivated or compromised
      * @param reason at most {@link StateChange#MAX_REASON_BYTES} bytes
      * @param liftsMillis the time of the suspension that an activation ends, so that a late retry cannot end another
+     * @param isForPart whether it leaves the other parts of the version alone, as KMIP requires. Data and certificates can
+     *     then have a state too.
      */
-    record SetState(KeyState to, String reason, long liftsMillis) implements KeyChange {
+    record SetState(KeyState to, String reason, long liftsMillis, boolean isForPart) implements KeyChange {
+        public SetState(KeyState to, String reason, long liftsMillis) {
+            this(to, reason, liftsMillis, false);
+        }
+
         /** @throws IllegalArgumentException if the state or the reason cannot be recorded */
         public SetState {
             StateChange.check(to, reason);

@@ -11,7 +11,9 @@ import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.core.object.ObjectClass;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeyProperties {
     /** The default purposes of the key's type, no dates, and no way out of the token. */
-    public static final KeyProperties DEFAULT = new KeyProperties(Attributes.NONE, Set.of(), Exposure.NONE);
+    public static final KeyProperties DEFAULT = new KeyProperties(Attributes.NONE, Set.of(), Exposure.NONE, Map.of());
 
     /** How the value of a private or secret key may leave its token. */
     public enum Exposure {
@@ -37,8 +39,11 @@ public final class KeyProperties {
 
     private final Set<KeyPurpose> purposes;
     private final Exposure exposure;
+    private final Map<ObjectClass, Attributes> ofParts;
 
-    private KeyProperties(Attributes common, Set<KeyPurpose> purposes, Exposure exposure) {
+    private KeyProperties(
+            Attributes common, Set<KeyPurpose> purposes, Exposure exposure, Map<ObjectClass, Attributes> ofParts) {
+        this.ofParts = Map.copyOf(ofParts);
         this.common = common;
         this.purposes = Set.copyOf(purposes);
         this.exposure = exposure;
@@ -46,11 +51,11 @@ public final class KeyProperties {
 
     /** @param chosen empty for the default of the key's type */
     public KeyProperties withPurposes(Set<KeyPurpose> chosen) {
-        return new KeyProperties(common, chosen, exposure);
+        return new KeyProperties(common, chosen, exposure, ofParts);
     }
 
     public KeyProperties withExposure(Exposure chosen) {
-        return new KeyProperties(common, purposes, chosen);
+        return new KeyProperties(common, purposes, chosen, ofParts);
     }
 
     /** Sets CKA_ID, by which programs match the parts of a key. Without one, the key gets a random ID. */
@@ -82,11 +87,22 @@ public final class KeyProperties {
         if (chosen != KeyDerivation.NONE) {
             changed.put(AttributeType.VENDOR_DERIVATION, chosen.number());
         }
-        return new KeyProperties(changed.build(), purposes, exposure);
+        return new KeyProperties(changed.build(), purposes, exposure, ofParts);
+    }
+
+    /** Gives one part attributes of its own, which override all other properties. */
+    public KeyProperties withPart(ObjectClass part, Attributes own) {
+        Map<ObjectClass, Attributes> changed = new HashMap<>(ofParts);
+        changed.put(part, own);
+        return new KeyProperties(common, purposes, exposure, changed);
+    }
+
+    public Attributes ofPart(ObjectClass part) {
+        return ofParts.getOrDefault(part, Attributes.NONE);
     }
 
     private KeyProperties with(AttributeType type, Octets value) {
-        return new KeyProperties(common.toBuilder().put(type, value).build(), purposes, exposure);
+        return new KeyProperties(common.toBuilder().put(type, value).build(), purposes, exposure, ofParts);
     }
 
     public Optional<Octets> id() {
@@ -131,6 +147,6 @@ public final class KeyProperties {
             KeyProperty.descriptions().forEach(it -> key.remove(it.attribute()));
             key.remove(AttributeType.VENDOR_DERIVATION);
         }
-        return key.build();
+        return key.putAll(ofPart(objectClass)).build();
     }
 }

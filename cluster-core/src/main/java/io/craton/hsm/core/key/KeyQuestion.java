@@ -15,6 +15,8 @@ public sealed interface KeyQuestion {
 
     record ListObjects(ObjectQuery query) implements KeyQuestion {}
 
+    record Search(Octets term, ObjectHandle after) implements KeyQuestion {}
+
     /** Also answered for a destroyed key. */
     record ReadState(ObjectHandle key) implements KeyQuestion {}
 
@@ -36,6 +38,8 @@ public sealed interface KeyQuestion {
     record Listed(KeyPage page) implements Answer {}
 
     record ObjectsListed(ObjectPage page) implements Answer {}
+
+    record Searched(SearchPage page) implements Answer {}
 
     record StateRead(KeyStatus status) implements Answer {}
 

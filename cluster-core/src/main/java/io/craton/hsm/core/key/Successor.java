@@ -10,6 +10,7 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.ObjectMetadata;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.AttributeRule;
 import io.craton.hsm.core.object.rules.KeyGeneration;
@@ -85,6 +86,7 @@ public record Successor(Mechanism mechanism, Attributes key, Attributes publicKe
                 .put(AttributeType.TOKEN, true)
                 .put(AttributeType.PRIVATE, privateKey.flag(AttributeType.PRIVATE))
                 .put(AttributeType.LABEL, privateKey.bytes(AttributeType.LABEL).orElse(Octets.EMPTY));
+        privateKey.bytes(AttributeType.VENDOR_OWNER).ifPresent(it -> key.put(AttributeType.VENDOR_OWNER, it));
         COUNTERPARTS.forEach((own, other) -> key.put(other, privateKey.flag(own)));
         return key.build();
     }
@@ -93,7 +95,7 @@ public record Successor(Mechanism mechanism, Attributes key, Attributes publicKe
     private static Attributes template(Attributes key, Octets id) {
         ObjectSchema schema = ObjectSchema.of(key);
         Attributes.Builder template = Attributes.builder();
-        key.forEach((type, value) -> {
+        ObjectMetadata.withoutOwn(key).forEach((type, value) -> {
             if (schema.rule(type)
                     .filter(rule -> rule.generated() != AttributeRule.Presence.FORBIDDEN)
                     .isPresent()) {
@@ -112,6 +114,7 @@ public record Successor(Mechanism mechanism, Attributes key, Attributes publicKe
         return KeyLimits.of(key)
                 .withoutOneTimeKeys()
                 .applyTo(template.remove(AttributeType.TRUSTED)
+                        .remove(AttributeType.VENDOR_END_TIME)
                         .put(AttributeType.ID, id)
                         .build());
     }

@@ -12,24 +12,56 @@ import java.time.YearMonth;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 
-/** CKA_START_DATE and CKA_END_DATE of keys. They are days in UTC, and both days belong to the active period. */
+/**
+ * The active period of a key. CKA_START_DATE and CKA_END_DATE are days in UTC, and both belong to it.
+ * CKA_VENDOR_START_TIME and CKA_VENDOR_END_TIME narrow it further, and also apply to data and certificates.
+ */
 public final class KeyDates {
+    /** The start time of a key that waits for its activation, and the end time of one without an end. */
+    public static final long NEVER = Long.MAX_VALUE;
+
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
     private KeyDates() {}
 
-    /** Applications may shorten the active period of a key, but never extend it. */
+    /**
+     * Applications may shorten the active period of a key. They can extend only its times, and only on the original token
+     * object, where that takes the right to manage its lifecycle.
+     */
     public static Optional<KeyRule> checkChange(Attributes before, Attributes after) {
-        boolean isExtended = startMillis(after) < startMillis(before) || endMillis(after) > endMillis(before);
+        // A copy has no unique ID yet.
+        boolean isOriginal = after.flag(AttributeType.TOKEN)
+                && after.has(AttributeType.UNIQUE_ID)
+                && !after.has(AttributeType.VENDOR_COPY_OF);
+        boolean isExtended = firstDayMillis(after) < firstDayMillis(before)
+                || afterLastDayMillis(after) > afterLastDayMillis(before)
+                || (!isOriginal && (startMillis(after) < startMillis(before) || endMillis(after) > endMillis(before)));
         return isExtended ? Optional.of(KeyRule.KEY_DATES_EXTENDED) : Optional.empty();
     }
 
     static long startMillis(Attributes key) {
+        return Math.max(
+                firstDayMillis(key), key.number(AttributeType.VENDOR_START_TIME).orElse(Long.MIN_VALUE));
+    }
+
+    /** The first millisecond after the active period. */
+    static long endMillis(Attributes key) {
+        return Math.min(
+                afterLastDayMillis(key),
+                key.number(AttributeType.VENDOR_END_TIME).orElse(NEVER));
+    }
+
+    /** The attributes of a key that was activated early. It gets no start time, which a slower clock would still await. */
+    static Attributes startedAt(Attributes key, long millis) {
+        Attributes.Builder started = key.toBuilder().remove(AttributeType.VENDOR_START_TIME);
+        return (millis < firstDayMillis(key) ? started.put(AttributeType.START_DATE, dateOf(millis)) : started).build();
+    }
+
+    private static long firstDayMillis(Attributes key) {
         return millis(key, AttributeType.START_DATE).orElse(Long.MIN_VALUE);
     }
 
-    /** The first millisecond after the end date. */
-    static long endMillis(Attributes key) {
+    private static long afterLastDayMillis(Attributes key) {
         return millis(key, AttributeType.END_DATE).map(day -> day + DAY_MILLIS).orElse(Long.MAX_VALUE);
     }
 

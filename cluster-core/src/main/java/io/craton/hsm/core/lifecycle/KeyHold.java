@@ -18,16 +18,18 @@ public enum KeyHold {
     /** An application has disabled one version. */
     VERSION,
     /** The version is below the key's minimum decryption version. */
-    MINIMUM_VERSION;
+    MINIMUM_VERSION,
+    /** An application has archived one object. The other parts of its version stay usable. */
+    ARCHIVE;
 
     /** Whether it covers all versions. The key then gets no new one. */
     public boolean isOnWholeKey() {
-        return this != VERSION && this != MINIMUM_VERSION;
+        return this == OPERATOR || this == APPLICATION || this == DELETION;
     }
 
     /** Whether lifting this hold lifts the other one. Operators can also enable what an application has disabled. */
     public boolean lifts(KeyHold other) {
-        return other == this || (this == OPERATOR && (other == APPLICATION || other == VERSION));
+        return other == this || (this == OPERATOR && (other == APPLICATION || other == VERSION || other == ARCHIVE));
     }
 
     /** The name in the API and in logs, such as {@code minimum-version}. */

@@ -1,7 +1,6 @@
 package io.craton.hsm.core.lifecycle;
 
 import io.craton.hsm.core.id.ObjectHandle;
-import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import java.util.List;
 import java.util.function.Function;
@@ -76,9 +75,7 @@ public record KeyStates(PSortedMap<ObjectHandle, StateRecord> records, PSortedSe
     private static Attributes started(StateRecord record, Attributes stored) {
         return record.earlyStartMillis()
                 .filter(millis -> millis < KeyDates.startMillis(stored))
-                .map(millis -> stored.toBuilder()
-                        .put(AttributeType.START_DATE, KeyDates.dateOf(millis))
-                        .build())
+                .map(millis -> KeyDates.startedAt(stored, millis))
                 .orElse(stored);
     }
 

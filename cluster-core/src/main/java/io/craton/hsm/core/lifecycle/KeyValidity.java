@@ -86,6 +86,9 @@ public record KeyValidity(KeyState recorded, long startMillis, long endMillis) {
 
     /** The rule that forbids a change or a copy, if any. A stopped key keeps only the uses that it had. */
     public Optional<KeyRule> checkChange(Attributes before, Attributes after, long millis) {
+        if (millis >= endMillis && KeyDates.endMillis(after) > KeyDates.endMillis(before)) {
+            return Optional.of(KeyRule.KEY_DATES_EXTENDED);
+        }
         boolean isStopped = recorded != KeyState.ACTIVE || millis >= endMillis;
         return isStopped && LimitedOperation.anyGained(before, after)
                 ? Optional.of(KeyRule.INACTIVE_KEY_GAINS_USE)

@@ -10,14 +10,16 @@ import java.util.stream.Stream;
  * @param earlyStartMillis when an operator activated the key before its start date
  * @param scheduledEnd the earliest scheduled deactivation
  * @param holds in their natural order
+ * @param timesDisabled by operators. An approval to enable the key is bound to it, so that it lifts no later hold.
  */
 public record StateRecord(
         Optional<StateChange> last,
         Optional<Long> earlyStartMillis,
         Optional<StateChange> scheduledEnd,
-        List<KeyHold> holds) {
+        List<KeyHold> holds,
+        long timesDisabled) {
     public static final StateRecord NONE =
-            new StateRecord(Optional.empty(), Optional.empty(), Optional.empty(), List.of());
+            new StateRecord(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), 0);
 
     /** The state without regard to any date or hold. */
     public KeyState state() {
@@ -37,14 +39,17 @@ public record StateRecord(
         boolean isTransition = state().mayBecome(change.to());
         return switch (effect) {
             case IMMEDIATE ->
-                isTransition ? new StateRecord(Optional.of(change), earlyStartMillis, scheduledEnd, holds) : this;
+                isTransition
+                        ? new StateRecord(Optional.of(change), earlyStartMillis, scheduledEnd, holds, timesDisabled)
+                        : this;
             case EARLY_START ->
                 isTransition || state() == KeyState.ACTIVE
-                        ? new StateRecord(Optional.of(change), Optional.of(change.atMillis()), scheduledEnd, holds)
+                        ? new StateRecord(
+                                Optional.of(change), Optional.of(change.atMillis()), scheduledEnd, holds, timesDisabled)
                         : this;
             case SCHEDULED_END ->
                 change.atMillis() < validity().endMillis()
-                        ? new StateRecord(last, earlyStartMillis, Optional.of(change), holds)
+                        ? new StateRecord(last, earlyStartMillis, Optional.of(change), holds, timesDisabled)
                         : this;
         };
     }
@@ -56,10 +61,11 @@ public record StateRecord(
                 scheduledEnd,
                 Stream.of(KeyHold.values())
                         .filter(it -> it == hold ? isPlaced : holds.contains(it))
-                        .toList());
+                        .toList(),
+                timesDisabled + (hold == KeyHold.OPERATOR && isPlaced ? 1 : 0));
     }
 
     StateRecord withoutHolds() {
-        return new StateRecord(last, earlyStartMillis, scheduledEnd, List.of());
+        return new StateRecord(last, earlyStartMillis, scheduledEnd, List.of(), timesDisabled);
     }
 }

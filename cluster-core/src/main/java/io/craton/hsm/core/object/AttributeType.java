@@ -121,6 +121,10 @@ public enum AttributeType {
     VENDOR_COPY_OF(111, Kind.BYTES),
     /** Vendor-defined: the time of a scheduled deactivation, in milliseconds since the epoch. It is never stored. */
     VENDOR_DEACTIVATION_TIME(112, Kind.NUMBER),
+    /** Vendor-defined: like the start date, in milliseconds since the epoch; see {@code KeyDates}. */
+    VENDOR_START_TIME(113, Kind.NUMBER),
+    /** Vendor-defined: the first millisecond after the active period. */
+    VENDOR_END_TIME(114, Kind.NUMBER),
     /** Vendor-defined: the text of the key's {@link io.craton.hsm.core.limit.KeyLimits}. The token stores them apart. */
     VENDOR_USAGE_LIMITS(120, Kind.BYTES),
     /** Vendor-defined: the counts of these limits. Never stored; each read asks the token's leader. */
@@ -130,6 +134,10 @@ public enum AttributeType {
     VENDOR_KEY_VERSION(140, Kind.NUMBER),
     /** Vendor-defined: the text of the key's {@link KeyTags}. */
     VENDOR_TAGS(150, Kind.BYTES),
+    /** Vendor-defined: a name in UTF-8 by which grants select the object. It never changes. */
+    VENDOR_OWNER(151, Kind.BYTES),
+    /** Vendor-defined: the object's {@link ObjectMetadata}. */
+    VENDOR_METADATA(152, Kind.BYTES),
 
     /** Vendor-defined: the number of the key's {@link KeyDerivation}, if it has one. */
     VENDOR_DERIVATION(180, Kind.NUMBER),

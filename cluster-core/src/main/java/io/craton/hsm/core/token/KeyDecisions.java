@@ -14,6 +14,7 @@ import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.KeyHold;
+import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.ObjectRules;
@@ -131,17 +132,34 @@ final class KeyDecisions {
 
     /** Beyond the version, the change covers only keys on which the requester has the same right. */
     private Decision<TokenEvent> setState(KeyChange.SetState it) {
+        if (!it.isForPart() && keys.part(key).filter(part -> !part.isKey()).isPresent()) {
+            return Decision.refused(Fault.KEY_HANDLE_INVALID);
+        }
         return new KeyStateDecisions(keys)
                 .change(
                         key,
                         new StateChange(it.to(), it.reason(), now()),
                         it.liftsMillis(),
-                        other -> access.permits(Right.LIFECYCLE, keys.mainOf(other)));
+                        other -> access.permits(Right.LIFECYCLE, keys.mainOf(other))
+                                && (!it.isForPart()
+                                        || other.equals(key)
+                                        || (it.to() != KeyState.ACTIVE && !isPublic(key) && !isPublic(other))));
+    }
+
+    /** False for a private or secret key, also if it is locked or destroyed. */
+    private boolean isPublic(ObjectHandle object) {
+        return keys.state().object(object).filter(it -> it.material().isEmpty()).isPresent();
     }
 
     private Decision<TokenEvent> setHold(KeyChange.SetHold it) {
         if (it.hold() == KeyHold.DELETION) {
             return Decision.refused(Fault.ARGUMENTS_BAD);
+        }
+        if (it.hold() == KeyHold.ARCHIVE) {
+            return access.refusal(version(), Right.LIFECYCLE)
+                    .orElseGet(() -> covering(
+                            List.of(key),
+                            Stream.of(new TokenEvent.HoldChanged(List.of(key), it.hold(), it.isPlaced()))));
         }
         List<ObjectHandle> mains = it.hold().isOnWholeKey() ? allVersions() : version();
         Stream<KeyHold> holds = it.isPlaced()

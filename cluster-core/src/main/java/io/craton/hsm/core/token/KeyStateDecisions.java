@@ -10,6 +10,7 @@ import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import java.util.List;
@@ -45,7 +46,7 @@ final class KeyStateDecisions {
     /**
      * Idempotent. The result lists the keys that the change covers.
      *
-     * <p>Refused: KEY_HANDLE_INVALID if the object is not a key; ACTION_PROHIBITED if the change is not a transition;
+     * <p>Refused: ACTION_PROHIBITED if the change is not a transition;
      * USER_NOT_LOGGED_IN if the change depends on a private object that cannot be read.
      *
      * @param key an existing object
@@ -55,9 +56,7 @@ final class KeyStateDecisions {
     Decision<TokenEvent> change(
             ObjectHandle key, StateChange change, long liftsMillis, Predicate<ObjectHandle> mayCover) {
         Optional<Attributes> attributes = keys.part(key).map(Key.Part::attributes);
-        if (attributes.isPresent() && !isKey(attributes.get())) {
-            return Decision.refused(Fault.KEY_HANDLE_INVALID);
-        }
+
         ObjectHandle main = keys.mainOf(key);
         Optional<Key.Part> readable = keys.part(main);
         boolean needsDates =
@@ -114,7 +113,7 @@ final class KeyStateDecisions {
                 .map(object -> object.material().isPresent()
                         || keys.reader()
                                 .read(object)
-                                .filter(KeyStateDecisions::isKey)
+                                .filter(it -> isKey(it) || it.has(AttributeType.VENDOR_METADATA))
                                 .isPresent())
                 .orElseGet(
                         () -> change.to() != KeyState.SUSPENDED && status(key).isPresent());
@@ -126,11 +125,12 @@ final class KeyStateDecisions {
                 : Decision.unchanged();
     }
 
-    /** The event that places or lifts a hold on the keys of these versions, if that changes any. Copies follow them. */
+    /** The event that places or lifts a hold on the keys of these versions, if it matters. Copies follow them. */
     Stream<TokenEvent> hold(List<ObjectHandle> mains, KeyHold hold, boolean isPlaced) {
         List<ObjectHandle> changed = mains.stream()
                 .flatMap(keys::keysOf)
-                .filter(part -> states().of(part).holds().contains(hold) != isPlaced)
+                .filter(part ->
+                        states().of(part).holds().contains(hold) != isPlaced || (isPlaced && hold == KeyHold.OPERATOR))
                 .toList();
         return changed.isEmpty() ? Stream.empty() : Stream.of(new TokenEvent.HoldChanged(changed, hold, isPlaced));
     }

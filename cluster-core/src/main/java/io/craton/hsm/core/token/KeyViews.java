@@ -15,6 +15,7 @@ import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.ScheduledDeletion;
+import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.Duplicates;
@@ -31,6 +32,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.core.usage.KeyTotals;
 import io.craton.hsm.core.usage.UseCount;
+import io.craton.hsm.core.usage.UserAndTime;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -91,6 +93,7 @@ public final class KeyViews {
             case KeyQuestion.Find it -> find(it.selector());
             case KeyQuestion.ListPage it -> new KeyQuestion.Listed(page(it));
             case KeyQuestion.ListObjects it -> new KeyQuestion.ObjectsListed(objects(it.query()));
+            case KeyQuestion.Search it -> new KeyQuestion.Searched(search(it));
             case KeyQuestion.ReadState it -> status(it.key());
             case KeyQuestion.PlanSuccessor it -> plan(it);
             case KeyQuestion.ListDue _ -> new KeyQuestion.DueListed(due());
@@ -212,6 +215,10 @@ public final class KeyViews {
                     .flatMap(operation -> operation.flags().stream())
                     .filter(part.attributes()::flag)
                     .forEach(usage -> shown.put(usage, true));
+            part.attributes()
+                    .bytes(AttributeType.UNIQUE_ID)
+                    .filter(_ -> part.isKey())
+                    .ifPresent(it -> shown.put(AttributeType.UNIQUE_ID, it));
         }
         return new Part(part.handle(), shown.build(), limits);
     }
@@ -223,7 +230,7 @@ public final class KeyViews {
                     : longest == LONG_VALUE_BYTES
                             || (type.kind() != AttributeType.Kind.TEMPLATE
                                     && type.kind() != AttributeType.Kind.MECHANISMS);
-            if (isShort && type != AttributeType.VALUE) {
+            if (isShort && type != AttributeType.VALUE && type != AttributeType.VENDOR_METADATA) {
                 shown.put(type, value);
             }
         });
@@ -285,6 +292,40 @@ public final class KeyViews {
             bytes += object.map(it -> bytesOf(it.attributes())).orElse(0L);
         }
         return new ObjectPage(List.copyOf(found), reached, !rest.hasNext());
+    }
+
+    private SearchPage search(KeyQuestion.Search it) {
+        Iterator<ObjectHandle> rest = keys.withTerm(it.term(), it.after(), MAX_SCANNED + 1);
+        List<SearchPage.Hit> hits = new ArrayList<>();
+        ObjectHandle reached = it.after();
+        long bytes = 0;
+        for (int looked = 0; rest.hasNext() && looked < MAX_SCANNED; looked++) {
+            ObjectHandle next = rest.next();
+            Optional<SearchPage.Hit> hit =
+                    key(next).flatMap(key -> keys.part(next).map(part -> hit(key, part)));
+            bytes += hit.map(one -> bytesOf(one.key()) + bytesOf(one.attributes()))
+                    .orElse(0L);
+            if (bytes > MAX_PAGE_BYTES && !hits.isEmpty()) {
+                return new SearchPage(List.copyOf(hits), reached, false);
+            }
+            hit.ifPresent(hits::add);
+            reached = next;
+        }
+        return new SearchPage(List.copyOf(hits), reached, !rest.hasNext());
+    }
+
+    private SearchPage.Hit hit(Key key, Part object) {
+        ObjectHandle handle = object.handle();
+        return new SearchPage.Hit(
+                key,
+                keys.effective(object).toBuilder().remove(AttributeType.VALUE).build(),
+                new KeyStatus(true, state.lifecycles().states().of(handle), keys.validityWithoutHolds(handle)),
+                state.usage()
+                        .of(handle)
+                        .totals()
+                        .created()
+                        .map(UserAndTime::atMillis)
+                        .orElse(0L));
     }
 
     private Part brief(Part object) {

@@ -39,7 +39,10 @@ public interface ObjectReader {
     /** Empty for a private object while the token lacks its data key. The object need not be stored yet. */
     Optional<Attributes> read(StoredObject object);
 
-    /** Includes every readable object with this CKA_LABEL or CKA_ID, oldest first. It may include others. */
+    /**
+     * Includes every readable object with this CKA_LABEL or CKA_ID, oldest first. It may include others. For
+     * CKA_VENDOR_METADATA, the value is one of its terms, or the CKA_UNIQUE_ID.
+     */
     Stream<ObjectHandle> candidates(AttributeType type, Octets value);
 
     /** Includes every readable object of a class with this public key, oldest first. It may include others. */

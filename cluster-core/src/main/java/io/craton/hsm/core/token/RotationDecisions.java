@@ -21,6 +21,7 @@ import io.craton.hsm.core.key.VersionTerms;
 import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.AttributeType;
@@ -154,10 +155,16 @@ final class RotationDecisions {
         return keys.stateOf(version.key(), clock.millis());
     }
 
-    /** An active successor would undo a suspension, or a start date in the future. */
+    /** An active successor would undo a suspension, or a start date in the future. It inherits a start time. */
     private boolean isPaused(VersionRecord version) {
-        KeyState present = keys.validityWithoutHolds(version.key()).stateAt(clock.millis());
-        return present == KeyState.SUSPENDED || present == KeyState.PRE_ACTIVE;
+        KeyValidity validity = keys.validityWithoutHolds(version.key());
+        KeyState present = validity.stateAt(clock.millis());
+        boolean successorWaits = keys.part(version.key())
+                .flatMap(it -> it.attributes().number(AttributeType.VENDOR_START_TIME))
+                .filter(start -> start == validity.startMillis())
+                .isPresent();
+        return present == KeyState.SUSPENDED
+                || (present == KeyState.PRE_ACTIVE && (!successorWaits || validity.recorded() != KeyState.ACTIVE));
     }
 
     Decision<TokenEvent> add(KeyCommand.AddVersion it) {

@@ -62,6 +62,19 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
         return state.objects().navigableKeySet().tailSet(after, false).iterator();
     }
 
+    /** Includes the first {@code limit} objects after a handle that a search for the term finds, oldest first. */
+    Iterator<ObjectHandle> withTerm(Octets term, ObjectHandle after, int limit) {
+        return term.isEmpty()
+                ? candidates(Attributes.NONE, after)
+                : Stream.of(AttributeType.LABEL, AttributeType.VENDOR_METADATA)
+                        .flatMap(type -> reader.candidates(type, term)
+                                .filter(it -> it.compareTo(after) > 0)
+                                .limit(limit))
+                        .distinct()
+                        .sorted()
+                        .iterator();
+    }
+
     /** The readable objects of a class that state this public key; none for an empty value. */
     Stream<Part> withPublicKey(ObjectClass objectClass, Octets info) {
         return info.isEmpty()

@@ -52,13 +52,22 @@ public final class KeyStateChanges {
      * all nodes. An activation ends only the suspension that {@code key} shows, and not a later one.
      */
     public List<ObjectHandle> set(Key key, KeyState to, String reason) {
+        return set(key, to, reason, false);
+    }
+
+    /** As {@link #set}, but leaves the other parts of the version alone, and ends no suspension. */
+    public void setOfPart(Key key, KeyState to, String reason) {
+        var _ = set(key, to, reason, true);
+    }
+
+    private List<ObjectHandle> set(Key key, KeyState to, String reason, boolean isForPart) {
         checkReason(reason);
         if (to == KeyState.ACTIVE && !time.isAgreed()) {
             throw Refusal.of(
                     Fault.NO_MAJORITY, "This node does not know the cluster time. Check the clocks of the nodes.");
         }
-        KeyChange change =
-                new KeyChange.SetState(to, reason, key.selectedVersion().changedMillis());
+        KeyChange change = new KeyChange.SetState(
+                to, reason, isForPart ? 0 : key.selectedVersion().changedMillis(), isForPart);
         try {
             return token.ask(new KeyRequest.Change(token.scope(), key.selected(), change))
                     .objects();

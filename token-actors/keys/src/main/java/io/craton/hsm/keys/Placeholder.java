@@ -27,7 +27,7 @@ public enum Placeholder {
         this.note = note;
     }
 
-    static boolean isAny(Key.Version data) {
+    public static boolean isAny(Key.Version data) {
         return data.main().is(ObjectClass.DATA)
                 && Stream.of(values())
                         .anyMatch(it -> ApplicationTags.note(data, it.note).isPresent());

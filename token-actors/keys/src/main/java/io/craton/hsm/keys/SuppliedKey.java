@@ -108,6 +108,11 @@ public final class SuppliedKey implements AutoCloseable {
         return key.attributes().keyType().orElseThrow();
     }
 
+    /** The private or secret key alone. It shares the value with this object. */
+    public Template template() {
+        return key;
+    }
+
     /** The attributes that the private or secret key would have in the token. */
     Attributes check(TokenAccess token, Function<ObjectClass, Attributes> chosen) {
         return new NewObjects(token).check(Template.of(with(key.attributes(), chosen), key.keyMaterial()));

@@ -85,7 +85,7 @@ public final class TokenAccess {
         return caller.call(call -> KeyUser.of(call.principal().caller()));
     }
 
-    AccessPolicy policy() {
+    public AccessPolicy policy() {
         return caller.call(call -> call.principal().policy());
     }
 
@@ -105,10 +105,9 @@ public final class TokenAccess {
         return caller.call(call -> valueOf(hsm.ask(call, request.apply(session)), call, explanation));
     }
 
-    /** Reads the value of a data object, which the audit log records. */
-    AttributeAnswer secretValue(ObjectHandle secret) {
-        HsmRequest.GetAttributes request =
-                new HsmRequest.GetAttributes(session(), secret, List.of(AttributeType.VALUE));
+    /** Reads an attribute that is no key material, and has the audit log record that. */
+    public AttributeAnswer auditedValue(ObjectHandle object, AttributeType type) {
+        HsmRequest.GetAttributes request = new HsmRequest.GetAttributes(session(), object, List.of(type));
         return caller.call(call -> {
             call.access().markAsReadOfSecret();
             return valueOf(hsm.ask(call, request), call, this::explained).getFirst();
@@ -180,7 +179,7 @@ public final class TokenAccess {
         return call.principal() instanceof Principal.Application;
     }
 
-    static Refusal refusal(KeyRefusal reason) {
+    public static Refusal refusal(KeyRefusal reason) {
         ProblemKind kind = switch (reason) {
             case NO_SUCH_KEY -> ProblemKind.NOT_FOUND;
             case AMBIGUOUS -> ProblemKind.AMBIGUOUS_NAME;

@@ -254,7 +254,7 @@ public final class VersionedSecrets {
                     Fault.KEY_FUNCTION_NOT_PERMITTED,
                     "Version " + version.number() + " of the secret has expired or is not valid yet.");
         }
-        AttributeAnswer answer = token.secretValue(handle);
+        AttributeAnswer answer = token.auditedValue(handle, AttributeType.VALUE);
         if (answer instanceof AttributeAnswer.Value(AttributeValue.Bytes(Octets value))) {
             return value;
         }

@@ -37,6 +37,8 @@ public record AttributeRule(
         TO_NOTHING,
         /** As {@link #FREE}, to usage limits that allow no more than before. */
         TIGHTER,
+        /** As {@link #FREE}, to metadata whose revision follows the present one. */
+        NEXT_REVISION,
         /** Only by C_CopyObject (section 4.1.3). */
         IN_COPY,
         /** Only by C_CopyObject, from false to true, so that a copy never makes a private object public. */

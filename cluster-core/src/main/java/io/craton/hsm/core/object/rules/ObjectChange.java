@@ -7,6 +7,7 @@ import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectMetadata;
 import java.util.Map;
 import java.util.Optional;
 
@@ -33,7 +34,7 @@ final class ObjectChange {
         }
         // The copy is a new object and gets its own unique id.
         return applied(source, changes, true)
-                .map(copy -> copy.toBuilder()
+                .map(copy -> ObjectMetadata.withoutOwn(copy).toBuilder()
                         .remove(AttributeType.UNIQUE_ID)
                         .remove(AttributeType.CIPHERTEXT)
                         .build());
@@ -78,6 +79,11 @@ final class ObjectChange {
             case TO_FALSE -> readOnlyUnless(same || !on);
             case TO_NOTHING -> readOnlyUnless(same || value.equals(NOTHING));
             case TIGHTER -> readOnlyUnless(LimitRules.tightens(current, value));
+            case NEXT_REVISION ->
+                readOnlyUnless(
+                        ObjectMetadata.of(Attributes.builder().put(type, value).build())
+                                        .revision()
+                                == ObjectMetadata.of(current).revision() + 1);
             case IN_COPY -> readOnlyUnless(inCopy);
             case IN_COPY_TO_TRUE -> inCopy ? downgradeRefusal(same || on) : readOnlyUnless(false);
         };

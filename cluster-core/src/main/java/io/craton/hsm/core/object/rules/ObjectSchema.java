@@ -231,10 +231,18 @@ public final class ObjectSchema {
                 .with(AttributeType.UNIQUE_ID, byToken());
     }
 
+    /** What keys, data and certificates need as the objects of a key management protocol. */
+    private ObjectSchema managed() {
+        return storage()
+                .with(optional(FREE), AttributeType.VENDOR_START_TIME, AttributeType.VENDOR_END_TIME)
+                .with(AttributeType.VENDOR_OWNER, optional(NEVER))
+                .with(AttributeType.VENDOR_METADATA, optional(AttributeRule.Change.NEXT_REVISION));
+    }
+
     /** Section 4.5. */
     private static ObjectSchema data() {
         return new ObjectSchema(ObjectClass.DATA)
-                .storage()
+                .managed()
                 .with(optional(NEVER, EMPTY), AttributeType.APPLICATION, AttributeType.OBJECT_ID, AttributeType.VALUE)
                 .with(AttributeType.VENDOR_TAGS, optional(FREE))
                 .with(AttributeType.VENDOR_KEY_VERSION, byToken());
@@ -243,7 +251,7 @@ public final class ObjectSchema {
     /** Section 4.6.2. */
     private static ObjectSchema certificate() {
         return new ObjectSchema(ObjectClass.CERTIFICATE)
-                .storage()
+                .managed()
                 .with(AttributeType.CERTIFICATE_TYPE, fixed(REQUIRED, FORBIDDEN))
                 .with(
                         optional(NEVER, EMPTY),
@@ -307,7 +315,7 @@ public final class ObjectSchema {
 
     /** Section 4.8. */
     private ObjectSchema key() {
-        return storage()
+        return managed()
                 .with(AttributeType.KEY_TYPE, fixed(REQUIRED, OPTIONAL))
                 .with(optional(FREE, EMPTY), AttributeType.ID, AttributeType.START_DATE, AttributeType.END_DATE)
                 .with(

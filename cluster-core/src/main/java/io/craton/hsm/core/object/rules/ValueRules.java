@@ -14,6 +14,7 @@ import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectLimits;
+import io.craton.hsm.core.object.ObjectMetadata;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.secret.Secret;
 import java.util.List;
@@ -131,6 +132,9 @@ final class ValueRules {
         }
         if (type == AttributeType.VENDOR_HMAC_KEY_OFFSET) {
             return value.length() == MechanismParameters.HmacKey.BYTES;
+        }
+        if (type == AttributeType.VENDOR_METADATA) {
+            return ObjectMetadata.parse(value).isPresent();
         }
         if (type == AttributeType.VENDOR_TAGS) {
             return KeyTags.isValid(value);

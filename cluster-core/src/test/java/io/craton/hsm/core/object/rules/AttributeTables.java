@@ -98,6 +98,7 @@ public final class AttributeTables {
             case TO_FALSE -> "to false";
             case TO_NOTHING -> "to empty";
             case TIGHTER -> "to tighter limits";
+            case NEXT_REVISION -> "to the next revision";
             case IN_COPY -> "in a copy";
             case IN_COPY_TO_TRUE -> "in a copy, to true";
         };

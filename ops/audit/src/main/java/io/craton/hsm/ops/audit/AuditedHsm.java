@@ -308,9 +308,9 @@ public final class AuditedHsm extends ForwardingHsm {
             String read = IntStream.range(0, answers.size())
                     .filter(i -> answers.get(i) instanceof AttributeAnswer.Material
                             // Operators ask for this attribute only to read a secret.
-                            || ((call.principal() instanceof Principal.Operator
+                            || (((call.principal() instanceof Principal.Operator
+                                                    && request.types().get(i) == AttributeType.VALUE)
                                             || call.access().readsSecret())
-                                    && request.types().get(i) == AttributeType.VALUE
                                     && answers.get(i) instanceof AttributeAnswer.Value))
                     .mapToObj(i -> request.types().get(i).toString())
                     .collect(Collectors.joining(" "));

@@ -91,6 +91,7 @@ class AuditedHsmTest {
             KeyRequest.Find.class,
             KeyRequest.ListPage.class,
             KeyRequest.ListObjects.class,
+            KeyRequest.Search.class,
             KeyRequest.ReadState.class,
             KeyRequest.ReadLimits.class,
             KeyRequest.ListDue.class);

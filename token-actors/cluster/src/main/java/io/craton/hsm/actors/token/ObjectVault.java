@@ -47,6 +47,7 @@ final class ObjectVault implements AutoCloseable {
     private final Map<ObjectHandle, Opened> opened = new HashMap<>();
     private final ObjectIndex index = new ObjectIndex();
     private final PublicKeyIndex publicKeys = new PublicKeyIndex();
+    private final TermIndex terms = new TermIndex();
     private boolean publicIndexed;
     private boolean privateIndexed;
     private @Nullable DataKey dataKey;
@@ -106,6 +107,7 @@ final class ObjectVault implements AutoCloseable {
             opened.put(object.handle(), new Opened(object, read.get()));
             index.add(object.handle(), read.get());
             publicKeys.add(object.handle(), read.get());
+            terms.add(object.handle(), read.get());
         }
         return read;
     }
@@ -131,6 +133,7 @@ final class ObjectVault implements AutoCloseable {
         if (known != null) {
             index.remove(handle, known.attributes());
             publicKeys.remove(handle, known.attributes());
+            terms.remove(handle, known.attributes());
         }
     }
 
@@ -173,7 +176,9 @@ final class ObjectVault implements AutoCloseable {
         @Override
         public Stream<ObjectHandle> candidates(AttributeType type, Octets value) {
             indexAll(state);
-            return index.candidates(Attributes.builder().put(type, value).build()).stream();
+            return type == AttributeType.VENDOR_METADATA
+                    ? terms.candidates(value)
+                    : index.candidates(Attributes.builder().put(type, value).build()).stream();
         }
 
         @Override

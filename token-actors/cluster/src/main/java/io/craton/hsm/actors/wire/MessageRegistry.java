@@ -49,6 +49,7 @@ import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.ScheduledDeletion;
+import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.key.VersionTerms;
@@ -378,6 +379,10 @@ public final class MessageRegistry {
             new Entry(761, KeyQuestion.ObjectsListed.class),
             new Entry(762, ObjectQuery.class),
             new Entry(763, ObjectPage.class),
+            new Entry(764, KeyQuestion.Search.class),
+            new Entry(765, KeyQuestion.Searched.class),
+            new Entry(766, SearchPage.class),
+            new Entry(767, SearchPage.Hit.class),
             new Entry(705, KeyChangeResult.class),
             new Entry(706, KeyRefusal.class),
             new Entry(707, DueKeys.class),

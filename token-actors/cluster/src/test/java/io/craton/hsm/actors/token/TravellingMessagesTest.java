@@ -36,6 +36,7 @@ import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.ScheduledDeletion;
+import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.key.VersionTerms;
@@ -124,7 +125,7 @@ class TravellingMessagesTest {
             BY.user(), List.of("slot=5 label=web allow=use"), Optional.of(new Requester.InSession(SESSION, CAUSE)));
     private static final KeyStatus STATUS = new KeyStatus(
             true,
-            new StateRecord(Optional.of(SUSPENSION), Optional.of(5L), Optional.empty(), List.of(KeyHold.VERSION)),
+            new StateRecord(Optional.of(SUSPENSION), Optional.of(5L), Optional.empty(), List.of(KeyHold.VERSION), 2),
             KeyValidity.UNRESTRICTED);
     private static final Key KEY = new Key(
             OBJECT,
@@ -217,6 +218,7 @@ class TravellingMessagesTest {
                 new KeyQuestion.Find(new KeySelector.WithHandle(OBJECT)),
                 new KeyQuestion.ListPage("we", OBJECT, 5),
                 new KeyQuestion.ListObjects(new ObjectQuery(ATTRIBUTES, "part", OBJECT, 10)),
+                new KeyQuestion.Search(BLOB, OBJECT),
                 new KeyQuestion.ReadState(OBJECT),
                 new KeyQuestion.PlanSuccessor(OBJECT, Optional.empty(), BLOB),
                 new KeyQuestion.ListDue());
@@ -224,6 +226,8 @@ class TravellingMessagesTest {
                 new KeyQuestion.Found(KEY),
                 new KeyQuestion.Listed(new KeyPage("demo", List.of(KEY), OBJECT, true)),
                 new KeyQuestion.ObjectsListed(new ObjectPage(List.of(new Key.Part(OBJECT, ATTRIBUTES)), OBJECT, false)),
+                new KeyQuestion.Searched(
+                        new SearchPage(List.of(new SearchPage.Hit(KEY, ATTRIBUTES, STATUS, 5)), OBJECT, true)),
                 new KeyQuestion.StateRead(STATUS),
                 new KeyQuestion.Planned(PLAN),
                 new KeyQuestion.DueListed(new DueKeys(

@@ -51,6 +51,14 @@ public final class ReadableKey implements AutoCloseable {
         return read(keys, version, VALUE);
     }
 
+    /** As {@link #read}, for a caller that has checked the state. */
+    public static ReadableKey readInAnyState(KeyService keys, TokenObject key) {
+        obstacle(key.attributes()).ifPresent(reason -> {
+            throw refused(reason);
+        });
+        return new ReadableKey(template(keys, key, VALUE));
+    }
+
     /** As {@link #read}, for the key of the version's HMACs. The caller wipes it. */
     public static byte[] hmacKey(KeyService keys, Key.Version version) {
         boolean isOwn = version.main()

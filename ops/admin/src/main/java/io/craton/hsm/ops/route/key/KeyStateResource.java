@@ -51,7 +51,13 @@ final class KeyStateResource {
                 (call, key) -> call.summary(token -> (disables ? "Disable" : "Enable") + " all versions of "
                                 + KeyWords.of(key.selectedVersion()) + " in " + token + ", because "
                                 + Wording.quote(call.request().reason()))
-                        .basedOn(key.id())
+                        .basedOn(key.id() + "@"
+                                + (disables
+                                        ? 0
+                                        : key.versions().stream()
+                                                .mapToLong(it ->
+                                                        it.status().record().timesDisabled())
+                                                .sum()))
                         .decidedByBasis(),
                 (call, key) -> setHold(call, key, disables));
     }

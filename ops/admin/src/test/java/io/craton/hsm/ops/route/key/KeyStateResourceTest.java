@@ -104,6 +104,16 @@ class KeyStateResourceTest {
                 .isEqualTo("destroyed");
     }
 
+    @Test
+    void doesNotLiftALaterHoldWithAnEarlierApproval() {
+        KeyFixture.done(keys.call(AdminOperation.KEY_DISABLE, key, REASON));
+        var approved = keys.approve(AdminOperation.KEY_ENABLE, key, new StateRequest("resolved", null));
+        KeyFixture.done(keys.call(AdminOperation.KEY_DISABLE, key, REASON));
+
+        assertThat(Fixture.reason(approved.get())).isEqualTo(Clearance.OVERTAKEN);
+        assertThat(keys.show(key).at("/key/state").asText()).isEqualTo("disabled");
+    }
+
     private List<String> states() {
         return Stream.of("signing.v1", "signing.v2", "signing")
                 .map(name -> keys.show(name).at("/key/state").asText())

@@ -120,6 +120,11 @@ public final class KeyRequestHandler {
                                         KeyQuestion.Listed.class)
                                 .map(KeyQuestion.Listed::page);
             case KeyRequest.ListObjects it -> objects(call, scope, it.query());
+            case KeyRequest.Search it ->
+                it.term().length() > MAX_TEXT
+                        ? Outcome.refused(Fault.ARGUMENTS_BAD)
+                        : ask(call, scope, new KeyQuestion.Search(it.term(), it.after()), KeyQuestion.Searched.class)
+                                .map(KeyQuestion.Searched::page);
             case KeyRequest.ReadState it -> state(call, scope, it.key());
             case KeyRequest.ReadLimits it ->
                 state(call, scope, it.part())
@@ -275,12 +280,14 @@ public final class KeyRequestHandler {
     private static Template labelled(Template template, Key.Version current) {
         Key.Part counterpart =
                 template.attributes().objectClass().flatMap(current::first).orElseGet(current::main);
-        return Template.of(
-                template.attributes().toBuilder()
-                        .put(AttributeType.TOKEN, true)
-                        .put(AttributeType.LABEL, counterpart.label())
-                        .build(),
-                template.keyMaterial());
+        Attributes.Builder next = template.attributes().toBuilder()
+                .put(AttributeType.TOKEN, true)
+                .put(AttributeType.LABEL, counterpart.label());
+        counterpart
+                .attributes()
+                .get(AttributeType.VENDOR_OWNER)
+                .ifPresent(it -> next.put(AttributeType.VENDOR_OWNER, it));
+        return Template.of(next.build(), template.keyMaterial());
     }
 
     private Outcome<KeyChangeResult> replaceCertificates(Call call, KeyRequest.ReplaceCertificates request) {

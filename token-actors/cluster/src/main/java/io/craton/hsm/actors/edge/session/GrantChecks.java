@@ -165,6 +165,9 @@ public final class GrantChecks {
         if (!object.flag(AttributeType.TOKEN)) {
             return Outcome.OK;
         }
+        if (!call.access().policy().permitsOwner(slot(session), object)) {
+            return call.access().deny(Denial.CREATE_NOT_GRANTED, Right.CREATE, Fault.ACTION_PROHIBITED);
+        }
         return require(call, slot(session), Right.CREATE, object, Denial.CREATE_NOT_GRANTED)
                 .flatMap(_ -> checkNames(call, session, Attributes.NONE, object));
     }
@@ -211,9 +214,13 @@ public final class GrantChecks {
 
     /** The dates of a key decide its state, and a limit can stop it. */
     private static boolean changesLifecycle(Attributes before, Attributes after) {
-        return before.objectClass().filter(ObjectClass::isKey).isPresent()
-                && Stream.of(AttributeType.START_DATE, AttributeType.END_DATE, AttributeType.VENDOR_USAGE_LIMITS)
-                        .anyMatch(type -> !before.get(type).equals(after.get(type)));
+        return Stream.of(
+                        AttributeType.START_DATE,
+                        AttributeType.END_DATE,
+                        AttributeType.VENDOR_START_TIME,
+                        AttributeType.VENDOR_END_TIME,
+                        AttributeType.VENDOR_USAGE_LIMITS)
+                .anyMatch(type -> !before.get(type).equals(after.get(type)));
     }
 
     public static Outcome<Unit> require(Call call, SlotId slot, Right right, Attributes object, Denial reason) {

@@ -1,0 +1,127 @@
+package io.craton.hsm.keys.managed;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.SearchPage;
+import io.craton.hsm.core.lifecycle.KeyDates;
+import io.craton.hsm.core.lifecycle.KeyHold;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.KeyStatus;
+import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.ObjectMetadata;
+import io.craton.hsm.keys.TokenObject;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** One part of one version of a key, or a version of a secret, as the token showed it. Immutable. */
+public record ManagedObject(SearchPage.Hit hit) {
+    /** The key, with this object selected. */
+    public Key key() {
+        return hit.key();
+    }
+
+    public Key.Version version() {
+        return key().selectedVersion();
+    }
+
+    public ObjectHandle handle() {
+        return key().selected();
+    }
+
+    /** All public ones, without the value. */
+    public Attributes attributes() {
+        return hit.attributes();
+    }
+
+    public TokenObject object() {
+        return new TokenObject(handle(), attributes());
+    }
+
+    public ObjectClass objectClass() {
+        return attributes().objectClass().orElseThrow();
+    }
+
+    /** It never changes, not even in a restore, and no other object gets it. */
+    public String uniqueId() {
+        return uniqueId(attributes());
+    }
+
+    /** The unique ID of a version's part of this class, if it has one. */
+    public static Optional<String> uniqueId(Key.Version version, ObjectClass part) {
+        return version.first(part).map(it -> uniqueId(it.attributes())).filter(it -> !it.isEmpty());
+    }
+
+    /** The unique ID of the selected part. */
+    public static String uniqueId(Key key) {
+        return key.selectedVersion().parts().stream()
+                .filter(it -> it.handle().equals(key.selected()))
+                .map(it -> uniqueId(it.attributes()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static String uniqueId(Attributes object) {
+        return new String(
+                object.bytes(AttributeType.UNIQUE_ID).orElse(Octets.EMPTY).toByteArray(), StandardCharsets.US_ASCII);
+    }
+
+    public ObjectMetadata metadata() {
+        return ObjectMetadata.of(attributes());
+    }
+
+    public KeyStatus status() {
+        return hit.status();
+    }
+
+    public boolean isArchived() {
+        return status().record().holds().contains(KeyHold.ARCHIVE);
+    }
+
+    /** Whether a token generated it. */
+    public boolean isGenerated() {
+        return attributes().flag(AttributeType.LOCAL);
+    }
+
+    public boolean wasAlwaysSensitive() {
+        return attributes().flag(AttributeType.ALWAYS_SENSITIVE);
+    }
+
+    public boolean wasNeverExtractable() {
+        return attributes().flag(AttributeType.NEVER_EXTRACTABLE);
+    }
+
+    /** Whether its usage attributes permit the operation. */
+    public boolean permits(Operation operation) {
+        return ObjectSettings.usage(operation).filter(attributes()::flag).isPresent();
+    }
+
+    /** When it became or will become active; empty while it waits for an activation. */
+    public Optional<Long> startMillis() {
+        long start = status().validity().startMillis();
+        return status().record()
+                .earlyStartMillis()
+                .or(() -> Optional.of(start == Long.MIN_VALUE ? hit.createdMillis() : start)
+                        .filter(it -> it != KeyDates.NEVER));
+    }
+
+    /** When it was or will be deactivated, if that is known. */
+    public Optional<Long> endMillis() {
+        return Stream.concat(
+                        changedTo(KeyState.DEACTIVATED).stream(),
+                        Stream.of(status().validity().endMillis()))
+                .min(Comparator.naturalOrder())
+                .filter(it -> it != KeyDates.NEVER);
+    }
+
+    /** The time of the last change of state, if it led to this one. */
+    public Optional<Long> changedTo(KeyState state) {
+        return status().record().last().filter(it -> it.to() == state).map(StateChange::atMillis);
+    }
+}

@@ -1,0 +1,228 @@
+package io.craton.hsm.keys.managed;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.AttributeAnswer;
+import io.craton.hsm.core.hsm.FoundObjects;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.NameRules;
+import io.craton.hsm.core.key.SearchPage;
+import io.craton.hsm.core.lifecycle.KeyHold;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.AttributeValue;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Template;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.NewObjects;
+import io.craton.hsm.keys.Placeholder;
+import io.craton.hsm.keys.SecretVersion;
+import io.craton.hsm.keys.SuppliedKey;
+import io.craton.hsm.keys.TokenAccess;
+import io.craton.hsm.keys.VersionedSecrets;
+import io.craton.hsm.keys.certificate.ParsedCertificate;
+import io.craton.hsm.keys.exchange.ReadableKey;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Finds, stores and changes single objects, for protocols that know nothing of the parts and versions of a key. Methods
+ * block at most until the caller's deadline, and throw a {@link Refusal}. Not thread-safe.
+ */
+public record ManagedObjects(KeyService keys) {
+    /**
+     * Includes the visible objects with this unique ID, label or term of their metadata, oldest first. It asks the token as
+     * it is read.
+     *
+     * @param term empty for all objects
+     */
+    public Stream<ManagedObject> search(String term) {
+        Function<ObjectHandle, SearchPage> after =
+                it -> token().ask(new KeyRequest.Search(token().scope(), KeyWords.utf8(term), it));
+        return Stream.iterate(
+                        Optional.of(after.apply(FoundObjects.START)),
+                        Optional::isPresent,
+                        page -> page.filter(it -> !it.isLast()).map(it -> after.apply(it.reached())))
+                .flatMap(page -> page.orElseThrow().hits().stream())
+                .map(ManagedObject::new)
+                .filter(this::isManaged);
+    }
+
+    /** Leaves out what other protocols have deleted, or keep only for themselves. */
+    private boolean isManaged(ManagedObject it) {
+        String name = it.key().name();
+        if (it.objectClass() == ObjectClass.DATA) {
+            return !NameRules.isSetting(name)
+                    && !Placeholder.isAny(it.version())
+                    && SecretVersion.of(it.version()).isReadableAt(keys.time().instant());
+        }
+        // Every application can read the certificates of issuers, but they are not its own.
+        return it.objectClass() == ObjectClass.CERTIFICATE
+                ? it.version().main().isKey() || token().policy().selects(keys.slot(), it.attributes())
+                : it.objectClass().isKey() && !name.equals(NameRules.WRAPPING_KEY);
+    }
+
+    /**
+     * The properties of a new key with these parts. They get the owner that the caller's grant names. Unless the settings
+     * restrict it, the key is readable if the caller may export it, and otherwise never leaves the token.
+     *
+     * @throws Refusal NOT_ALLOWED if the settings ask for an extractable key that the caller may not export
+     */
+    public KeyProperties properties(String label, List<ObjectSettings> parts) {
+        KeyProperties properties = KeyProperties.DEFAULT;
+        for (ObjectSettings settings : parts) {
+            Attributes.Builder part = settings.attributes().toBuilder()
+                    .put(settings.objectClass())
+                    .put(AttributeType.TOKEN, true)
+                    .put(AttributeType.LABEL, KeyWords.utf8(label));
+            token().policy().ownerOfNewObjects(keys.slot()).ifPresent(it -> part.put(AttributeType.VENDOR_OWNER, it));
+            if (settings.objectClass().holdsKeyMaterial()) {
+                properties = properties.withExposure(exposure(part.build()));
+            }
+            properties = properties.withPart(settings.objectClass(), part.build());
+        }
+        return properties;
+    }
+
+    private KeyProperties.Exposure exposure(Attributes key) {
+        boolean mayExport = token().permits(Right.EXPORT, key);
+        if (key.flag(AttributeType.EXTRACTABLE) && !mayExport) {
+            throw new Refusal(
+                    ProblemKind.NOT_ALLOWED, "The application needs the right export to create an extractable key.");
+        }
+        if (!mayExport || (key.has(AttributeType.EXTRACTABLE) && !key.flag(AttributeType.EXTRACTABLE))) {
+            return KeyProperties.Exposure.NONE;
+        }
+        return key.flag(AttributeType.SENSITIVE) ? KeyProperties.Exposure.WRAPPED : KeyProperties.Exposure.READABLE;
+    }
+
+    /** Stores a secret key, or a private key without its public key. The caller closes it. */
+    public Key store(String label, KeyProperties properties, SuppliedKey key) {
+        return store(label, properties, key.template());
+    }
+
+    /** @param info a SubjectPublicKeyInfo */
+    public Key storePublicKey(String label, KeyProperties properties, Octets info) {
+        return store(label, properties, Template.of(NewObjects.publicKey(info)));
+    }
+
+    /** @param encoded X.509 in DER */
+    public Key storeCertificate(String label, KeyProperties properties, Octets encoded) {
+        ParsedCertificate certificate = ParsedCertificate.parse(encoded)
+                .orElseThrow(() -> Refusal.malformed("The certificate is not X.509 in DER."));
+        // Without an ID, every application would see it as the certificate of an issuer.
+        return store(label, properties, certificate.template(label, NewObjects.randomId()));
+    }
+
+    public Key storeData(String label, KeyProperties properties, Octets value) {
+        VersionedSecrets.checkSize(value.length());
+        return store(
+                label,
+                properties,
+                Template.of(Attributes.builder()
+                        .put(ObjectClass.DATA)
+                        .put(AttributeType.PRIVATE, true)
+                        .put(AttributeType.VALUE, value)
+                        .build()));
+    }
+
+    private Key store(String label, KeyProperties properties, Template value) {
+        NameRules.check(label);
+        ObjectClass part = value.attributes().objectClass().orElseThrow();
+        Attributes chosen = value.attributes()
+                .keyType()
+                .map(type -> properties.attributes(label, part, type))
+                .orElseGet(() -> properties.ofPart(part));
+        Template whole =
+                Template.of(value.attributes().toBuilder().putAll(chosen).build(), value.keyMaterial());
+        return keys.find(new KeySelector.WithHandle(
+                new NewObjects(token()).createKey(label, List.of(whole)).getFirst()));
+    }
+
+    /**
+     * Reads a private or secret key, which the audit log records. A client that applies the key itself needs it before its
+     * activation and after its end, so only a suspension and holds prevent this.
+     */
+    public ReadableKey readKey(ManagedObject object) {
+        requireAvailable(object);
+        return ReadableKey.readInAnyState(keys, object.object());
+    }
+
+    /** As {@link #readKey}, for data, a certificate, or the SubjectPublicKeyInfo of a public key. */
+    public Octets readValue(ManagedObject object) {
+        requireAvailable(object);
+        AttributeType value =
+                object.objectClass() == ObjectClass.PUBLIC_KEY ? AttributeType.PUBLIC_KEY_INFO : AttributeType.VALUE;
+        if (!object.object().holdsKeyMaterial()
+                && token().auditedValue(object.handle(), value)
+                        instanceof AttributeAnswer.Value(AttributeValue.Bytes(Octets bytes))) {
+            return bytes;
+        }
+        throw new Refusal(ProblemKind.NOT_ALLOWED, "The application needs the right export on the object.");
+    }
+
+    private static void requireAvailable(ManagedObject object) {
+        KeyState recorded = KeyValidity.of(object.attributes()).recorded();
+        if (recorded == KeyState.DISABLED) {
+            throw TokenAccess.refusal(KeyRefusal.of(object.status().record().holds()));
+        }
+        if (recorded == KeyState.SUSPENDED) {
+            throw Refusal.of(Fault.KEY_FUNCTION_NOT_PERMITTED, "The key is suspended.");
+        }
+    }
+
+    /** Whether the caller's grants and the object allow {@link #change}. */
+    public boolean isChangeable(ManagedObject object) {
+        return object.attributes().flag(AttributeType.MODIFIABLE)
+                && token().permits(Right.CREATE, object.attributes())
+                && token().permits(Right.DESTROY, object.attributes());
+    }
+
+    /** Applies all settings or none. Returns false if the metadata has changed since the object was found. */
+    public boolean change(ManagedObject object, ObjectSettings settings) {
+        try {
+            token().inSession(session ->
+                    new HsmRequest.SetAttributes(session, object.handle(), Template.of(settings.attributes())));
+            return true;
+        } catch (Refusal refusal) {
+            if (refusal.is(Fault.ATTRIBUTE_READ_ONLY)
+                    && search(object.uniqueId())
+                            .anyMatch(it -> it.handle().equals(object.handle())
+                                    && !it.metadata().equals(object.metadata()))) {
+                return false;
+            }
+            throw refusal;
+        }
+    }
+
+    /** Leaves the other half of a pair as it is, and never ends a suspension. */
+    public void setState(ManagedObject object, KeyState to, String reason) {
+        keys.states().setOfPart(object.key(), to, reason);
+    }
+
+    public void setArchived(ManagedObject object, boolean isArchived) {
+        var _ = keys.states().setHold(object.key(), KeyHold.ARCHIVE, isArchived);
+    }
+
+    public void destroy(ManagedObject object) {
+        keys.destroyObjects(List.of(object.object()));
+    }
+
+    private TokenAccess token() {
+        return keys.token();
+    }
+}

@@ -1,0 +1,87 @@
+package io.craton.hsm.keys.managed;
+
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.KeyPurpose;
+import io.craton.hsm.core.lifecycle.KeyDates;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.ObjectMetadata;
+import io.craton.hsm.core.object.rules.ObjectRules;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** What a caller chooses for a new {@link ManagedObject}, or changes in an existing one. Not thread-safe. */
+public final class ObjectSettings {
+    private static final Map<Operation, AttributeType> USAGES = KeyPurpose.USAGES.stream()
+            .collect(Collectors.toUnmodifiableMap(it -> Operation.valueOf(it.name()), it -> it));
+
+    private final ObjectClass objectClass;
+    private final Attributes.Builder attributes = Attributes.builder();
+
+    public ObjectSettings(ObjectClass objectClass) {
+        this.objectClass = objectClass;
+    }
+
+    static Optional<AttributeType> usage(Operation operation) {
+        return Optional.ofNullable(USAGES.get(operation));
+    }
+
+    /** Permits exactly these operations, as far as objects of the class have them. */
+    public void usages(Set<Operation> permitted) {
+        Attributes kind = Attributes.builder()
+                .put(objectClass)
+                .put(objectClass == ObjectClass.SECRET_KEY ? KeyType.AES : KeyType.RSA)
+                .build();
+        Set<AttributeType> possible = ObjectRules.creatable(kind);
+        USAGES.forEach((operation, usage) -> {
+            if (possible.contains(usage)) {
+                attributes.put(usage, permitted.contains(operation));
+            }
+        });
+    }
+
+    /** @param millis {@link KeyDates#NEVER} to wait for an activation */
+    public void start(long millis) {
+        attributes.put(AttributeType.VENDOR_START_TIME, millis);
+    }
+
+    /** @param millis {@link KeyDates#NEVER} for no end */
+    public void end(long millis) {
+        attributes.put(AttributeType.VENDOR_END_TIME, millis);
+    }
+
+    /** For a private or secret key. An existing one can only become sensitive. */
+    public void sensitive(boolean isSensitive) {
+        attributes.put(AttributeType.SENSITIVE, isSensitive);
+    }
+
+    /** For a private or secret key. An existing one can only stop being extractable. */
+    public void extractable(boolean isExtractable) {
+        attributes.put(AttributeType.EXTRACTABLE, isExtractable);
+    }
+
+    /** @throws Refusal TOO_LARGE if it exceeds a limit */
+    public void metadata(ObjectMetadata metadata) {
+        if (!metadata.isWithinLimits()) {
+            throw new Refusal(
+                    ProblemKind.TOO_LARGE,
+                    "An object can have " + ObjectMetadata.MAX_BYTES + " bytes of attributes, of which "
+                            + ObjectMetadata.MAX_TERMS + " can be names, groups or application data.");
+        }
+        attributes.put(AttributeType.VENDOR_METADATA, metadata.encoded());
+    }
+
+    ObjectClass objectClass() {
+        return objectClass;
+    }
+
+    Attributes attributes() {
+        return attributes.build();
+    }
+}
