@@ -27,6 +27,15 @@ public final class NameRules {
         return SETTINGS.contains(name);
     }
 
+    public static boolean isValid(String name) {
+        try {
+            check(name);
+            return true;
+        } catch (Refusal _) {
+            return false;
+        }
+    }
+
     /** @throws Refusal unless a key with this name can be rotated, and is not taken for a version or a folder */
     public static void check(String name) {
         Octets label = Octets.wrap(name.getBytes(StandardCharsets.UTF_8));

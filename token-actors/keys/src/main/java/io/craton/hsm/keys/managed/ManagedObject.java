@@ -14,9 +14,11 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectMetadata;
+import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.keys.TokenObject;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -70,6 +72,27 @@ public record ManagedObject(SearchPage.Hit hit) {
     private static String uniqueId(Attributes object) {
         return new String(
                 object.bytes(AttributeType.UNIQUE_ID).orElse(Octets.EMPTY).toByteArray(), StandardCharsets.US_ASCII);
+    }
+
+    /** The unique ID of the private or public key that was created with this one, and so has its CKA_ID. */
+    public Optional<String> otherHalf() {
+        return version().parts().stream()
+                .filter(it -> object().isKey() && it.isKey() && !it.is(objectClass()))
+                .filter(it -> it.bytes(AttributeType.ID).equals(object().bytes(AttributeType.ID)))
+                .findFirst()
+                .map(it -> uniqueId(it.attributes()));
+    }
+
+    /** The unique ID of the same part in the previous (-1) or next (1) version. */
+    public Optional<String> counterpart(int step) {
+        List<Key.Version> versions = key().versions();
+        int at = versions.indexOf(version()) + step;
+        return at < 0 || at >= versions.size() ? Optional.empty() : uniqueId(versions.get(at), objectClass());
+    }
+
+    /** Whether it has the name of its key. A public key that outlives its private key is a key of its own, but keeps its suffix. */
+    public boolean isCurrent() {
+        return version().stage() == Key.Stage.CURRENT && !VersionLabels.hasSuffix(attributes());
     }
 
     public ObjectMetadata metadata() {

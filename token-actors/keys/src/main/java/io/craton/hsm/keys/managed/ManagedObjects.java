@@ -14,6 +14,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.lifecycle.KeyHold;
@@ -35,9 +36,11 @@ import io.craton.hsm.keys.VersionedSecrets;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.exchange.ReadableKey;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds, stores and changes single objects, for protocols that know nothing of the parts and versions of a key. Methods
@@ -110,34 +113,37 @@ public record ManagedObjects(KeyService keys) {
         return key.flag(AttributeType.SENSITIVE) ? KeyProperties.Exposure.WRAPPED : KeyProperties.Exposure.READABLE;
     }
 
-    /** Stores a secret key, or a private key without its public key. The caller closes it. */
-    public Key store(String label, KeyProperties properties, SuppliedKey key) {
-        return store(label, properties, key.template());
+    /**
+     * Stores one object, so a private key gets no public key.
+     *
+     * @param spec of a secret key
+     * @param value a secret key, data, PKCS#8, a SubjectPublicKeyInfo or an X.509 certificate; the caller wipes it
+     */
+    public Key store(String label, KeyProperties properties, ObjectClass part, @Nullable KeySpec spec, byte[] value) {
+        try (Template template = switch (part) {
+            case SECRET_KEY ->
+                SuppliedKey.ofValue(Objects.requireNonNull(spec), value.clone(), token().secrets())
+                        .template();
+            case PRIVATE_KEY -> SuppliedKey.ofPkcs8(value, token().secrets()).template();
+            case PUBLIC_KEY -> Template.of(NewObjects.publicKey(Octets.copyOf(value)));
+            // Without an ID, every application would see it as the certificate of an issuer.
+            case CERTIFICATE ->
+                ParsedCertificate.parse(Octets.copyOf(value))
+                        .orElseThrow(() -> Refusal.malformed("The certificate is not X.509 in DER."))
+                        .template(label, NewObjects.randomId());
+            default -> data(value);
+        }) {
+            return store(label, properties, template);
+        }
     }
 
-    /** @param info a SubjectPublicKeyInfo */
-    public Key storePublicKey(String label, KeyProperties properties, Octets info) {
-        return store(label, properties, Template.of(NewObjects.publicKey(info)));
-    }
-
-    /** @param encoded X.509 in DER */
-    public Key storeCertificate(String label, KeyProperties properties, Octets encoded) {
-        ParsedCertificate certificate = ParsedCertificate.parse(encoded)
-                .orElseThrow(() -> Refusal.malformed("The certificate is not X.509 in DER."));
-        // Without an ID, every application would see it as the certificate of an issuer.
-        return store(label, properties, certificate.template(label, NewObjects.randomId()));
-    }
-
-    public Key storeData(String label, KeyProperties properties, Octets value) {
-        VersionedSecrets.checkSize(value.length());
-        return store(
-                label,
-                properties,
-                Template.of(Attributes.builder()
-                        .put(ObjectClass.DATA)
-                        .put(AttributeType.PRIVATE, true)
-                        .put(AttributeType.VALUE, value)
-                        .build()));
+    private static Template data(byte[] value) {
+        VersionedSecrets.checkSize(value.length);
+        return Template.of(Attributes.builder()
+                .put(ObjectClass.DATA)
+                .put(AttributeType.PRIVATE, true)
+                .put(AttributeType.VALUE, Octets.copyOf(value))
+                .build());
     }
 
     private Key store(String label, KeyProperties properties, Template value) {
@@ -175,7 +181,8 @@ public record ManagedObjects(KeyService keys) {
         throw new Refusal(ProblemKind.NOT_ALLOWED, "The application needs the right export on the object.");
     }
 
-    private static void requireAvailable(ManagedObject object) {
+    /** @throws Refusal if the object is suspended or has a hold */
+    public static void requireAvailable(ManagedObject object) {
         KeyState recorded = KeyValidity.of(object.attributes()).recorded();
         if (recorded == KeyState.DISABLED) {
             throw TokenAccess.refusal(KeyRefusal.of(object.status().record().holds()));

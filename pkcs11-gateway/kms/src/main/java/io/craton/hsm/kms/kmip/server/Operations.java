@@ -2,6 +2,12 @@ package io.craton.hsm.kms.kmip.server;
 
 import io.craton.hsm.kms.KmsNode;
 import io.craton.hsm.kms.kmip.KmipCall;
+import io.craton.hsm.kms.kmip.management.AttributeOperations;
+import io.craton.hsm.kms.kmip.management.Generation;
+import io.craton.hsm.kms.kmip.management.Lifecycle;
+import io.craton.hsm.kms.kmip.management.Locate;
+import io.craton.hsm.kms.kmip.management.RecentObjects;
+import io.craton.hsm.kms.kmip.management.Transfers;
 import io.craton.hsm.kms.kmip.ttlv.ResultReason;
 import io.craton.hsm.kms.kmip.ttlv.Ttlv;
 import io.craton.hsm.kms.kmip.ttlv.Version;
@@ -18,6 +24,7 @@ final class Operations {
     }
 
     private final Map<Operation, Handler> table = new EnumMap<>(Operation.class);
+    private final RecentObjects recent = new RecentObjects();
 
     Operations(KmsNode node) {
         // The server itself.
@@ -29,6 +36,30 @@ final class Operations {
         table.put(Operation.PING, (_, _) -> List.of());
 
         // Objects and their attributes.
+        table.put(Operation.CREATE, Generation::create);
+        table.put(Operation.CREATE_KEY_PAIR, Generation::createKeyPair);
+        table.put(Operation.REKEY, Generation::rekey);
+        table.put(Operation.REKEY_KEY_PAIR, Generation::rekeyPair);
+        table.put(Operation.REGISTER, Transfers::register);
+        table.put(Operation.IMPORT, Transfers::importObject);
+        table.put(Operation.GET, Transfers::get);
+        table.put(Operation.EXPORT, Transfers::export);
+        table.put(Operation.LOCATE, Locate::locate);
+        table.put(Operation.GET_ATTRIBUTES, (call, payload) -> AttributeOperations.get(call, payload, recent));
+        table.put(Operation.GET_ATTRIBUTE_LIST, (call, payload) -> AttributeOperations.list(call, payload, recent));
+        table.put(Operation.ADD_ATTRIBUTE, AttributeOperations::add);
+        table.put(Operation.MODIFY_ATTRIBUTE, AttributeOperations::modify);
+        table.put(Operation.SET_ATTRIBUTE, AttributeOperations::set);
+        table.put(Operation.ADJUST_ATTRIBUTE, AttributeOperations::adjust);
+        table.put(Operation.DELETE_ATTRIBUTE, AttributeOperations::delete);
+        table.put(Operation.ACTIVATE, Lifecycle::activate);
+        table.put(Operation.REVOKE, Lifecycle::revoke);
+        table.put(Operation.DESTROY, (call, payload) -> Lifecycle.destroy(call, payload, recent));
+        table.put(Operation.ARCHIVE, Lifecycle::archive);
+        table.put(Operation.RECOVER, Lifecycle::recover);
+        table.put(Operation.CHECK, Lifecycle::check);
+        table.put(Operation.OBTAIN_LEASE, Lifecycle::obtainLease);
+        table.put(Operation.GET_USAGE_ALLOCATION, Lifecycle::getUsageAllocation);
 
         // Cryptography.
     }

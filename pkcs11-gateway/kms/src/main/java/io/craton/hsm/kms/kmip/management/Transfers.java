@@ -1,0 +1,123 @@
+package io.craton.hsm.kms.kmip.management;
+
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.keys.managed.ManagedObjects;
+import io.craton.hsm.kms.kmip.KmipAttributes;
+import io.craton.hsm.kms.kmip.KmipCall;
+import io.craton.hsm.kms.kmip.material.Material;
+import io.craton.hsm.kms.kmip.object.AttributeTable;
+import io.craton.hsm.kms.kmip.object.Creation;
+import io.craton.hsm.kms.kmip.object.KmipObject;
+import io.craton.hsm.kms.kmip.object.RecordedAttributes;
+import io.craton.hsm.kms.kmip.ttlv.ResultReason;
+import io.craton.hsm.kms.kmip.ttlv.Tag;
+import io.craton.hsm.kms.kmip.ttlv.Ttlv;
+import io.craton.hsm.kms.kmip.ttlv.value.ObjectType;
+import io.craton.hsm.kms.kmip.ttlv.value.State;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The operations that move values to and from clients: Register, Import, Get and Export. */
+public final class Transfers {
+
+    private Transfers() {}
+
+    public static List<Ttlv> register(KmipCall call, Ttlv payload) {
+        return List.of(Tag.UNIQUE_IDENTIFIER.of(store(call, payload, KmipAttributes.read(payload))));
+    }
+
+    private static String store(KmipCall call, Ttlv payload, List<Ttlv> attributes) {
+        Generation.checkStorage(payload);
+        // Import of 1.4 has the type among the attributes.
+        Ttlv type = payload.find(Tag.OBJECT_TYPE)
+                .orElseGet(() -> Tag.ATTRIBUTES.of(KmipAttributes.read(payload)).get(Tag.OBJECT_TYPE));
+        Ttlv value = payload.get(
+                switch (type.as(ObjectType.class)) {
+                    case SYMMETRIC_KEY -> Tag.SYMMETRIC_KEY;
+                    case PRIVATE_KEY -> Tag.PRIVATE_KEY;
+                    case PUBLIC_KEY -> Tag.PUBLIC_KEY;
+                    case CERTIFICATE -> Tag.CERTIFICATE;
+                    case SECRET_DATA -> Tag.SECRET_DATA;
+                    case OPAQUE_DATA -> Tag.OPAQUE_OBJECT;
+                    default ->
+                        throw ResultReason.INVALID_OBJECT_TYPE.because(
+                                "Objects of the type " + type.valueName() + " are not supported.");
+                });
+        try (Material material = Material.read(value)) {
+            return Creation.store(call, material, attributes);
+        }
+    }
+
+    /** An object that is replaced goes last, so that a failure loses nothing. */
+    public static List<Ttlv> importObject(KmipCall call, Ttlv payload) {
+        Ttlv id = payload.get(Tag.UNIQUE_IDENTIFIER);
+        if (id.text().isEmpty()) {
+            throw ResultReason.INVALID_FIELD.because("The Unique Identifier is empty.");
+        }
+        List<KmipObject> existing = KmipObject.search(call, id.text())
+                .filter(it -> it.hasId(id.text()))
+                .toList();
+        if (!existing.isEmpty() && !payload.flag(Tag.REPLACE_EXISTING)) {
+            throw ResultReason.OBJECT_ALREADY_EXISTS.because("An object already has this identifier.");
+        }
+        existing.forEach(
+                it -> call.keys().properties().requireChangeable(it.stored().version()));
+        Ttlv given = Tag.ATTRIBUTES.of(KmipAttributes.read(payload));
+        String created =
+                store(call, payload, imported(id, given, call.keys().time().instant()));
+        ManagedObjects objects = new ManagedObjects(call.keys());
+        if (given.items().contains(State.COMPROMISED.item())) {
+            objects.setState(
+                    KmipObject.withId(call, created).stored(), KeyState.COMPROMISED, "Imported as compromised");
+        }
+        existing.forEach(it -> objects.destroy(it.stored()));
+        return List.of(id);
+    }
+
+    /** Of the attributes that the other server has set, only the state and the count are kept. */
+    private static List<Ttlv> imported(Ttlv id, Ttlv given, Instant now) {
+        List<Ttlv> attributes = new ArrayList<>(given.items());
+        attributes.removeIf(it -> !AttributeTable.isOfClients(it.tag()));
+        attributes.add(id.under(RecordedAttributes.IMPORTED_ID));
+        List<Tag> passed = switch (given.find(State.class).orElse(State.PRE_ACTIVE)) {
+            case PRE_ACTIVE -> List.of();
+            case ACTIVE -> List.of(Tag.ACTIVATION_DATE);
+            default -> List.of(Tag.ACTIVATION_DATE, Tag.DEACTIVATION_DATE);
+        };
+        attributes.removeIf(it -> passed.contains(it.tag()));
+        passed.forEach(date -> attributes.add(
+                given.find(date).filter(it -> it.time().isBefore(now)).orElseGet(() -> date.of(now))));
+        given.find(Tag.USAGE_LIMITS)
+                .filter(it -> it.has(Tag.USAGE_LIMITS_COUNT))
+                .map(it -> it.get(Tag.USAGE_LIMITS_TOTAL).longInteger()
+                        - it.get(Tag.USAGE_LIMITS_COUNT).longInteger())
+                .ifPresent(used -> attributes.add(RecordedAttributes.USED.longInteger(Math.max(0, used))));
+        return attributes;
+    }
+
+    public static List<Ttlv> get(KmipCall call, Ttlv payload) {
+        KmipObject object = KmipObject.of(call, payload);
+        return List.of(object.type().item(), object.identifier(), served(object, payload));
+    }
+
+    public static List<Ttlv> export(KmipCall call, Ttlv payload) {
+        KmipObject object = KmipObject.of(call, payload);
+        List<Ttlv> items = new ArrayList<>(List.of(object.type().item(), object.identifier()));
+        items.addAll(KmipAttributes.write(call.version(), object.attributes()));
+        items.add(served(object, payload));
+        return items;
+    }
+
+    private static Ttlv served(KmipObject object, Ttlv payload) {
+        payload.allowOnly(Tag.UNIQUE_IDENTIFIER, Tag.KEY_FORMAT_TYPE);
+        Ttlv value;
+        try (Material material = object.material()) {
+            value = material.write(payload.find(Tag.KEY_FORMAT_TYPE));
+        }
+        if (object.isFresh()) {
+            object.annotate(List.of(Tag.FRESH.of(false)));
+        }
+        return value;
+    }
+}

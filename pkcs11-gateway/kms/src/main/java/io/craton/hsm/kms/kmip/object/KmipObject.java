@@ -1,0 +1,331 @@
+package io.craton.hsm.kms.kmip.object;
+
+import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.exchange.ReadableKey;
+import io.craton.hsm.keys.managed.ManagedObject;
+import io.craton.hsm.keys.managed.ManagedObjects;
+import io.craton.hsm.kms.kmip.KmipCall;
+import io.craton.hsm.kms.kmip.material.KeyAlgorithms;
+import io.craton.hsm.kms.kmip.material.Material;
+import io.craton.hsm.kms.kmip.ttlv.KmipError;
+import io.craton.hsm.kms.kmip.ttlv.ResultReason;
+import io.craton.hsm.kms.kmip.ttlv.Tag;
+import io.craton.hsm.kms.kmip.ttlv.Ttlv;
+import io.craton.hsm.kms.kmip.ttlv.value.CryptographicUsageMask;
+import io.craton.hsm.kms.kmip.ttlv.value.LinkType;
+import io.craton.hsm.kms.kmip.ttlv.value.ObjectType;
+import io.craton.hsm.kms.kmip.ttlv.value.State;
+import io.craton.hsm.kms.kmip.ttlv.value.UsageLimitsUnit;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A managed object as it was when one operation found it. Methods throw a KmipError or a Refusal. Not thread-safe. */
+public final class KmipObject {
+    private static final Logger LOG = LoggerFactory.getLogger(KmipObject.class);
+
+    /** Each failed attempt means that another change of the same object has succeeded. */
+    private static final int MAX_ATTEMPTS = 64;
+
+    private static final Set<Tag> FORMS = Set.of(
+            Tag.SYMMETRIC_KEY, Tag.PRIVATE_KEY, Tag.PUBLIC_KEY, Tag.CERTIFICATE, Tag.SECRET_DATA, Tag.OPAQUE_OBJECT);
+
+    private final KmipCall call;
+    private final ManagedObjects objects;
+    private final ManagedObject stored;
+    private final List<Ttlv> recorded;
+    private @Nullable List<Ttlv> all;
+
+    private KmipObject(KmipCall call, ManagedObject stored) {
+        this.call = call;
+        this.objects = new ManagedObjects(call.keys());
+        this.stored = stored;
+        this.recorded = RecordedAttributes.read(stored);
+    }
+
+    /** The object of a payload, or of the ID placeholder. */
+    public static KmipObject of(KmipCall call, Ttlv payload) {
+        return withId(call, call.identifier(payload));
+    }
+
+    public static KmipObject withId(KmipCall call, String id) {
+        return lookUp(call, id).orElseThrow(KmipObject::notFound);
+    }
+
+    public static KmipError notFound() {
+        return ResultReason.OBJECT_NOT_FOUND.because(
+                "There is no object with this identifier, or the application has no grant for it.");
+    }
+
+    /** The oldest match wins, so an import cannot take the place of an object. */
+    public static Optional<KmipObject> lookUp(KmipCall call, String id) {
+        return id.isEmpty()
+                ? Optional.empty()
+                : search(call, id).filter(it -> it.hasId(id)).findFirst();
+    }
+
+    /** See {@link ManagedObjects#search}. */
+    public static Stream<KmipObject> search(KmipCall call, String term) {
+        return new ManagedObjects(call.keys()).search(term).map(it -> new KmipObject(call, it));
+    }
+
+    /**
+     * Checks an attribute that a client wants to give to an object.
+     *
+     * @param replacedId the object that may have the same name; empty for none
+     */
+    public static void check(KmipCall call, Ttlv attribute, String replacedId) {
+        AttributeTable.check(attribute);
+        Optional<String> name = AttributeTable.term(attribute).filter(_ -> attribute.is(Tag.NAME));
+        if (name.isPresent()
+                && search(call, name.get())
+                        .filter(it -> !it.id().equals(replacedId))
+                        .flatMap(it -> it.recorded.stream())
+                        .anyMatch(
+                                it -> it.is(Tag.NAME) && AttributeTable.term(it).equals(name))) {
+            throw ResultReason.NON_UNIQUE_NAME_ATTRIBUTE.because(
+                    "An object already has the name " + Wording.quote(Printable.shortened(name.get())) + ".");
+        }
+    }
+
+    public String id() {
+        return recorded(RecordedAttributes.IMPORTED_ID).map(Ttlv::text).orElseGet(stored::uniqueId);
+    }
+
+    /** Links to an imported object have the identifier that the token gave it. */
+    public boolean hasId(String id) {
+        return id().equals(id) || stored.uniqueId().equals(id);
+    }
+
+    public Ttlv identifier() {
+        return Tag.UNIQUE_IDENTIFIER.of(id());
+    }
+
+    public ManagedObject stored() {
+        return stored;
+    }
+
+    public ObjectType type() {
+        return switch (stored.objectClass()) {
+            case SECRET_KEY -> ObjectType.SYMMETRIC_KEY;
+            case PRIVATE_KEY -> ObjectType.PRIVATE_KEY;
+            case PUBLIC_KEY -> ObjectType.PUBLIC_KEY;
+            case CERTIFICATE -> ObjectType.CERTIFICATE;
+            default -> recorded(Tag.OPAQUE_OBJECT).isPresent() ? ObjectType.OPAQUE_DATA : ObjectType.SECRET_DATA;
+        };
+    }
+
+    /** KMIP has no state that ends again. A suspended key stays Active, so that no client discards it. */
+    public State state() {
+        return switch (stored.status().validity().stateAt(call.keys().time().millis())) {
+            case PRE_ACTIVE -> State.PRE_ACTIVE;
+            case ACTIVE, SUSPENDED, DISABLED -> State.ACTIVE;
+            case DEACTIVATED -> State.DEACTIVATED;
+            case COMPROMISED -> State.COMPROMISED;
+            case DESTROYED -> State.DESTROYED;
+        };
+    }
+
+    /** @param action the end of a sentence, such as {@code be activated} */
+    public void requireState(String action, State... allowed) {
+        if (!List.of(allowed).contains(state())) {
+            throw ResultReason.WRONG_KEY_LIFECYCLE_STATE.because("The object is "
+                    + state().name().toLowerCase(Locale.ROOT).replace('_', '-') + ", so it cannot " + action + ".");
+        }
+    }
+
+    public void requireOnline() {
+        if (stored.isArchived()) {
+            throw ResultReason.OBJECT_ARCHIVED.because("The object is archived. Recover it first.");
+        }
+    }
+
+    /** The Digest has no value here, because that takes a read of the object. */
+    public List<Ttlv> attributes() {
+        if (all == null) {
+            all = new ServerAttributes(call.keys(), this).with(recorded);
+        }
+        return all;
+    }
+
+    public List<Ttlv> attributes(Tag tag) {
+        // These are only ever recorded, and are needed often.
+        boolean isRecorded = AttributeTable.is(tag, AttributeTable.Trait.MULTIPLE) && tag != Tag.LINK;
+        return (isRecorded ? recorded : attributes())
+                .stream().filter(it -> it.is(tag)).toList();
+    }
+
+    public Optional<Ttlv> attribute(Tag tag) {
+        return attributes(tag).stream().findFirst();
+    }
+
+    Optional<Ttlv> recorded(Tag tag) {
+        return recorded.stream().filter(it -> it.is(tag)).findFirst();
+    }
+
+    /** Whether it was made through KMIP, and no client has fetched it. */
+    public boolean isFresh() {
+        return recorded(Tag.FRESH).map(Ttlv::bool).orElse(stored.metadata().revision() > 0);
+    }
+
+    public boolean isSensitive() {
+        return stored.object().holdsKeyMaterial()
+                ? stored.object().isSensitive()
+                : recorded(Tag.SENSITIVE).map(Ttlv::bool).orElse(false);
+    }
+
+    public boolean isExtractable() {
+        return stored.object().holdsKeyMaterial()
+                ? stored.object().isExtractable()
+                : recorded(Tag.EXTRACTABLE).map(Ttlv::bool).orElse(true);
+    }
+
+    public Optional<KeySpec> spec() {
+        return KeyAlgorithms.specOf(new Key.Part(stored.handle(), stored.attributes()));
+    }
+
+    /** The structure in which it was registered, without the value. */
+    Optional<Ttlv> form() {
+        return recorded.stream().filter(it -> FORMS.contains(it.tag())).findFirst();
+    }
+
+    /** Reads the value, which the audit log records. The caller closes it. */
+    public Material material() {
+        requireOnline();
+        if (!isExtractable()) {
+            throw ResultReason.NOT_EXTRACTABLE.because(
+                    "The object is not extractable. A key is extractable only if its application had the right export when it created the key.");
+        }
+        if (isSensitive()) {
+            throw ResultReason.SENSITIVE.because("The object is sensitive, so it leaves the server only wrapped.");
+        }
+        KeySpec spec = spec().orElse(null);
+        if (!stored.object().holdsKeyMaterial()) {
+            return Material.of(
+                    stored.objectClass(), spec, objects.readValue(stored).toByteArray(), form());
+        }
+        try (ReadableKey key = objects.readKey(stored)) {
+            return Material.of(stored.objectClass(), spec, key.encoded(), form());
+        }
+    }
+
+    /**
+     * Checks an operation that is about to be done, and counts it against the Usage Limits. The token checks the state and
+     * the usage again.
+     */
+    public void use(Operation operation, long bytes) {
+        boolean protects = !KeyState.DEACTIVATED.permits(operation);
+        checkPeriod(protects);
+        if (attribute(Tag.CRYPTOGRAPHIC_USAGE_MASK)
+                .filter(it -> UsageMask.operations(it.integer()).contains(operation))
+                .isEmpty()) {
+            throw ResultReason.INCOMPATIBLE_CRYPTOGRAPHIC_USAGE_MASK.because(
+                    "The Cryptographic Usage Mask of the object does not allow it to " + KeyWords.word(operation)
+                            + ".");
+        }
+        recorded(Tag.USAGE_LIMITS)
+                .filter(_ -> protects)
+                .ifPresent(it -> allocate(it.get(UsageLimitsUnit.class) == UsageLimitsUnit.BYTE ? bytes : 1));
+    }
+
+    /** Checks the uses that a client plans. It may ask before it activates the object. */
+    public void checkUsages(int mask) {
+        int allowed = attribute(Tag.CRYPTOGRAPHIC_USAGE_MASK).map(Ttlv::integer).orElse(0);
+        if ((mask & ~allowed) != 0 && !CryptographicUsageMask.UNRESTRICTED.isIn(allowed)) {
+            throw ResultReason.INCOMPATIBLE_CRYPTOGRAPHIC_USAGE_MASK.because(
+                    "The Cryptographic Usage Mask of the object does not allow this.");
+        }
+        if (state() != State.PRE_ACTIVE) {
+            UsageMask.operations(mask).forEach(it -> checkPeriod(!KeyState.DEACTIVATED.permits(it)));
+        }
+    }
+
+    /** @param protects false for processing data that is already protected */
+    public void checkPeriod(boolean protects) {
+        requireOnline();
+        if (protects || state() == State.PRE_ACTIVE) {
+            requireState("be used for this", State.ACTIVE);
+        }
+        Instant now = call.keys().time().instant();
+        Optional<Ttlv> obstacle = protects
+                ? recorded(Tag.PROTECT_STOP_DATE).filter(it -> !now.isBefore(it.time()))
+                : recorded(Tag.PROCESS_START_DATE).filter(it -> now.isBefore(it.time()));
+        if (obstacle.isPresent()) {
+            throw ResultReason.WRONG_KEY_LIFECYCLE_STATE.because("The " + obstacle.get() + " of the object is "
+                    + obstacle.get().time() + ".");
+        }
+    }
+
+    /** The units of its Usage Limits that are not used up. */
+    public long unitsLeft() {
+        return recorded(Tag.USAGE_LIMITS)
+                .map(it -> Math.max(0, it.get(Tag.USAGE_LIMITS_TOTAL).longInteger() - unitsUsed()))
+                .orElse(Long.MAX_VALUE);
+    }
+
+    public long unitsUsed() {
+        return recorded(RecordedAttributes.USED).map(Ttlv::longInteger).orElse(0L);
+    }
+
+    public void allocate(long units) {
+        update((present, next) -> {
+            if (units < 0 || units > present.unitsLeft()) {
+                throw ResultReason.PERMISSION_DENIED.because(
+                        "The Usage Limits of the object have " + present.unitsLeft() + " units left.");
+            }
+            next.put(RecordedAttributes.USED.longInteger(present.unitsUsed() + units));
+        });
+    }
+
+    public static Ttlv linkTo(LinkType type, String id) {
+        return Tag.LINK.of(type.item(), Tag.LINKED_OBJECT_IDENTIFIER.of(id));
+    }
+
+    /**
+     * Records attributes that only inform, if the caller may change the object. A failure does not fail the operation: a
+     * machine must get its key, and a revocation stands, even if the token has no room for this.
+     */
+    public void annotate(List<Ttlv> attributes) {
+        try {
+            if (objects.isChangeable(stored)) {
+                update((present, next) -> attributes.stream()
+                        .filter(it -> !present.recorded.contains(it))
+                        .forEach(next::put));
+            }
+        } catch (Refusal | KmipError e) {
+            LOG.debug("the attributes {} of an object were not recorded: {}", attributes, e.getMessage());
+        }
+    }
+
+    /** Changes attributes atomically. After a concurrent change, {@code change} gets the object again as it then is. */
+    public void update(BiConsumer<KmipObject, RecordedAttributes> change) {
+        KmipObject present = this;
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            RecordedAttributes next = new RecordedAttributes(stored.objectClass(), present.recorded);
+            next.put(Tag.FRESH.of(present.isFresh()));
+            next.put(Tag.LAST_CHANGE_DATE.of(call.keys().time().instant()));
+            change.accept(present, next);
+            if (objects.change(
+                    present.stored,
+                    next.settings(present.stored.metadata().revision() + 1, present.stored.isCurrent()))) {
+                return;
+            }
+            present = withId(call, stored.uniqueId());
+        }
+        throw Refusal.conflict("Too many clients are changing the object at the same time. Try again.");
+    }
+}

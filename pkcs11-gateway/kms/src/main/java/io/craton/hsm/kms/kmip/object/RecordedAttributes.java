@@ -1,0 +1,136 @@
+package io.craton.hsm.kms.kmip.object;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.ObjectMetadata;
+import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.managed.ManagedObject;
+import io.craton.hsm.keys.managed.ObjectSettings;
+import io.craton.hsm.kms.kmip.ttlv.KmipError;
+import io.craton.hsm.kms.kmip.ttlv.ResultReason;
+import io.craton.hsm.kms.kmip.ttlv.Tag;
+import io.craton.hsm.kms.kmip.ttlv.Ttlv;
+import io.craton.hsm.kms.kmip.ttlv.TtlvCodec;
+import io.craton.hsm.kms.kmip.ttlv.Vocabulary;
+import io.craton.hsm.kms.kmip.ttlv.value.NameType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The attributes of a new or changed object on their way to the token. Those that the token enforces become its own
+ * attributes, and the others go into the object's metadata as TTLV. Items whose tags are no attributes are notes of the
+ * server, which clients can neither send nor see. Not thread-safe.
+ */
+public final class RecordedAttributes {
+    /** The note with the identifier that Import has chosen. */
+    public static final Tag IMPORTED_ID = Tag.REPLACED_UNIQUE_IDENTIFIER;
+
+    /** The note with the units of the Usage Limits that are used up. */
+    public static final Tag USED = Tag.USAGE_LIMITS_COUNT;
+
+    private final ObjectClass objectClass;
+    private final ObjectSettings settings;
+    private final List<Ttlv> items;
+
+    RecordedAttributes(ObjectClass objectClass, List<Ttlv> before) {
+        this.objectClass = objectClass;
+        this.settings = new ObjectSettings(objectClass);
+        this.items = new ArrayList<>(before);
+    }
+
+    /** An object of another interface has its label as its name. Inherited names belong only to the current version. */
+    static List<Ttlv> read(ManagedObject object) {
+        ObjectMetadata metadata = object.metadata();
+        String label = object.object().label();
+        List<Ttlv> inherited = metadata.revision() == 0 && !label.isEmpty()
+                ? List.of(Tag.NAME.of(Tag.NAME_VALUE.of(label), NameType.UNINTERPRETED_TEXT_STRING.item()))
+                : decoded(metadata.inherited());
+        return Stream.concat(
+                        inherited.stream().filter(it -> !it.is(Tag.NAME) || object.isCurrent()),
+                        decoded(metadata.own()).stream())
+                .toList();
+    }
+
+    private static List<Ttlv> decoded(Octets encoded) {
+        try {
+            return encoded.isEmpty()
+                    ? List.of()
+                    : TtlvCodec.decode(encoded.toByteArray()).items();
+        } catch (KmipError _) {
+            // PKCS#11 applications can store any bytes. One such object must not make every Locate fail.
+            return List.of();
+        }
+    }
+
+    static boolean isNote(Ttlv item) {
+        return Vocabulary.attributeType(item.tag()).isEmpty();
+    }
+
+    /** Adds an instance, or replaces the only one. */
+    public void put(Ttlv attribute) {
+        if (!isEnforced(attribute)) {
+            items.removeIf(it -> it.is(attribute.tag()) && !AttributeTable.is(it.tag(), AttributeTable.Trait.MULTIPLE));
+            items.add(attribute);
+        }
+    }
+
+    /** Keeps the order of the instances. */
+    public void replace(Ttlv before, Ttlv after) {
+        if (AttributeTable.is(after.tag(), AttributeTable.Trait.MULTIPLE)) {
+            items.set(indexOf(before), after);
+        } else {
+            put(after);
+        }
+    }
+
+    public void remove(Ttlv attribute) {
+        if (AttributeTable.is(attribute.tag(), AttributeTable.Trait.MULTIPLE)) {
+            items.remove(indexOf(attribute));
+        } else {
+            items.removeIf(it -> it.is(attribute.tag()));
+        }
+    }
+
+    private int indexOf(Ttlv attribute) {
+        if (!items.contains(attribute)) {
+            throw ResultReason.ATTRIBUTE_READ_ONLY.because("The server maintains this " + attribute + ".");
+        }
+        return items.indexOf(attribute);
+    }
+
+    /** Passes the attribute to the token if that enforces it. */
+    private boolean isEnforced(Ttlv attribute) {
+        if (attribute.is(Tag.ACTIVATION_DATE)) {
+            settings.start(Math.max(0, attribute.time().toEpochMilli()));
+        } else if (attribute.is(Tag.DEACTIVATION_DATE)) {
+            settings.end(Math.max(0, attribute.time().toEpochMilli()));
+        } else if (attribute.is(Tag.SENSITIVE) && objectClass.holdsKeyMaterial()) {
+            settings.sensitive(attribute.bool());
+        } else if (attribute.is(Tag.EXTRACTABLE) && objectClass.holdsKeyMaterial()) {
+            settings.extractable(attribute.bool());
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    /** @param isCurrent whether the object's names pass to the next version */
+    ObjectSettings settings(long revision, boolean isCurrent) {
+        Predicate<Ttlv> isInherited =
+                it -> AttributeTable.is(it.tag(), AttributeTable.Trait.INHERITED) && (isCurrent || !it.is(Tag.NAME));
+        List<Long> terms = items.stream()
+                .flatMap(it -> AttributeTable.term(it).stream())
+                .distinct()
+                .map(it -> ObjectMetadata.term(KeyWords.utf8(it)))
+                .toList();
+        settings.metadata(new ObjectMetadata(revision, terms, encoded(isInherited), encoded(isInherited.negate())));
+        return settings;
+    }
+
+    private Octets encoded(Predicate<Ttlv> which) {
+        return Octets.wrap(
+                TtlvCodec.encode(Tag.ATTRIBUTES.of(items.stream().filter(which).toList())));
+    }
+}

@@ -1,0 +1,128 @@
+package io.craton.hsm.kms.kmip.object;
+
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.certificate.ParsedCertificate;
+import io.craton.hsm.keys.managed.ManagedObject;
+import io.craton.hsm.kms.kmip.material.KeyAlgorithms;
+import io.craton.hsm.kms.kmip.material.Material;
+import io.craton.hsm.kms.kmip.ttlv.Tag;
+import io.craton.hsm.kms.kmip.ttlv.Ttlv;
+import io.craton.hsm.kms.kmip.ttlv.value.HashingAlgorithm;
+import io.craton.hsm.kms.kmip.ttlv.value.LinkType;
+import io.craton.hsm.kms.kmip.ttlv.value.ObjectType;
+import io.craton.hsm.kms.kmip.ttlv.value.ProtectionStorageMask;
+import io.craton.hsm.kms.kmip.ttlv.value.RngAlgorithm;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Computes the attributes that follow from what the token knows about an object. */
+record ServerAttributes(KeyService keys, KmipObject object) {
+    /** How long a client may use a fetched key before it asks again. Nothing can enforce this. */
+    private static final Duration LEASE = Duration.ofHours(1);
+
+    /** Facts override recorded attributes, which override defaults. */
+    List<Ttlv> with(List<Ttlv> recorded) {
+        List<Ttlv> all = facts();
+        Stream.concat(recorded.stream().filter(it -> !RecordedAttributes.isNote(it)), defaults().stream())
+                .forEach(it -> {
+                    boolean isKnown = AttributeTable.is(it.tag(), AttributeTable.Trait.MULTIPLE)
+                            ? it.is(Tag.LINK) && all.contains(it)
+                            : all.stream().anyMatch(other -> other.is(it.tag()));
+                    if (!isKnown) {
+                        all.add(it);
+                    }
+                });
+        all.removeIf(it -> it.is(Tag.ARCHIVE_DATE) && !object.stored().isArchived());
+        return List.copyOf(all);
+    }
+
+    private List<Ttlv> facts() {
+        ManagedObject stored = object.stored();
+        List<Ttlv> facts = new ArrayList<>(List.of(
+                object.identifier(),
+                Tag.SHORT_UNIQUE_IDENTIFIER.of(HexFormat.of().parseHex(stored.uniqueId())),
+                object.type().item(),
+                object.state().item(),
+                date(Tag.INITIAL_DATE, stored.hit().createdMillis()),
+                date(Tag.LAST_CHANGE_DATE, lastChangeMillis()),
+                Tag.FRESH.of(object.isFresh()),
+                Tag.SENSITIVE.of(object.isSensitive()),
+                Tag.ALWAYS_SENSITIVE.of(stored.wasAlwaysSensitive()),
+                Tag.EXTRACTABLE.of(object.isExtractable()),
+                Tag.NEVER_EXTRACTABLE.of(stored.wasNeverExtractable()),
+                Tag.DIGEST.of(HashingAlgorithm.SHA_256.item()),
+                Tag.LEASE_TIME.of(LEASE),
+                ProtectionStorageMask.SOFTWARE.item()));
+        stored.startMillis().ifPresent(it -> facts.add(date(Tag.ACTIVATION_DATE, it)));
+        stored.endMillis().ifPresent(it -> facts.add(date(Tag.DEACTIVATION_DATE, it)));
+        stored.changedTo(KeyState.COMPROMISED).ifPresent(it -> facts.add(date(Tag.COMPROMISE_DATE, it)));
+        object.recorded(Tag.USAGE_LIMITS)
+                .ifPresent(it -> facts.add(Tag.USAGE_LIMITS.of(
+                        it.get(Tag.USAGE_LIMITS_TOTAL),
+                        Tag.USAGE_LIMITS_COUNT.longInteger(object.unitsLeft()),
+                        it.get(Tag.USAGE_LIMITS_UNIT))));
+        if (object.type() == ObjectType.CERTIFICATE) {
+            ParsedCertificate.of(keys.object(stored.handle()))
+                    .ifPresent(it -> facts.addAll(CertificateAttributes.of(it)));
+        }
+        return facts;
+    }
+
+    private long lastChangeMillis() {
+        long ofAttributes = object.recorded(Tag.LAST_CHANGE_DATE)
+                .map(it -> it.time().toEpochMilli())
+                .orElse(object.stored().hit().createdMillis());
+        return Math.max(
+                ofAttributes,
+                object.stored()
+                        .status()
+                        .record()
+                        .last()
+                        .map(StateChange::atMillis)
+                        .orElse(0L));
+    }
+
+    private List<Ttlv> defaults() {
+        ManagedObject stored = object.stored();
+        List<Ttlv> defaults = new ArrayList<>(links());
+        object.form()
+                .flatMap(it -> it.find(Tag.KEY_BLOCK))
+                .flatMap(it -> it.find(Tag.KEY_FORMAT_TYPE))
+                .ifPresent(defaults::add);
+        object.spec().ifPresent(spec -> {
+            defaults.addAll(KeyAlgorithms.attributes(spec));
+            defaults.add(Material.defaultFormat(stored.objectClass(), spec));
+        });
+        if (stored.object().isKey()) {
+            defaults.add(Tag.CRYPTOGRAPHIC_USAGE_MASK.of(UsageMask.of(stored)));
+        }
+        if (stored.isGenerated()) {
+            defaults.add(date(Tag.ORIGINAL_CREATION_DATE, stored.hit().createdMillis()));
+            defaults.add(Tag.RANDOM_NUMBER_GENERATOR.of(RngAlgorithm.DRBG.item()));
+        }
+        return defaults;
+    }
+
+    private List<Ttlv> links() {
+        ManagedObject stored = object.stored();
+        LinkType toHalf =
+                object.type() == ObjectType.PRIVATE_KEY ? LinkType.PUBLIC_KEY_LINK : LinkType.PRIVATE_KEY_LINK;
+        return Stream.of(
+                        stored.otherHalf().map(it -> KmipObject.linkTo(toHalf, it)),
+                        stored.counterpart(-1).map(it -> KmipObject.linkTo(LinkType.REPLACED_OBJECT_LINK, it)),
+                        stored.counterpart(1).map(it -> KmipObject.linkTo(LinkType.REPLACEMENT_OBJECT_LINK, it)))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static Ttlv date(Tag tag, long millis) {
+        return tag.of(Instant.ofEpochMilli(millis));
+    }
+}

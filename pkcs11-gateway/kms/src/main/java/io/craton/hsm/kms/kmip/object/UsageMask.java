@@ -1,0 +1,47 @@
+package io.craton.hsm.kms.kmip.object;
+
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.keys.managed.ManagedObject;
+import io.craton.hsm.kms.kmip.ttlv.MaskBit;
+import io.craton.hsm.kms.kmip.ttlv.value.CryptographicUsageMask;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Translates between the Cryptographic Usage Mask and the usages that the token enforces. */
+final class UsageMask {
+    private static final Map<CryptographicUsageMask, Operation> OPERATIONS = Map.ofEntries(
+            Map.entry(CryptographicUsageMask.SIGN, Operation.SIGN),
+            Map.entry(CryptographicUsageMask.MAC_GENERATE, Operation.SIGN),
+            Map.entry(CryptographicUsageMask.VERIFY, Operation.VERIFY),
+            Map.entry(CryptographicUsageMask.MAC_VERIFY, Operation.VERIFY),
+            Map.entry(CryptographicUsageMask.ENCRYPT, Operation.ENCRYPT),
+            Map.entry(CryptographicUsageMask.DECRYPT, Operation.DECRYPT),
+            Map.entry(CryptographicUsageMask.WRAP_KEY, Operation.WRAP),
+            Map.entry(CryptographicUsageMask.UNWRAP_KEY, Operation.UNWRAP),
+            Map.entry(CryptographicUsageMask.DERIVE_KEY, Operation.DERIVE),
+            Map.entry(CryptographicUsageMask.KEY_AGREEMENT, Operation.DERIVE));
+
+    private static final int OF_PAIRS = MaskBit.mask(
+            CryptographicUsageMask.SIGN, CryptographicUsageMask.VERIFY, CryptographicUsageMask.KEY_AGREEMENT);
+    private static final int OF_SECRET_KEYS =
+            MaskBit.mask(CryptographicUsageMask.MAC_GENERATE, CryptographicUsageMask.MAC_VERIFY);
+
+    private UsageMask() {}
+
+    static Set<Operation> operations(int mask) {
+        return OPERATIONS.entrySet().stream()
+                .filter(it -> it.getKey().isIn(mask) || CryptographicUsageMask.UNRESTRICTED.isIn(mask))
+                .map(Map.Entry::getValue)
+                .collect(Collectors.toSet());
+    }
+
+    static int of(ManagedObject key) {
+        int all = OPERATIONS.entrySet().stream()
+                .filter(it -> key.permits(it.getValue()))
+                .mapToInt(it -> it.getKey().code())
+                .sum();
+        return all & ~(key.objectClass() == ObjectClass.SECRET_KEY ? OF_PAIRS : OF_SECRET_KEYS);
+    }
+}
