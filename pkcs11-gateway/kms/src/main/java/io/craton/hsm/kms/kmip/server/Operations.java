@@ -8,6 +8,7 @@ import io.craton.hsm.kms.kmip.management.Lifecycle;
 import io.craton.hsm.kms.kmip.management.Locate;
 import io.craton.hsm.kms.kmip.management.RecentObjects;
 import io.craton.hsm.kms.kmip.management.Transfers;
+import io.craton.hsm.kms.kmip.ttlv.KmipError;
 import io.craton.hsm.kms.kmip.ttlv.ResultReason;
 import io.craton.hsm.kms.kmip.ttlv.Ttlv;
 import io.craton.hsm.kms.kmip.ttlv.Version;
@@ -67,9 +68,19 @@ final class Operations {
     Handler handler(Ttlv operation, Version version) {
         return table.entrySet().stream()
                 .filter(it -> operation.is(it.getKey()) && version.knows(it.getKey()))
-                .map(Map.Entry::getValue)
+                .map(it -> explaining(it.getValue()))
                 .findFirst()
                 .orElseThrow(() -> ResultReason.OPERATION_NOT_SUPPORTED.because(
                         "The operation " + operation.valueName() + " is not supported in KMIP " + version + "."));
+    }
+
+    private Handler explaining(Handler handler) {
+        return (call, payload) -> {
+            try {
+                return handler.handle(call, payload);
+            } catch (KmipError error) {
+                throw recent.explained(call, payload, error);
+            }
+        };
     }
 }
