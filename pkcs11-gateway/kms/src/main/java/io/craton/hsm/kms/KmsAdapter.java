@@ -17,7 +17,7 @@ public interface KmsAdapter {
     /** @throws Refusal if the request is not carried out; {@link #refused} then makes the response */
     KmsResponse handle(KmsRequest request);
 
-    /** The protocol's own error. The listener also calls this for its limits, with a request that has no body. */
+    /** The protocol's own error. The listener also calls this for its limits, with at most the start of the body. */
     KmsResponse refused(KmsRequest request, Refusal refusal);
 
     /** Present if the client waits for replies before it ends its body. The listener then does not call {@link #handle}. */

@@ -1,10 +1,11 @@
 package io.craton.hsm.kms;
 
-import io.craton.hsm.ops.listener.HttpsConnector;
+import io.craton.hsm.ops.listener.TlsConnector;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.server.ConnectionMetaData;
 
 /** What the requests of one connection share. Thread-safe. */
@@ -16,18 +17,20 @@ final class KmsConnection {
 
     private record Account(String application) {}
 
-    private final ConnectionMetaData connection;
+    private final TlsConnector connector;
+    private final Connection connection;
     private final String address;
     private final List<X509Certificate> certificates;
     private final AtomicInteger requests = new AtomicInteger();
     private volatile Account account = ANONYMOUS;
 
-    private KmsConnection(ConnectionMetaData connection) {
+    KmsConnection(TlsConnector connector, Connection connection) {
+        this.connector = connector;
         this.connection = connection;
-        this.address = connection.getRemoteSocketAddress() instanceof InetSocketAddress peer
+        this.address = connection.getEndPoint().getRemoteSocketAddress() instanceof InetSocketAddress peer
                 ? peer.getAddress().getHostAddress()
                 : "";
-        this.certificates = HttpsConnector.certificates(connection);
+        this.certificates = TlsConnector.certificates(connection);
     }
 
     static KmsConnection of(ConnectionMetaData connection) {
@@ -35,7 +38,8 @@ final class KmsConnection {
             if (connection.getAttribute(ATTRIBUTE) instanceof KmsConnection known) {
                 return known;
             }
-            KmsConnection opened = new KmsConnection(connection);
+            KmsConnection opened =
+                    new KmsConnection((TlsConnector) connection.getConnector(), connection.getConnection());
             connection.setAttribute(ATTRIBUTE, opened);
             return opened;
         }
@@ -45,7 +49,7 @@ final class KmsConnection {
     void authenticatedAs(String application) {
         if (!account.application().equals(application)) {
             account = new Account(application);
-            ((HttpsConnector) connection.getConnector()).identified(connection);
+            connector.identified(connection);
         }
     }
 

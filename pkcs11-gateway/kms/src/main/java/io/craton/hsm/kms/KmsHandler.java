@@ -49,9 +49,17 @@ final class KmsHandler extends Handler.Abstract {
 
     @Override
     public boolean handle(Request request, Response response, Callback callback) {
-        KmsConnection connection = KmsConnection.of(request.getConnectionMetaData());
-        try (KmsExchange exchange = new KmsExchange(request, response, connection, memory)) {
-            exchange.end(ScopedValue.where(KmsExchange.CURRENT, exchange).call(() -> answer(exchange)));
+
+        try (HttpExchange exchange = new HttpExchange(request, response, memory)) {
+            KmsRequest head = exchange.head();
+            KmsResponse answer = answer(exchange, head, adapter -> {
+                Optional<Conversation> conversation = adapter.conversation(head);
+                return conversation.isPresent()
+                        ? converse(exchange, conversation.get())
+                        : adapter.handle(head.withBody(exchange.body()));
+            });
+            exchange.begin(answer);
+            exchange.end(answer);
         } catch (IOException e) {
             callback.failed(new Request.Handler.AbortException(e));
             return true;
@@ -60,17 +68,35 @@ final class KmsHandler extends Handler.Abstract {
         return true;
     }
 
-    /** Begins the response, and returns its end. */
-    private KmsResponse answer(KmsExchange exchange) throws IOException {
-        KmsRequest head = exchange.head();
+    /** Reads the rest of a request and has the adapter answer it. */
+    interface Work {
+        KmsResponse with(KmsAdapter adapter) throws IOException;
+    }
+
+    /** The response, or the end of one that the work has begun. */
+    KmsResponse answer(KmsExchange exchange, KmsRequest head, Work work) throws IOException {
         for (Protocol protocol : protocols) {
             if (protocol.adapter().serves(head)) {
-                return answer(exchange, head, protocol);
+                return ScopedValue.where(KmsExchange.CURRENT, exchange)
+                        .call(() -> answer(exchange, head, work, protocol));
             }
         }
-        KmsResponse own = own(head);
-        exchange.begin(own);
-        return own;
+        return own(head);
+    }
+
+    private static KmsResponse answer(KmsExchange exchange, KmsRequest head, Work work, Protocol protocol)
+            throws IOException {
+        KmsAdapter adapter = protocol.adapter();
+        try {
+            KmsResponse answer = work.with(adapter);
+            exchange.admitted(answer.body());
+            protocol.count(exchange.report(answer.status()));
+            return answer;
+        } catch (RuntimeException e) {
+            Refusal refusal = e instanceof Refusal expected ? expected : defect(adapter, e);
+            protocol.count(refusal.kind().httpStatus());
+            return adapter.refused(head, refusal);
+        }
     }
 
     private KmsResponse own(KmsRequest head) {
@@ -87,26 +113,7 @@ final class KmsHandler extends Handler.Abstract {
         return KmsResponse.json(status, ("{\"" + name + "\":" + value + "}\n").getBytes(StandardCharsets.UTF_8));
     }
 
-    private static KmsResponse answer(KmsExchange exchange, KmsRequest head, Protocol protocol) throws IOException {
-        KmsAdapter adapter = protocol.adapter();
-        KmsResponse answer;
-        try {
-            Optional<Conversation> conversation = adapter.conversation(head);
-            answer = conversation.isPresent()
-                    ? converse(exchange, conversation.get())
-                    : adapter.handle(head.withBody(exchange.body()));
-            exchange.admitted(answer.body());
-            protocol.count(answer.status());
-        } catch (RuntimeException e) {
-            Refusal refusal = e instanceof Refusal expected ? expected : defect(adapter, e);
-            protocol.count(refusal.kind().httpStatus());
-            answer = adapter.refused(head, refusal);
-        }
-        exchange.begin(answer);
-        return answer;
-    }
-
-    private static KmsResponse converse(KmsExchange exchange, Conversation conversation) throws IOException {
+    private static KmsResponse converse(HttpExchange exchange, Conversation conversation) throws IOException {
         KmsResponse opening = conversation.opening();
         exchange.begin(opening);
         for (byte[] part = exchange.next(); part != null; part = exchange.next()) {

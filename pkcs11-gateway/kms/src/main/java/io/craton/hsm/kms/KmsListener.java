@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The HTTPS listener for applications (docs/operate/kms.md). Each request runs on a virtual thread. {@code /healthz}
+ * The HTTPS listener for applications (docs/operate/kms.md), with a second port for KMIP. Each request runs on a virtual thread. {@code /healthz}
  * answers 200 while the node can carry out requests, and 503 otherwise. Thread-safe.
  */
 public final class KmsListener implements AutoCloseable {
@@ -30,7 +30,7 @@ public final class KmsListener implements AutoCloseable {
     private static final int MAX_IDENTIFIED_CONNECTIONS = 1_024;
 
     /** These accept connections and wait for bytes. */
-    private static final int MAX_PLATFORM_THREADS = 8;
+    private static final int MAX_PLATFORM_THREADS = 10;
 
     private static final Duration IDLE_SESSION = Duration.ofMinutes(1);
     private static final Duration STOP = Duration.ofSeconds(2);
@@ -45,13 +45,16 @@ public final class KmsListener implements AutoCloseable {
     /** @param outcome {@code ok}, {@code refused} (the client's fault) or {@code failed} (the cluster's) */
     public record Count(String protocol, String outcome, long requests) {}
 
+    public record KmipPort(ListenerSettings settings, boolean allowsTls12) {}
+
     private final Server server;
+    private final MemoryBudget memory;
     private final HttpsConnector connector;
     private final KmsHandler handler;
     private final ScheduledExecutorService sweeper = Executors.newSingleThreadScheduledExecutor(
             Thread.ofVirtual().name("kms-sessions").factory());
 
-    private KmsListener(ListenerSettings settings, KmsHandler handler) {
+    private KmsListener(ListenerSettings settings, KmsHandler handler, MemoryBudget memory) {
         QueuedThreadPool threads = new QueuedThreadPool(MAX_PLATFORM_THREADS, 2);
         threads.setName("kms");
         threads.setDaemon(true);
@@ -62,12 +65,11 @@ public final class KmsListener implements AutoCloseable {
         http.setUriCompliance(RAW_PATHS);
         // Any host name is accepted: a load balancer passes its own on.
         http.addCustomizer(new SecureRequestCustomizer(false));
-        // All clients can come from one address, that of a load balancer.
-        OpenConnections open =
-                new OpenConnections(OpenConnections.MAX, OpenConnections.MAX, MAX_IDENTIFIED_CONNECTIONS);
+
         this.server = new Server(threads);
-        this.connector = new HttpsConnector(server, http, settings, open);
+        this.connector = new HttpsConnector(server, http, settings, connectionsOfOnePort());
         this.handler = handler;
+        this.memory = memory;
         server.addConnector(connector);
         server.setHandler(handler);
         server.setErrorHandler(KmsHandler::malformed);
@@ -84,7 +86,7 @@ public final class KmsListener implements AutoCloseable {
     public static KmsListener start(
             ListenerSettings settings, KmsNode node, KmsAccess access, List<KmsAdapter> adapters, MemoryBudget memory)
             throws IOException {
-        KmsListener listener = new KmsListener(settings, new KmsHandler(node, adapters, memory));
+        KmsListener listener = new KmsListener(settings, new KmsHandler(node, adapters, memory), memory);
         try {
             listener.server.start();
         } catch (Exception e) { // Jetty declares nothing narrower.
@@ -94,6 +96,29 @@ public final class KmsListener implements AutoCloseable {
         long period = IDLE_SESSION.toMillis() / 4;
         var _ = listener.sweeper.scheduleWithFixedDelay(() -> closeIdle(access), period, period, TimeUnit.MILLISECONDS);
         return listener;
+    }
+
+    /**
+     * Also listens for KMIP, and returns the port that is bound.
+     *
+     * @throws IOException as {@link #start}; the whole listener is then closed
+     */
+    public int listenForKmip(KmipPort port) throws IOException {
+        KmipConnector kmip = new KmipConnector(server, port, connectionsOfOnePort(), handler, memory);
+        try {
+            server.addConnector(kmip);
+            kmip.start();
+            server.manage(kmip);
+        } catch (Exception e) { // Jetty declares nothing narrower.
+            close();
+            throw HttpsConnector.notStarted("KMIP", port.settings(), e);
+        }
+        return kmip.getLocalPort();
+    }
+
+    /** All clients can come from one address, that of a load balancer. */
+    private static OpenConnections connectionsOfOnePort() {
+        return new OpenConnections(OpenConnections.MAX, OpenConnections.MAX, MAX_IDENTIFIED_CONNECTIONS);
     }
 
     private static void closeIdle(KmsAccess access) {

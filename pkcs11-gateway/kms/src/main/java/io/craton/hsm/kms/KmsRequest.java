@@ -53,6 +53,13 @@ public record KmsRequest(
         }
     }
 
+    /** For the metrics of a protocol that sends its failures with the status 200. Does nothing outside the listener. */
+    public static void countAs(ProblemKind failure) {
+        if (KmsExchange.CURRENT.isBound()) {
+            var _ = KmsExchange.CURRENT.get().report(failure.httpStatus());
+        }
+    }
+
     /**
      * @param name in lower case
      * @throws Refusal if the header is repeated, because a proxy could read another value than this node

@@ -103,6 +103,11 @@ public final class KmsFixture {
         return name + "-token";
     }
 
+    public void removeApplication(String name) {
+        applications.remove(name + "-token");
+        applications.remove(accessKeyId(name));
+    }
+
     /** The ID of the access key that each {@linkplain #application application} has. */
     public static String accessKeyId(String application) {
         String letters = application.toUpperCase(Locale.ROOT).replaceAll("[^A-Z2-7]", "7");

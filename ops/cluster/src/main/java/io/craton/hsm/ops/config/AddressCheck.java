@@ -149,6 +149,7 @@ public final class AddressCheck {
                 .network()
                 .ifPresent(it -> all.add(new Listener("gateway.tls.host", it.host(), it.port())));
         configuration.kms().ifPresent(it -> all.add(new Listener("kms.host", it.host(), it.port())));
+        configuration.kmip().ifPresent(it -> all.add(new Listener("kmip.host", it.host(), it.port())));
         configuration.admin().ifPresent(admin -> {
             all.add(new Listener("admin.host", admin.host(), admin.port()));
             admin.console().ifPresent(it -> all.add(new Listener("admin.console.host", it.host(), it.port())));

@@ -1,12 +1,16 @@
 package io.craton.hsm.ops.config;
 
 import io.craton.hsm.ops.config.NodeConfiguration.Gateway;
+import io.craton.hsm.ops.config.NodeConfiguration.Kmip;
 import io.craton.hsm.ops.config.NodeConfiguration.Kms;
 import io.craton.hsm.ops.config.NodeConfiguration.Network;
+import java.util.List;
 import java.util.Optional;
 
-/** Reads the {@code kms} section. */
+/** Reads the {@code kms} and {@code kmip} sections. */
 final class KmsSection {
+    private static final int KMIP_PORT = 5696;
+
     private KmsSection() {}
 
     static Optional<Kms> read(Section section, Gateway gateway) {
@@ -19,5 +23,18 @@ final class KmsSection {
         }
         section.refuseUnknownKeys();
         return Optional.of(new Kms(host, port));
+    }
+
+    static Kmip readKmip(Section section, Optional<Kms> kms) {
+        String host = section.has("host")
+                ? section.string("host", "a host name or an address")
+                : kms.map(Kms::host).orElse("");
+        int port = section.integer("port", 1, 65_535, KMIP_PORT);
+        String minTls = section.word("min-tls-version", List.of("1.2", "1.3"), "1.2");
+        if (kms.isEmpty()) {
+            section.refuse("port", "KMIP is a port of the KMS listener; add the section kms");
+        }
+        section.refuseUnknownKeys();
+        return new Kmip(host, port, minTls.equals("1.2"));
     }
 }

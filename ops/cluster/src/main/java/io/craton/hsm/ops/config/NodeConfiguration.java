@@ -29,6 +29,7 @@ import java.util.Set;
  *
  * @param file the file it was read from
  * @param kms empty if the KMS listener is disabled
+ * @param kmip empty if its port for KMIP is disabled
  * @param admin empty if the administration API is disabled
  * @param jmx empty if JMX is disabled
  * @param grpc empty if gRPC is disabled
@@ -43,6 +44,7 @@ public record NodeConfiguration(
         Tls tls,
         Gateway gateway,
         Optional<Kms> kms,
+        Optional<Kmip> kmip,
         Pkcs11 pkcs11,
         Status status,
         Optional<Admin> admin,
@@ -97,8 +99,17 @@ public record NodeConfiguration(
 
     /** The URL at which clients reach an HTTPS listener of this node. */
     public String httpsUrl(String configuredHost, int port) {
+        return "https://" + address(configuredHost, port);
+    }
+
+    private String address(String configuredHost, int port) {
         String host = advertisedHost(configuredHost);
-        return "https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    }
+
+    /** The host and the port at which clients reach KMIP. */
+    public Optional<String> kmipAddress() {
+        return kmip().map(it -> address(it.host(), it.port()));
     }
 
     public Optional<String> kmsUrl() {
@@ -191,6 +202,9 @@ public record NodeConfiguration(
 
     /** The KMS listener. It shares the certificate and the applications' CAs of the gateway's {@link Network}. */
     public record Kms(String host, int port) {}
+
+    /** The second port of the KMS listener. */
+    public record Kmip(String host, int port, boolean allowsTls12) {}
 
     /** The node's status socket. */
     public record Status(Path socket) {}

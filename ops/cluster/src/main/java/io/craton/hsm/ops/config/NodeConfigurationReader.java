@@ -72,13 +72,16 @@ final class NodeConfigurationReader {
         Optional<Admin> admin = root.has("admin") ? AdminSection.read(root.section("admin"), tls) : Optional.empty();
         SignIn signIn = SignInSection.read(root.optionalSection("sign-in"));
         Gateway gateway = GatewaySection.read(root.section("gateway"), tls, cluster.slots(), host(cluster, self));
+        Optional<NodeConfiguration.Kms> kms =
+                root.has("kms") ? KmsSection.read(root.section("kms"), gateway) : Optional.empty();
         NodeConfiguration configuration = new NodeConfiguration(
                 file,
                 cluster,
                 self,
                 tls,
                 gateway,
-                root.has("kms") ? KmsSection.read(root.section("kms"), gateway) : Optional.empty(),
+                kms,
+                root.has("kmip") ? Optional.of(KmsSection.readKmip(root.section("kmip"), kms)) : Optional.empty(),
                 pkcs11(root.optionalSection("pkcs11")),
                 status(root.section("status")),
                 admin,

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.craton.hsm.ops.config.NodeConfiguration.Kmip;
 import io.craton.hsm.ops.config.NodeConfiguration.Kms;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -46,5 +47,24 @@ class KmsSectionTest {
 
         assertThatThrownBy(new AddressCheck(configuration, Hosts.SYSTEM)::requireUsable)
                 .hasMessageContaining("kms.host: port 7106 is already used");
+    }
+
+    @Test
+    void kmipHasItsOwnPortAndLowestTlsVersion() throws ConfigurationException {
+        NodeFiles files = withGateway().with("kms.port", "7110");
+
+        assertThat(files.load().kmip()).isEmpty();
+        assertThat(files.with("kmip", "{}").load().kmip()).contains(new Kmip("192.0.2.11", 5696, true));
+        assertThat(files.with("kmip", "{ port = 1, min-tls-version = \"1.3\" }")
+                        .load()
+                        .kmip())
+                .contains(new Kmip("192.0.2.11", 1, false));
+        assertThatThrownBy(files.with("kmip", "{ min-tls-version = \"1.1\" }")::load)
+                .hasMessageContaining("kmip.min-tls-version");
+    }
+
+    @Test
+    void kmipNeedsTheKmsListener() {
+        assertThatThrownBy(withGateway().with("kmip.port", "5696")::load).hasMessageContaining("add the section kms");
     }
 }

@@ -3,34 +3,22 @@ package io.craton.hsm.ops.listener;
 import io.craton.hsm.core.tls.OpenConnections;
 import java.io.IOException;
 import java.net.BindException;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.List;
 import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;
 import org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory;
-import org.eclipse.jetty.io.ssl.SslConnection;
 import org.eclipse.jetty.server.ConnectionFactory;
-import org.eclipse.jetty.server.ConnectionMetaData;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Server;
-import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.SslConnectionFactory;
 
 /** The port of an HTTPS listener: TLS, HTTP/1.1 and HTTP/2, and limits on connections and headers. Thread-safe. */
-public final class HttpsConnector extends ServerConnector {
+public final class HttpsConnector extends TlsConnector {
     private static final int MAX_HEADER_BYTES = 16 * 1024;
     private static final Duration IDLE = Duration.ofSeconds(30);
 
-    private final OpenConnections open;
-
     public HttpsConnector(Server server, HttpConfiguration http, ListenerSettings settings, OpenConnections open) {
-        super(server, 1, 1, protocols(http, settings));
-        this.open = open;
-        setHost(settings.host());
-        setPort(settings.port());
-        setIdleTimeout(IDLE.toMillis());
-        addEventListener(new ConnectionWatch(open, getScheduler()));
+        super(server, settings, open, IDLE, protocols(http, settings));
     }
 
     private static ConnectionFactory[] protocols(HttpConfiguration http, ListenerSettings settings) {
@@ -46,20 +34,6 @@ public final class HttpsConnector extends ServerConnector {
             new HTTP2ServerConnectionFactory(http),
             new HttpConnectionFactory(http)
         };
-    }
-
-    /** The client's verified chain, or an empty list if it presented none. */
-    public static List<X509Certificate> certificates(ConnectionMetaData connection) {
-        return ConnectionWatch.certificates(tls(connection).getSSLEngine().getSession());
-    }
-
-    /** Records that the client has shown a valid credential, so that anonymous clients cannot displace it. */
-    public void identified(ConnectionMetaData connection) {
-        open.identified(tls(connection));
-    }
-
-    private static SslConnection tls(ConnectionMetaData connection) {
-        return ((SslConnection.SslEndPoint) connection.getConnection().getEndPoint()).getSslConnection();
     }
 
     /** The failure to start the listener {@code name}, with a message of one line. */

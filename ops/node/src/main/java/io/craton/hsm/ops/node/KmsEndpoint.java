@@ -42,11 +42,19 @@ final class KmsEndpoint {
                         tls.trustManager(), foundation.audit().operators()),
                 audited,
                 time);
-        return Optional.of(KmsListener.start(
+        Optional<KmsListener.KmipPort> kmip = configuration
+                .kmip()
+                .map(it ->
+                        new KmsListener.KmipPort(AdminEndpoint.listenOn(it.host(), it.port(), tls), it.allowsTls12()));
+        KmsListener listener = KmsListener.start(
                 AdminEndpoint.listenOn(address.host(), address.port(), tls),
                 node,
                 access,
                 Protocols.all(access, node),
-                audited.requestMemory()));
+                audited.requestMemory());
+        if (kmip.isPresent()) {
+            var _ = listener.listenForKmip(kmip.get());
+        }
+        return Optional.of(listener);
     }
 }

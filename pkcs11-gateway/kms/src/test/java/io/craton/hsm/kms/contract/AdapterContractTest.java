@@ -56,11 +56,11 @@ class AdapterContractTest {
         name = "key-" + ++tests;
     }
 
-    /** The proxies for clouds only encrypt and decrypt, and have tests of their own. */
+    /** The proxies for clouds only encrypt and decrypt, and have tests of their own. KMIP has {@link KmipContractTest}. */
     @Test
     void coversEveryAdapter() {
         assertThat(fixture.adapters())
-                .filteredOn(it -> !List.of("xks", "ekm").contains(it.protocol()))
+                .filteredOn(it -> !List.of("xks", "ekm", "kmip").contains(it.protocol()))
                 .map(it -> Protocol.valueOf(it.protocol().toUpperCase(Locale.ROOT)))
                 .containsExactlyInAnyOrder(Protocol.values());
     }

@@ -56,9 +56,7 @@ final class Batch {
             throw ResultReason.UNSUPPORTED_PROTOCOL_VERSION.because(
                     "The server speaks the versions " + List.of(Version.values()) + ".");
         }
-        if (onError() == BatchErrorContinuationOption.UNDO && items.size() > 1) {
-            throw ResultReason.FEATURE_NOT_SUPPORTED.because("Operations cannot be undone. Ask for Stop or Continue.");
-        }
+
         if (header.items().contains(Tag.ASYNCHRONOUS_INDICATOR.enumeration(ASYNCHRONOUS_MANDATORY))) {
             throw ResultReason.FEATURE_NOT_SUPPORTED.because("Asynchronous operations are not supported.");
         }
@@ -69,16 +67,14 @@ final class Batch {
         }
     }
 
-    private BatchErrorContinuationOption onError() {
-        return header.find(BatchErrorContinuationOption.class).orElse(BatchErrorContinuationOption.STOP);
-    }
-
     /** Answers a request of which nothing was carried out. */
     void refuse(RuntimeException failure) {
         items.forEach(it -> response.fail(it, failure));
     }
 
     void run(KmipCall call, Operations operations, long deadlineNanos) {
+        BatchErrorContinuationOption onError =
+                header.find(BatchErrorContinuationOption.class).orElse(BatchErrorContinuationOption.STOP);
         EarlierResults earlier = new EarlierResults(call);
         for (Ttlv item : items) {
             try {
@@ -93,9 +89,15 @@ final class Batch {
                 response.succeed(item, result);
                 earlier.succeeded(operation, result);
             } catch (KmipError | Refusal e) {
-                response.fail(item, e);
+                // The AES-XTS profile asks for Undo even with Destroy. It works as Stop, and no result says "undone".
+                response.fail(
+                        item,
+                        e,
+                        onError == BatchErrorContinuationOption.UNDO
+                                ? " Earlier operations of the batch were not undone."
+                                : "");
                 earlier.failed(item.get(Tag.OPERATION));
-                if (onError() != BatchErrorContinuationOption.CONTINUE
+                if (onError != BatchErrorContinuationOption.CONTINUE
                         || (e instanceof KmipError error && error.reason() == ResultReason.RESPONSE_TOO_LARGE)) {
                     return;
                 }

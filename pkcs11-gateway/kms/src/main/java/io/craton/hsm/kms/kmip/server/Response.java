@@ -1,5 +1,6 @@
 package io.craton.hsm.kms.kmip.server;
 
+import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.kms.KmsRequest;
 import io.craton.hsm.kms.kmip.ttlv.KmipError;
@@ -69,9 +70,14 @@ final class Response implements AutoCloseable {
 
     /** @param failure a KmipError or a Refusal */
     void fail(Ttlv request, RuntimeException failure) {
+        fail(request, failure, "");
+    }
+
+    void fail(Ttlv request, RuntimeException failure, String note) {
         KmipError error = failure instanceof Refusal refusal ? Refusals.inKmip(refusal) : (KmipError) failure;
+        KmsRequest.countAs(failure instanceof Refusal refusal ? refusal.kind() : ProblemKind.REFUSED);
         // PyKMIP cannot read other characters.
-        String text = error.text().replace("…", "...").replaceAll("[^ -~]", "?");
+        String text = error.text().replace("…", "...").replaceAll("[^ -~]", "?") + note;
         add(item(
                 request,
                 ResultStatus.OPERATION_FAILED.item(),

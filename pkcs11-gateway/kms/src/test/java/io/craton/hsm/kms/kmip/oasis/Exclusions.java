@@ -16,7 +16,6 @@ final class Exclusions {
             new Rule("algorithm", Tag.CRYPTOGRAPHIC_ALGORITHM, "DES|DES3|3DES|SKIPJACK|DSA|DH|OneTimePad|ChaCha20"),
             new Rule("operation", Tag.OPERATION, OPERATIONS),
             new Rule("object type", Tag.OBJECT_TYPE, OBJECT_TYPES),
-            new Rule("batch option", Tag.BATCH_ERROR_CONTINUATION_OPTION, "Undo"),
             new Rule("another permitted answer to", Tag.OPERATION, "RNGSeed"));
 
     private Exclusions() {}
