@@ -52,7 +52,7 @@ public record PublishedKey(int version, KeyState state, Octets info) {
     }
 
     /** RFC 5280, section 4.1. */
-    static Octets valueOf(Octets info) {
+    public static Octets valueOf(Octets info) {
         try {
             return Octets.wrap(KeyEncodings.publicValue(info.toByteArray()));
         } catch (Der.MalformedException e) {

@@ -6,6 +6,8 @@ import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.keys.MechanismChoice;
+import io.craton.hsm.keys.VersionInUse;
+import java.util.Arrays;
 import java.util.Set;
 
 /**
@@ -36,6 +38,23 @@ public record CipherChoice(Algorithm algorithm, MechanismParameters parameters, 
             return gcm.tagBits() / Byte.SIZE;
         }
         return parameters instanceof MechanismParameters.Ccm ccm ? ccm.tagBytes() : 0;
+    }
+
+    /**
+     * Joins a ciphertext and a tag that arrived separately.
+     *
+     * @param tag empty if it is part of the ciphertext, or if there is none
+     */
+    public static byte[] withTag(byte[] ciphertext, Octets tag, int tagBytes) {
+        if (tag.isEmpty()) {
+            return ciphertext;
+        }
+        if (tag.length() != tagBytes) {
+            throw VersionInUse.undecryptable();
+        }
+        byte[] both = Arrays.copyOf(ciphertext, ciphertext.length + tagBytes);
+        tag.copyTo(both, ciphertext.length);
+        return both;
     }
 
     MechanismChoice mechanism() {

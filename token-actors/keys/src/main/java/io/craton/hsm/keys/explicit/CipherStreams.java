@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 
@@ -43,7 +44,13 @@ public final class CipherStreams {
     @SuppressWarnings("ArrayRecordComponent") // Plaintext must be wipeable.
     public record Step(byte[] output, int tagBytes) {}
 
-    private record Open(KeyScope scope, ObjectHandle key, Operation operation, long number, int tagBytes) {}
+    private record Open(
+            KeyScope scope,
+            ObjectHandle key,
+            Operation operation,
+            long number,
+            int tagBytes,
+            AtomicReference<Octets> tag) {}
 
     private final LongSupplier nanoTime;
 
@@ -83,16 +90,24 @@ public final class CipherStreams {
         }
     }
 
-    /** Processes a part. The last part and a refusal of the token end the stream. */
-    public Step next(PartOperations part, Operation operation, Octets id, byte[] data, boolean isLast) {
+    /**
+     * Processes a part. The last part and a refusal of the token end the stream.
+     *
+     * @param tag of a decryption, with any one of its parts; otherwise empty
+     */
+    public Step next(PartOperations part, Operation operation, Octets id, byte[] data, Octets tag, boolean isLast) {
         KeyOperations.checkLength("part", data, KeyOperations.MAX_DATA_BYTES);
         Open stream = acquire(id, part, operation);
         TokenAccess token = part.keys().token();
         List<byte[]> outputs = new ArrayList<>();
         boolean goesOn = false;
         try {
-            outputs.add(
-                    token.inSession(session -> new HsmRequest.UpdateOperation(session, stream.number, Input.of(data))));
+            if (!tag.isEmpty() && tag.length() != stream.tagBytes) {
+                throw VersionInUse.undecryptable();
+            }
+            Octets known = stream.tag.updateAndGet(it -> tag.isEmpty() ? it : tag);
+            Input input = Input.of(isLast ? CipherChoice.withTag(data, known, stream.tagBytes) : data);
+            outputs.add(token.inSession(session -> new HsmRequest.UpdateOperation(session, stream.number, input)));
             if (isLast) {
                 outputs.add(token.inSession(session -> new HsmRequest.FinishOperation(session, stream.number)));
             }
@@ -120,7 +135,15 @@ public final class CipherStreams {
                 .orElseThrow(() -> new Refusal(
                         ProblemKind.TOO_MANY_REQUESTS,
                         "The application has " + MAX_PER_SESSION + " unfinished operations on this node."));
-        streams.put(id, new Open(scope, part.key().selected(), operation, number, tagBytes));
+        streams.put(
+                id,
+                new Open(
+                        scope,
+                        part.key().selected(),
+                        operation,
+                        number,
+                        tagBytes,
+                        new AtomicReference<>(Octets.EMPTY)));
         return number;
     }
 

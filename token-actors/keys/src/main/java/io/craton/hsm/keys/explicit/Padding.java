@@ -14,7 +14,7 @@ public enum Padding {
     private static final int BLOCK_BYTES = 16;
 
     /** A new array. */
-    byte[] added(byte[] data) {
+    public byte[] added(byte[] data) {
         if (this == NONE) {
             return data.clone();
         }

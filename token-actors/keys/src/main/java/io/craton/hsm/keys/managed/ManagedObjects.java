@@ -160,23 +160,22 @@ public record ManagedObjects(KeyService keys) {
     }
 
     /**
-     * Reads a private or secret key, which the audit log records. A client that applies the key itself needs it before its
+     * Reads the value as {@link #store} takes it, which the audit log records. The caller wipes it.
+     * A client that applies the key itself needs it before its
      * activation and after its end, so only a suspension and holds prevent this.
      */
-    public ReadableKey readKey(ManagedObject object) {
+    public byte[] read(ManagedObject object) {
         requireAvailable(object);
-        return ReadableKey.readInAnyState(keys, object.object());
-    }
-
-    /** As {@link #readKey}, for data, a certificate, or the SubjectPublicKeyInfo of a public key. */
-    public Octets readValue(ManagedObject object) {
-        requireAvailable(object);
+        if (object.object().holdsKeyMaterial()) {
+            try (ReadableKey key = ReadableKey.readInAnyState(keys, object.object())) {
+                return key.encoded();
+            }
+        }
         AttributeType value =
                 object.objectClass() == ObjectClass.PUBLIC_KEY ? AttributeType.PUBLIC_KEY_INFO : AttributeType.VALUE;
-        if (!object.object().holdsKeyMaterial()
-                && token().auditedValue(object.handle(), value)
-                        instanceof AttributeAnswer.Value(AttributeValue.Bytes(Octets bytes))) {
-            return bytes;
+        if (token().auditedValue(object.handle(), value)
+                instanceof AttributeAnswer.Value(AttributeValue.Bytes(Octets bytes))) {
+            return bytes.toByteArray();
         }
         throw new Refusal(ProblemKind.NOT_ALLOWED, "The application needs the right export on the object.");
     }

@@ -4,9 +4,8 @@ import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.keys.managed.ManagedObjects;
 import io.craton.hsm.kms.kmip.KmipAttributes;
 import io.craton.hsm.kms.kmip.KmipCall;
-import io.craton.hsm.kms.kmip.material.Material;
+import io.craton.hsm.kms.kmip.crypto.KeyWrapping;
 import io.craton.hsm.kms.kmip.object.AttributeTable;
-import io.craton.hsm.kms.kmip.object.Creation;
 import io.craton.hsm.kms.kmip.object.KmipObject;
 import io.craton.hsm.kms.kmip.object.RecordedAttributes;
 import io.craton.hsm.kms.kmip.ttlv.ResultReason;
@@ -44,9 +43,7 @@ public final class Transfers {
                         throw ResultReason.INVALID_OBJECT_TYPE.because(
                                 "Objects of the type " + type.valueName() + " are not supported.");
                 });
-        try (Material material = Material.read(value)) {
-            return Creation.store(call, material, attributes);
-        }
+        return KeyWrapping.store(call, payload, value, attributes);
     }
 
     /** An object that is replaced goes last, so that a failure loses nothing. */
@@ -98,23 +95,19 @@ public final class Transfers {
 
     public static List<Ttlv> get(KmipCall call, Ttlv payload) {
         KmipObject object = KmipObject.of(call, payload);
-        return List.of(object.type().item(), object.identifier(), served(object, payload));
+        return List.of(object.type().item(), object.identifier(), served(call, object, payload));
     }
 
     public static List<Ttlv> export(KmipCall call, Ttlv payload) {
         KmipObject object = KmipObject.of(call, payload);
         List<Ttlv> items = new ArrayList<>(List.of(object.type().item(), object.identifier()));
         items.addAll(KmipAttributes.write(call.version(), object.attributes()));
-        items.add(served(object, payload));
+        items.add(served(call, object, payload));
         return items;
     }
 
-    private static Ttlv served(KmipObject object, Ttlv payload) {
-        payload.allowOnly(Tag.UNIQUE_IDENTIFIER, Tag.KEY_FORMAT_TYPE);
-        Ttlv value;
-        try (Material material = object.material()) {
-            value = material.write(payload.find(Tag.KEY_FORMAT_TYPE));
-        }
+    private static Ttlv served(KmipCall call, KmipObject object, Ttlv payload) {
+        Ttlv value = KeyWrapping.read(call, object, payload);
         if (object.isFresh()) {
             object.annotate(List.of(Tag.FRESH.of(false)));
         }

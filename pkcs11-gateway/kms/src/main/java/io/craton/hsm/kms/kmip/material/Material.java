@@ -158,7 +158,12 @@ public record Material(ObjectClass kind, @Nullable KeySpec spec, byte[] value, T
         if (!form.has(Tag.KEY_BLOCK)) {
             return form.tag().of(form.items().getFirst(), material.under(valueTag(form)));
         }
-        List<Ttlv> block = new ArrayList<>(List.of(format, Tag.KEY_VALUE.of(material)));
+        return withKeyValue(format, Tag.KEY_VALUE.of(material));
+    }
+
+    /** The structure of the managed object around a Key Value. */
+    public Ttlv withKeyValue(Ttlv format, Ttlv keyValue) {
+        List<Ttlv> block = new ArrayList<>(List.of(format, keyValue));
         Ttlv registered = form.get(Tag.KEY_BLOCK);
         Ttlv actual = Tag.KEY_BLOCK.of(spec == null ? List.of() : KeyAlgorithms.attributes(spec));
         registered

@@ -42,18 +42,7 @@ public final class Creation {
 
     /** Stores a value, which the caller closes. Returns its identifier. */
     public static String store(KmipCall call, Material material, List<Ttlv> attributes) {
-        // The value says what it is, whatever the attributes claim.
-        Set<Tag> ofValue = material.spec() == null
-                ? Set.of()
-                : Set.of(Tag.CRYPTOGRAPHIC_ALGORITHM, Tag.CRYPTOGRAPHIC_LENGTH, Tag.CRYPTOGRAPHIC_DOMAIN_PARAMETERS);
-        List<Ttlv> all = new ArrayList<>(attributes);
-        all.removeIf(it -> ofValue.contains(it.tag()));
-        material.form()
-                .find(Tag.KEY_BLOCK)
-                .flatMap(it -> it.find(Tag.CRYPTOGRAPHIC_ALGORITHM))
-                .filter(it -> ofValue.contains(it.tag()))
-                .ifPresent(all::add);
-        all.add(material.form());
+        List<Ttlv> all = withForm(attributes, material.kind(), material.form());
         ManagedObjects objects = new ManagedObjects(call.keys());
         return create(
                 call,
@@ -61,6 +50,22 @@ public final class Creation {
                 all,
                 (label, properties) ->
                         objects.store(label, properties, material.kind(), material.spec(), material.value()));
+    }
+
+    /** The attributes of an object whose value has this form. */
+    public static List<Ttlv> withForm(List<Ttlv> attributes, ObjectClass kind, Ttlv form) {
+        // The value says what it is, whatever the attributes claim.
+        Set<Tag> ofValue = !kind.isKey()
+                ? Set.of()
+                : Set.of(Tag.CRYPTOGRAPHIC_ALGORITHM, Tag.CRYPTOGRAPHIC_LENGTH, Tag.CRYPTOGRAPHIC_DOMAIN_PARAMETERS);
+        List<Ttlv> all = new ArrayList<>(attributes);
+        all.removeIf(it -> ofValue.contains(it.tag()));
+        form.find(Tag.KEY_BLOCK)
+                .flatMap(it -> it.find(Tag.CRYPTOGRAPHIC_ALGORITHM))
+                .filter(it -> ofValue.contains(it.tag()))
+                .ifPresent(all::add);
+        all.add(form);
+        return all;
     }
 
     /** Returns the identifier of the new object. */

@@ -8,7 +8,6 @@ import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.exchange.ReadableKey;
 import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ManagedObjects;
 import io.craton.hsm.kms.kmip.KmipCall;
@@ -199,12 +198,17 @@ public final class KmipObject {
     }
 
     /** The structure in which it was registered, without the value. */
-    Optional<Ttlv> form() {
+    public Optional<Ttlv> form() {
         return recorded.stream().filter(it -> FORMS.contains(it.tag())).findFirst();
     }
 
     /** Reads the value, which the audit log records. The caller closes it. */
     public Material material() {
+        requireReadable();
+        return Material.of(stored.objectClass(), spec().orElse(null), objects.read(stored), form());
+    }
+
+    public void requireReadable() {
         requireOnline();
         if (!isExtractable()) {
             throw ResultReason.NOT_EXTRACTABLE.because(
@@ -212,14 +216,6 @@ public final class KmipObject {
         }
         if (isSensitive()) {
             throw ResultReason.SENSITIVE.because("The object is sensitive, so it leaves the server only wrapped.");
-        }
-        KeySpec spec = spec().orElse(null);
-        if (!stored.object().holdsKeyMaterial()) {
-            return Material.of(
-                    stored.objectClass(), spec, objects.readValue(stored).toByteArray(), form());
-        }
-        try (ReadableKey key = objects.readKey(stored)) {
-            return Material.of(stored.objectClass(), spec, key.encoded(), form());
         }
     }
 

@@ -2,6 +2,10 @@ package io.craton.hsm.kms.kmip.server;
 
 import io.craton.hsm.kms.KmsNode;
 import io.craton.hsm.kms.kmip.KmipCall;
+import io.craton.hsm.kms.kmip.crypto.CipherOperations;
+import io.craton.hsm.kms.kmip.crypto.DeriveKey;
+import io.craton.hsm.kms.kmip.crypto.KeylessOperations;
+import io.craton.hsm.kms.kmip.crypto.SignatureOperations;
 import io.craton.hsm.kms.kmip.management.AttributeOperations;
 import io.craton.hsm.kms.kmip.management.Generation;
 import io.craton.hsm.kms.kmip.management.Lifecycle;
@@ -63,6 +67,17 @@ final class Operations {
         table.put(Operation.GET_USAGE_ALLOCATION, Lifecycle::getUsageAllocation);
 
         // Cryptography.
+        CipherOperations ciphers = new CipherOperations();
+        table.put(Operation.ENCRYPT, ciphers::encrypt);
+        table.put(Operation.DECRYPT, ciphers::decrypt);
+        table.put(Operation.SIGN, SignatureOperations::sign);
+        table.put(Operation.SIGNATURE_VERIFY, SignatureOperations::verify);
+        table.put(Operation.MAC, SignatureOperations::mac);
+        table.put(Operation.MAC_VERIFY, SignatureOperations::verifyMac);
+        table.put(Operation.HASH, KeylessOperations::hash);
+        table.put(Operation.RNG_RETRIEVE, KeylessOperations::random);
+        table.put(Operation.RNG_SEED, (_, payload) -> KeylessOperations.seed(payload));
+        table.put(Operation.DERIVE_KEY, DeriveKey::derive);
     }
 
     Handler handler(Ttlv operation, Version version) {

@@ -16,6 +16,7 @@ final class Refusals {
             Map.entry(Fault.KEY_UNEXTRACTABLE, ResultReason.NOT_EXTRACTABLE),
             Map.entry(Fault.KEY_EXHAUSTED, ResultReason.USAGE_LIMIT_EXCEEDED),
             Map.entry(Fault.ATTRIBUTE_READ_ONLY, ResultReason.ATTRIBUTE_READ_ONLY),
+            Map.entry(Fault.OPERATION_NOT_INITIALIZED, ResultReason.INVALID_CORRELATION_VALUE),
             Map.entry(Fault.DATA_INVALID, ResultReason.CRYPTOGRAPHIC_FAILURE),
             Map.entry(Fault.DATA_LEN_RANGE, ResultReason.CRYPTOGRAPHIC_FAILURE),
             Map.entry(Fault.ENCRYPTED_DATA_INVALID, ResultReason.CRYPTOGRAPHIC_FAILURE),

@@ -1,0 +1,264 @@
+package io.craton.hsm.keys.explicit;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.Input;
+import io.craton.hsm.core.hsm.OperationSpec;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.ObjectLimits;
+import io.craton.hsm.core.object.Template;
+import io.craton.hsm.keys.KeyEstablishment;
+import io.craton.hsm.keys.KeyEstablishment.NewKey;
+import io.craton.hsm.keys.KeyOperations;
+import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.keys.MechanismChoice;
+import io.craton.hsm.keys.Scheme;
+import io.craton.hsm.keys.Scheme.Purpose;
+import io.craton.hsm.keys.SuppliedKey;
+import io.craton.hsm.keys.VersionInUse;
+import io.craton.hsm.keys.exchange.ReadableKey;
+import io.craton.hsm.keys.exchange.SessionKeys;
+import io.craton.hsm.keys.managed.ManagedObject;
+import io.craton.hsm.keys.managed.ManagedObjects;
+import java.util.Arrays;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * Like {@link KeyEstablishment}, with one object and parameters that the caller gives.
+ *
+ * <p>A result is plain only for a caller that may read the object, and so could compute it anyway. Where the token has no
+ * mechanism for that with the object itself, a temporary copy does the work, and the audit log shows a read. The caller
+ * wipes plain results.
+ */
+public record PartEstablishment(KeyService keys, ManagedObject object) {
+    /** Short keys are the beginning of longer ones, which could be guessed in smaller steps. */
+    private static final int MIN_CONFINED_BYTES = 16;
+
+    private static final int CONFINED_STEP_BYTES = 8;
+
+    /**
+     * A key derivation function.
+     *
+     * @param parameters for HMAC, the data
+     */
+    public record Kdf(MechanismChoice choice, MechanismParameters parameters) {}
+
+    /** Whether {@link #deriveValue} can work. */
+    public boolean isReadable() {
+        return object.objectClass() == ObjectClass.DATA
+                || (object.objectClass().holdsKeyMaterial() && ReadableKey.isPermitted(keys, object.attributes()));
+    }
+
+    /** Whether {@link #unwrapValue} can work. In approved mode, RSA decrypts no data. */
+    public boolean unwrapsValues() {
+        return isReadable()
+                && (object.objectClass() == ObjectClass.SECRET_KEY
+                        || !object.attributes().flag(AttributeType.VENDOR_FIPS_APPROVED));
+    }
+
+    /** Wraps a secret key, or a private key as PKCS#8, inside the token and under its key policy. */
+    public byte[] wrap(CipherChoice cipher, ObjectHandle leaving) {
+        return inUse(Operation.WRAP, cipher.mechanism())
+                .ask(cipher.parameters(), (session, use) -> new HsmRequest.WrapKey(session, use, leaving));
+    }
+
+    /** Wraps bytes that the caller has read. More than a secret key can hold need a readable wrapping key. */
+    public byte[] wrapValue(CipherChoice cipher, byte[] value) {
+        if (value.length <= KeyEstablishment.MAX_SECRET_BYTES) {
+            return withTemporary(
+                    secret(KeyType.GENERIC_SECRET, value.clone()), AttributeType.EXTRACTABLE, it -> wrap(cipher, it));
+        }
+        if (!isReadable()) {
+            throw Refusal.of(
+                    Fault.DATA_LEN_RANGE,
+                    "This key wraps at most " + KeyEstablishment.MAX_SECRET_BYTES
+                            + " bytes, or a private key as plain PKCS#8.");
+        }
+        return withCopy(
+                Operation.WRAP,
+                AttributeType.ENCRYPT,
+                cipher,
+                (session, use) -> new HsmRequest.Encrypt(session, use, Input.of(value)));
+    }
+
+    public byte[] unwrapValue(CipherChoice cipher, byte[] wrapped) {
+        KeyOperations.checkLength("wrapped value", wrapped, ObjectLimits.MAX_OBJECT_BYTES);
+        return withCopy(
+                Operation.UNWRAP,
+                AttributeType.DECRYPT,
+                cipher,
+                (session, use) -> new HsmRequest.Decrypt(session, use, Input.of(wrapped)));
+    }
+
+    /** Stores a wrapped key as a sensitive one, and a private key without its public key. */
+    public Key unwrap(CipherChoice cipher, byte[] wrapped, NewKey target) {
+        KeyOperations.checkLength("wrapped key", wrapped, ObjectLimits.MAX_OBJECT_BYTES);
+        boolean mayLeave = target.properties().exposure() != KeyProperties.Exposure.NONE;
+        Attributes wanted = attributes(target, mayLeave ? KeyProperties.Exposure.WRAPPED : KeyProperties.Exposure.NONE);
+        return keys.find(new KeySelector.WithHandle(inUse(Operation.UNWRAP, cipher.mechanism())
+                .create(
+                        target.name(),
+                        cipher.parameters(),
+                        (session, use) -> new HsmRequest.UnwrapKey(session, use, wrapped, Template.of(wanted)))));
+    }
+
+    /** Derives a secret key that never leaves the token. */
+    public Key deriveKey(Kdf how, NewKey target) {
+        Attributes wanted = attributes(target, KeyProperties.Exposure.NONE);
+        long bytes = wanted.number(AttributeType.VALUE_LEN).orElse(0L);
+        if (wanted.flag(AttributeType.EXTRACTABLE) || bytes < MIN_CONFINED_BYTES || bytes % CONFINED_STEP_BYTES != 0) {
+            throw new Refusal(
+                    ProblemKind.NOT_ALLOWED,
+                    "A key that you cannot read derives only keys that are not extractable, with 128, 192 or a larger multiple of 64 bits.");
+        }
+        if (!derivesItself(how)) {
+            throw Refusal.of(
+                    Fault.MECHANISM_INVALID, "This derivation needs another type of key, or one that you can read.");
+        }
+        return keys.find(new KeySelector.WithHandle(inUse(Operation.DERIVE, how.choice())
+                .create(
+                        target.name(),
+                        how.parameters(),
+                        (session, use) -> new HsmRequest.DeriveKey(session, use, Template.of(wanted)))));
+    }
+
+    public byte[] deriveValue(Kdf how, int bytes) {
+        if (bytes < 1 || bytes > KeyEstablishment.MAX_SECRET_BYTES) {
+            throw Refusal.malformed(
+                    "A derived secret must have between 1 and " + KeyEstablishment.MAX_SECRET_BYTES + " bytes.");
+        }
+        if (!isReadable() || !keys.token().permits(Right.DERIVE, object.attributes())) {
+            throw new Refusal(
+                    ProblemKind.NOT_ALLOWED,
+                    "Deriving a readable value needs a readable object, and the rights derive and export on it.");
+        }
+        Template wanted = KeyEstablishment.readable(bytes);
+        if (derivesItself(how)) {
+            return taken(inUse(Operation.DERIVE, how.choice())
+                    .ask(how.parameters(), (session, use) -> new HsmRequest.DeriveKey(session, use, wanted)));
+        }
+        Scheme scheme = Scheme.of(Purpose.EXPLICIT, wanted.attributes(), how.choice())
+                .filter(_ -> object.objectClass() != ObjectClass.PRIVATE_KEY
+                        && object.attributes()
+                                .mechanisms(AttributeType.ALLOWED_MECHANISMS)
+                                .isEmpty())
+                .orElseThrow(() -> Refusal.of(Fault.MECHANISM_INVALID, "This derivation needs another type of key."));
+        if (how.parameters() instanceof MechanismParameters.Password password) {
+            return taken(keys.token()
+                    .inSession(session -> new HsmRequest.DerivePasswordKey(
+                            session, password, keys.token().secrets().take(value()), wanted)));
+        }
+        SuppliedKey copy = secret(KeyType.GENERIC_SECRET, value());
+        if (how.parameters() instanceof MechanismParameters.Data(Octets data)) {
+            return withTemporary(copy, AttributeType.SIGN, it -> hmac(scheme.mechanism(), it, data, bytes));
+        }
+        return withTemporary(
+                copy,
+                AttributeType.DERIVE,
+                it -> taken(keys.token()
+                        .inSession(session -> new HsmRequest.DeriveKey(
+                                session, new OperationSpec(scheme.mechanism(), how.parameters(), it), wanted))));
+    }
+
+    private byte[] hmac(Mechanism mechanism, ObjectHandle key, Octets data, int bytes) {
+        if (bytes > mechanism.macBytes()) {
+            throw Refusal.of(Fault.KEY_SIZE_RANGE, "This HMAC gives at most " + mechanism.macBytes() + " bytes.");
+        }
+        OperationSpec use = new OperationSpec(mechanism, MechanismParameters.None.NONE, key);
+        byte[] mac = keys.token().inSession(session -> new HsmRequest.Sign(session, use, Input.of(data.toByteArray())));
+        byte[] start = Arrays.copyOf(mac, bytes);
+        Arrays.fill(mac, (byte) 0);
+        return start;
+    }
+
+    private boolean derivesItself(Kdf how) {
+        return Scheme.of(Purpose.EXPLICIT, object.attributes(), how.choice())
+                .filter(it -> it.mechanism().does(Operation.DERIVE))
+                .isPresent();
+    }
+
+    private static Attributes attributes(NewKey target, KeyProperties.Exposure exposure) {
+        KeyType type = target.spec().type();
+        ObjectClass part = type.isSecret() ? ObjectClass.SECRET_KEY : ObjectClass.PRIVATE_KEY;
+        return target.spec().template(target.name(), target.properties().withExposure(exposure), part).toBuilder()
+                .put(part)
+                .put(type)
+                .build();
+    }
+
+    private VersionInUse inUse(Operation operation, MechanismChoice choice) {
+        return VersionInUse.ofSelected(keys, object.key(), operation, Purpose.EXPLICIT, choice);
+    }
+
+    private byte[] withCopy(
+            Operation operation,
+            AttributeType usage,
+            CipherChoice cipher,
+            BiFunction<SessionHandle, OperationSpec, HsmRequest<byte[]>> request) {
+        VersionInUse original = inUse(operation, cipher.mechanism());
+        original.require(Right.of(operation), KeyWords.word(operation));
+        if (object.attributes().flag(AttributeType.VENDOR_FIPS_APPROVED) && !cipher.isKeyWrap()) {
+            throw Refusal.of(
+                    Fault.MECHANISM_INVALID, "An AES key of approved mode wraps only with AES-KW and AES-KWP.");
+        }
+        KeyType type = object.attributes().keyType().orElseThrow();
+        byte[] value = value();
+        try {
+            return withTemporary(
+                    type.isSecret()
+                            ? secret(type, value)
+                            : SuppliedKey.ofPkcs8(value, keys.token().secrets()),
+                    usage,
+                    copy -> original.ask(
+                            cipher.parameters(),
+                            (session, use) -> request.apply(
+                                    session, new OperationSpec(use.mechanism(), use.parameters(), copy))));
+        } finally {
+            Arrays.fill(value, (byte) 0);
+        }
+    }
+
+    private byte[] value() {
+        return new ManagedObjects(keys).read(object);
+    }
+
+    /** Wipes the array. */
+    private SuppliedKey secret(KeyType type, byte[] value) {
+        return SuppliedKey.ofSecretKey(type, keys.token().secrets().take(value));
+    }
+
+    /** Makes a readable session object with one more flag, and closes {@code key}. */
+    private byte[] withTemporary(SuppliedKey key, AttributeType flag, Function<ObjectHandle, byte[]> work) {
+        try (key) {
+            Attributes wanted = KeyEstablishment.readable(0).attributes().toBuilder()
+                    .putAll(key.template().attributes())
+                    .put(flag, true)
+                    .build();
+            ObjectHandle handle = keys.token()
+                    .inSession(session -> new HsmRequest.CreateObject(
+                            session, Template.of(wanted, key.template().keyMaterial())));
+            return new SessionKeys(keys).withKey(handle, work);
+        }
+    }
+
+    private byte[] taken(ObjectHandle secret) {
+        return keys.operations().establishment().taken(secret);
+    }
+}
