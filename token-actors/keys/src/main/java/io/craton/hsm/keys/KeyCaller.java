@@ -3,6 +3,7 @@ package io.craton.hsm.keys;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.SearchPage;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -26,5 +27,10 @@ public interface KeyCaller {
     /** The result of {@code lookUp}, or an earlier one that the token has not changed since. */
     default Key key(String name, Supplier<Key> lookUp) {
         return lookUp.get();
+    }
+
+    /** As {@link #key}, for the first page of a search. An earlier result can lack objects that were created since. */
+    default SearchPage found(String term, Supplier<SearchPage> search) {
+        return search.get();
     }
 }

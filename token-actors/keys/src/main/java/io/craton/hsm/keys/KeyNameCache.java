@@ -3,7 +3,9 @@ package io.craton.hsm.keys;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.object.AttributeValue;
+import io.craton.hsm.core.object.Attributes;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
@@ -11,8 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 
 /**
- * The keys that one application has found by name in one token. An entry is valid only for the grants with which it was
- * read, and while the node's lease has the stamp from before that read. Thread-safe; reads take no lock.
+ * The keys and search results that one application has found by name in one token. An entry is valid only for the grants
+ * with which it was read, and while the node's lease has the stamp from before that read.
+ * Thread-safe; reads take no lock.
  */
 final class KeyNameCache {
     /** The heap for an entry, a version and an attribute, without names and values. */
@@ -21,9 +24,11 @@ final class KeyNameCache {
     private static final int VERSION_BYTES = 768;
     private static final int ATTRIBUTE_BYTES = 48;
 
-    private record Entry(Key key, long stamp, AccessPolicy policy, int bytes) {}
+    private record Name(Class<?> type, String text) {}
 
-    private final Map<String, Entry> entries = new ConcurrentHashMap<>();
+    private record Entry(Object found, long stamp, AccessPolicy policy, int bytes) {}
+
+    private final Map<Name, Entry> entries = new ConcurrentHashMap<>();
     private final Semaphore room;
     private final int maxBytes;
 
@@ -38,16 +43,24 @@ final class KeyNameCache {
         this.maxBytes = maxBytes;
     }
 
-    Optional<Key> get(String name, long leasedStamp, AccessPolicy policy) {
-        Entry entry = entries.get(name);
+    <T> Optional<T> get(Class<T> type, String name, long leasedStamp, AccessPolicy policy) {
+        Entry entry = entries.get(new Name(type, name));
         return entry != null && entry.stamp() == leasedStamp && entry.policy().equals(policy)
-                ? Optional.of(entry.key())
+                ? Optional.of(type.cast(entry.found()))
                 : Optional.empty();
     }
 
     /** Without room, this displaces arbitrary entries of this cache, but never those of another application. */
-    synchronized void put(String name, Key key, long leasedStamp, AccessPolicy policy) {
-        long size = sizeOf(name, key);
+    synchronized void put(String text, Object found, long leasedStamp, AccessPolicy policy) {
+        if (found instanceof SearchPage page && (page.hits().isEmpty() || !page.isLast())) {
+            return;
+        }
+        Name name = new Name(found.getClass(), text);
+        long size = ENTRY_BYTES
+                + 2L * text.length()
+                + (found instanceof SearchPage page
+                        ? page.hits().stream().mapToLong(KeyNameCache::sizeOf).sum()
+                        : sizeOf((Key) found));
         if (leasedStamp < stamp || size > maxBytes) {
             return;
         }
@@ -55,7 +68,7 @@ final class KeyNameCache {
             clear(leasedStamp);
         }
         remove(name);
-        Iterator<String> others = entries.keySet().iterator();
+        Iterator<Name> others = entries.keySet().iterator();
         while (bytes + size > maxBytes || !room.tryAcquire((int) size)) {
             if (!others.hasNext()) {
                 return;
@@ -63,7 +76,7 @@ final class KeyNameCache {
             remove(others.next());
         }
         bytes += (int) size;
-        entries.put(name, new Entry(key, leasedStamp, policy, (int) size));
+        entries.put(name, new Entry(found, leasedStamp, policy, (int) size));
     }
 
     /** Returns its room, and accepts no more entries. */
@@ -78,7 +91,7 @@ final class KeyNameCache {
         stamp = nextStamp;
     }
 
-    private void remove(String name) {
+    private void remove(Name name) {
         Entry removed = entries.remove(name);
         if (removed != null) {
             bytes -= removed.bytes();
@@ -86,22 +99,27 @@ final class KeyNameCache {
         }
     }
 
-    private static long sizeOf(String name, Key key) {
+    private static long sizeOf(SearchPage.Hit hit) {
+        return sizeOf(hit.key()) + (long) hit.attributes().size() * ATTRIBUTE_BYTES + valueBytes(hit.attributes());
+    }
+
+    private static long sizeOf(Key key) {
         long attributes = key.versions().stream()
                 .flatMap(version -> version.parts().stream())
                 .mapToLong(part -> part.attributes().size())
                 .sum();
-        return ENTRY_BYTES
-                + 2L * name.length()
-                + (long) key.versions().size() * VERSION_BYTES
-                + attributes * ATTRIBUTE_BYTES
-                + valueBytes(key);
+        return (long) key.versions().size() * VERSION_BYTES + attributes * ATTRIBUTE_BYTES + valueBytes(key);
     }
 
     static long valueBytes(Key key) {
         return key.versions().stream()
                 .flatMap(version -> version.parts().stream())
-                .flatMap(part -> part.attributes().asMap().values().stream())
+                .mapToLong(part -> valueBytes(part.attributes()))
+                .sum();
+    }
+
+    private static long valueBytes(Attributes object) {
+        return object.asMap().values().stream()
                 .mapToLong(value -> value instanceof AttributeValue.Bytes(Octets it) ? it.length() : Long.BYTES)
                 .sum();
     }

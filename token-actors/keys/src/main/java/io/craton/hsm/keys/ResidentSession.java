@@ -15,6 +15,7 @@ import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.SearchPage;
 import java.time.Duration;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -98,13 +99,13 @@ final class ResidentSession {
         return true;
     }
 
-    private Key key(String name, Principal principal, Supplier<Key> lookUp) {
+    private <T> T cached(Class<T> type, String name, Principal principal, Supplier<T> lookUp) {
         OptionalLong leased = hsm.leasedStamp(handle.slot());
         if (leased.isEmpty()) {
             return lookUp.get();
         }
-        return names.get(name, leased.getAsLong(), principal.policy()).orElseGet(() -> {
-            Key found = lookUp.get();
+        return names.get(type, name, leased.getAsLong(), principal.policy()).orElseGet(() -> {
+            T found = lookUp.get();
             names.put(name, found, leased.getAsLong(), principal.policy());
             return found;
         });
@@ -124,7 +125,12 @@ final class ResidentSession {
 
             @Override
             public Key key(String name, Supplier<Key> lookUp) {
-                return ResidentSession.this.key(name, principal, lookUp);
+                return cached(Key.class, name, principal, lookUp);
+            }
+
+            @Override
+            public SearchPage found(String term, Supplier<SearchPage> search) {
+                return cached(SearchPage.class, term, principal, search);
             }
 
             @Override

@@ -19,6 +19,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
@@ -92,6 +93,11 @@ public final class TokenAccess {
     /** A key by its name, from the caller's cache if it has one. */
     Key key(String name, Supplier<Key> lookUp) {
         return caller.key(name, lookUp);
+    }
+
+    /** See {@link KeyCaller#found}. */
+    public SearchPage found(String term, Supplier<SearchPage> search) {
+        return caller.found(term, search);
     }
 
     /** Sends a request that needs a session. */

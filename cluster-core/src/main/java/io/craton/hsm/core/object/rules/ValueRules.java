@@ -32,6 +32,9 @@ final class ValueRules {
     /** CK_CERTIFICATE_CATEGORY_OTHER_ENTITY and CK_SECURITY_DOMAIN_THIRD_PARTY, the last of their enumerations. */
     private static final long LAST_CATEGORY = 3;
 
+    /** The end of the year 9999, which is also the last date. */
+    private static final long LAST_MILLIS = 253_402_300_799_999L;
+
     private ValueRules() {}
 
     /** The fault for a template that is invalid for any object. Empty if all its values are valid. */
@@ -119,6 +122,9 @@ final class ValueRules {
         }
         if (type == AttributeType.CERTIFICATE_CATEGORY || type == AttributeType.JAVA_MIDP_SECURITY_DOMAIN) {
             return value >= 0 && value <= LAST_CATEGORY;
+        }
+        if (type == AttributeType.VENDOR_START_TIME || type == AttributeType.VENDOR_END_TIME) {
+            return value >= 0 && (value <= LAST_MILLIS || value == Long.MAX_VALUE);
         }
         return true;
     }

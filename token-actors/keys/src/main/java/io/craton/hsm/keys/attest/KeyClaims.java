@@ -11,6 +11,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.limit.Limit;
 import io.craton.hsm.core.limit.LimitStatus;
@@ -134,7 +135,7 @@ public record KeyClaims(KeyService keys, TokenObject key, KeyStatements.Generati
             throw new Refusal(
                     ProblemKind.UNAVAILABLE, "The state of this key is unknown until the nodes agree on the time.");
         }
-        if (validity.startMillis() != Long.MIN_VALUE) {
+        if (validity.startMillis() != Long.MIN_VALUE && validity.startMillis() != KeyDates.NEVER) {
             about.put("activeFrom", Instant.ofEpochMilli(validity.startMillis()).toString());
         }
         if (validity.endMillis() != Long.MAX_VALUE) {

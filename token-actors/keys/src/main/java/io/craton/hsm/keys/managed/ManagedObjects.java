@@ -38,7 +38,7 @@ import io.craton.hsm.keys.exchange.ReadableKey;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +47,9 @@ import org.jspecify.annotations.Nullable;
  * block at most until the caller's deadline, and throw a {@link Refusal}. Not thread-safe.
  */
 public record ManagedObjects(KeyService keys) {
+    /** Copies, and applications that do not see each other, can repeat a name. */
+    private static final int MAX_NAMESAKES = 256;
+
     /**
      * Includes the visible objects with this unique ID, label or term of their metadata, oldest first. It asks the token as
      * it is read.
@@ -54,12 +57,31 @@ public record ManagedObjects(KeyService keys) {
      * @param term empty for all objects
      */
     public Stream<ManagedObject> search(String term) {
-        Function<ObjectHandle, SearchPage> after =
-                it -> token().ask(new KeyRequest.Search(token().scope(), KeyWords.utf8(term), it));
+        return from(term, page(term, FoundObjects.START));
+    }
+
+    /**
+     * The results of a {@link #search} that have a unique property. A repetition sends no request until the token changes an
+     * object, so it does not find a second object that was created with the same property.
+     */
+    public List<ManagedObject> lookUp(String term, Predicate<ManagedObject> isWanted) {
+        SearchPage first = token().found(term, () -> page(term, FoundObjects.START));
+        List<ManagedObject> known =
+                from(term, first).filter(isWanted).limit(MAX_NAMESAKES).toList();
+        return known.isEmpty() && !first.hits().isEmpty()
+                ? search(term).filter(isWanted).limit(MAX_NAMESAKES).toList()
+                : known;
+    }
+
+    private SearchPage page(String term, ObjectHandle after) {
+        return token().ask(new KeyRequest.Search(token().scope(), KeyWords.utf8(term), after));
+    }
+
+    private Stream<ManagedObject> from(String term, SearchPage first) {
         return Stream.iterate(
-                        Optional.of(after.apply(FoundObjects.START)),
+                        Optional.of(first),
                         Optional::isPresent,
-                        page -> page.filter(it -> !it.isLast()).map(it -> after.apply(it.reached())))
+                        page -> page.filter(it -> !it.isLast()).map(it -> page(term, it.reached())))
                 .flatMap(page -> page.orElseThrow().hits().stream())
                 .map(ManagedObject::new)
                 .filter(this::isManaged);

@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -70,12 +71,16 @@ public final class Locate {
                 criteria.stream().collect(Collectors.groupingBy(Ttlv::tag)).values();
         List<Ttlv> found = new ArrayList<>();
         long[] bytes = {0};
-        KmipObject.search(call, term)
-                .filter(it -> (it.stored().isArchived()
-                                ? StorageStatusMask.ARCHIVAL_STORAGE
-                                : StorageStatusMask.ONLINE_STORAGE)
-                        .isIn(storage))
-                .filter(it -> (!onlyFresh || it.isFresh()) && byTag.stream().allMatch(wanted -> meets(it, wanted)))
+        Predicate<KmipObject> isWanted =
+                it -> (it.stored().isArchived() ? StorageStatusMask.ARCHIVAL_STORAGE : StorageStatusMask.ONLINE_STORAGE)
+                                .isIn(storage)
+                        && (!onlyFresh || it.isFresh())
+                        && byTag.stream().allMatch(wanted -> meets(it, wanted));
+        boolean isByName = criteria.stream()
+                .anyMatch(it -> it.is(Tag.NAME) && AttributeTable.term(it).isPresent());
+        (isByName
+                        ? KmipObject.lookUp(call, term, isWanted)
+                        : KmipObject.search(call, term).filter(isWanted))
                 .forEach(it -> {
                     bytes[0] += TtlvCodec.size(it.identifier());
                     KmsRequest.reserveResult(bytes[0]);

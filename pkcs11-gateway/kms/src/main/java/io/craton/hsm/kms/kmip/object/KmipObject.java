@@ -28,6 +28,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -74,7 +75,14 @@ public final class KmipObject {
     public static Optional<KmipObject> lookUp(KmipCall call, String id) {
         return id.isEmpty()
                 ? Optional.empty()
-                : search(call, id).filter(it -> it.hasId(id)).findFirst();
+                : lookUp(call, id, it -> it.hasId(id)).findFirst();
+    }
+
+    /** See {@link ManagedObjects#lookUp}. */
+    public static Stream<KmipObject> lookUp(KmipCall call, String term, Predicate<KmipObject> isWanted) {
+        return new ManagedObjects(call.keys())
+                .lookUp(term, it -> isWanted.test(new KmipObject(call, it))).stream()
+                        .map(it -> new KmipObject(call, it));
     }
 
     /** See {@link ManagedObjects#search}. */
@@ -320,7 +328,10 @@ public final class KmipObject {
                     next.settings(present.stored.metadata().revision() + 1, present.stored.isCurrent()))) {
                 return;
             }
-            present = withId(call, stored.uniqueId());
+            present = search(call, stored.uniqueId())
+                    .filter(it -> it.stored.handle().equals(stored.handle()))
+                    .findFirst()
+                    .orElseThrow(KmipObject::notFound);
         }
         throw Refusal.conflict("Too many clients are changing the object at the same time. Try again.");
     }

@@ -4,6 +4,7 @@ import static io.craton.hsm.kms.kmip.KmipClient.name;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.key.Key;
@@ -365,6 +366,16 @@ class ManagementTest {
         assertThatThrownBy(() -> set(key, name(name))).hasMessageContaining("16 can be names");
         assertThatThrownBy(() -> set(key, Tag.COMMENT.of("x".repeat(ObjectMetadata.MAX_BYTES))))
                 .hasMessageContaining("16384 bytes");
+    }
+
+    @Test
+    void findsAKnownObjectWithoutAskingTheToken() {
+        Ttlv key = client.createAes(name(name));
+        value(key);
+
+        await().untilAsserted(() -> assertThat(FIXTURE.requestsOf(
+                        () -> value(located(client, name(name)).getFirst())))
+                .containsExactly("GetAttributes"));
     }
 
     private static KmipClient client(String application, String grant) {
