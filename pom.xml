@@ -81,6 +81,7 @@
     <playwright.version>1.62.0</playwright.version>
     <s3proxy.version>4.1.0</s3proxy.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
+    <mongodb.version>5.6.5</mongodb.version>
     <spring-vault.version>4.1.2</spring-vault.version>
     <protobuf.version>4.36.2</protobuf.version>
     <!-- The last release whose program for Linux is published. -->
@@ -463,6 +464,16 @@
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>url-connection-client</artifactId>
         <version>${aws-sdk.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.mongodb</groupId>
+        <artifactId>mongodb-driver-sync</artifactId>
+        <version>${mongodb.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.mongodb</groupId>
+        <artifactId>mongodb-crypt</artifactId>
+        <version>${mongodb.version}</version>
       </dependency>
       <dependency>
         <groupId>org.assertj</groupId>

@@ -52,8 +52,8 @@ print_exports() { # NAME=VALUE...
     echo "export ${*%%=*}"
 }
 
-print_kms_env() { # vault|aws|azure
-    local url access_key ca=$home/ca/ca.pem
+print_kms_env() { # vault|aws|azure|kmip
+    local url access_key log ca=$home/ca/ca.pem files=$home/demo-kmip
     is_demo || die "the cluster in $home has no demo token; see docs/operate/kms.md for how to connect an application"
     url=$(running_kms_url)
     [ -n "$url" ] || die "no node with a KMS listener is running in $home; run \"$command_name up\""
@@ -77,6 +77,14 @@ print_kms_env() { # vault|aws|azure
             print_exports AZURE_KEYVAULT_URL="$url" IDENTITY_ENDPOINT="$url/azure/token" \
                 IDENTITY_HEADER="$(<"$home/demo.token")" {SSL_CERT_FILE,NODE_EXTRA_CA_CERTS}="$ca" \
                 JDK_JAVA_OPTIONS="-Djavax.net.ssl.trustStore=\"$home/java-trust-store\" -Djavax.net.ssl.trustStorePassword=changeit"
+            ;;
+        kmip)
+            # Each run writes the address of a running node.
+            log=$(as_operator "$(admin_urls)" application onboard demo-kmip --profile kmip --token "$token" --out "$files" 2>&1 </dev/null) ||
+                die "the demo application could not be created: $(tail -n 1 <<<"$log")"
+            grep -q '^port=[0-9]' "$files/pykmip.conf" || die "no node in $home has a KMIP listener; set kmip.port in node.conf"
+            print_exports KMIP_HOST=127.0.0.1 KMIP_PORT="$(sed -n 's/^port=//p' "$files/pykmip.conf")" KMIP_CA="$ca" \
+                KMIP_CERTIFICATE="$files/client.pem" KMIP_KEY="$files/client.key" PYKMIP_CONFIG="$files/pykmip.conf"
             ;;
     esac
 }

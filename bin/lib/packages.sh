@@ -58,6 +58,7 @@ missing_packages() {
             pdns-backend-bind) ls /usr/lib/*/pdns/libbindbackend.so >/dev/null 2>&1 || echo "pdns-backend-bind PowerDNS's backend for zone files" ;;
             haproxy) [ -x /usr/sbin/haproxy ] || echo "haproxy haproxy" ;;
             python3-boto3) [ -d /usr/lib/python3/dist-packages/boto3 ] || echo "python3-boto3 boto3" ;;
+            python3-pykmip) [ -d /usr/lib/python3/dist-packages/kmip ] || echo "python3-pykmip PyKMIP" ;;
             python3-hvac) [ -d /usr/lib/python3/dist-packages/hvac ] || echo "python3-hvac hvac" ;;
             mariadb-server) [ -x /usr/sbin/mariadbd ] || echo "mariadb-server mariadbd" ;;
             mariadb-plugin-hashicorp-key-management) [ -e /usr/lib/mysql/plugin/hashicorp_key_management.so ] || echo "mariadb-plugin-hashicorp-key-management MariaDB's plugin for Vault" ;;

@@ -156,7 +156,7 @@ image_configuration() {
     "Entrypoint": ["/usr/bin/craton-hsm"],
     "Cmd": ["node", "--config", "/etc/craton-hsm/node.conf"],
     "WorkingDir": "/",
-    "ExposedPorts": {"7101/tcp": {}, "7102/tcp": {}, "7103/tcp": {}, "7104/tcp": {}, "7106/tcp": {}, "7108/tcp": {}, "7110/tcp": {}},
+    "ExposedPorts": {"5696/tcp": {}, "7101/tcp": {}, "7102/tcp": {}, "7103/tcp": {}, "7104/tcp": {}, "7106/tcp": {}, "7108/tcp": {}, "7110/tcp": {}},
     "Labels": {
       "org.opencontainers.image.title": "Craton HSM",
       "org.opencontainers.image.description": "A clustered software HSM with a PKCS#11 interface",

@@ -1,6 +1,7 @@
 @import com.fasterxml.jackson.databind.JsonNode
 @import io.craton.hsm.core.access.Right
 @import io.craton.hsm.core.admin.AdminOperation
+@import io.craton.hsm.core.application.ClientProfile
 @import io.craton.hsm.core.application.Credential
 @import io.craton.hsm.core.application.SecretKind
 @import io.craton.hsm.ops.console.ApplicationLinks
@@ -12,6 +13,7 @@
 @import java.util.function.BinaryOperator
 @import java.util.function.Function
 @import java.util.function.UnaryOperator
+@import java.util.stream.Stream
 @param Frame frame
 @param JsonNode application
 @param Listing<JsonNode> grants
@@ -19,6 +21,7 @@
 @param List<String> tokens
 !{String name = application.path("name").asText();}
 !{String path = ApplicationLinks.page(name);}
+!{ClientProfile profile = ClientProfile.parse(application.path("profile").asText("none"));}
 !{boolean revoked = application.path("state").asText().equals("revoked");}
 !{boolean editable = !revoked && application.has("changedAt");}
 !{boolean wildcard = application.path("wildcard").asBoolean();}
@@ -32,7 +35,7 @@
   @template.ui.dialog(frame = frame, label = "Grant access", title = "Grant access to " + name, submit = "Grant", style = "primary", action = path + "/grant", cli = ApplicationLinks.command("grant", name) + " --token TOKEN --key LABEL", content = @`
     <div class="fields">
       @template.ui.select(label = "Token", name = "slot", options = tokens)
-      @template.ui.select(label = "Keys", name = "keys", options = List.of("label", "With a label", "id", "With an ID", "attribute", "With an attribute", "all", "All keys of the token"))
+      @template.ui.select(label = "Keys", name = "keys", options = List.of("label", "With a label", "id", "With an ID", "attribute", "With an attribute", "own", "Created by this application", "all", "All keys of the token"))
     </div>
     <div data-when="keys=label">@template.ui.field(label = "Label", name = "label", hint = "End it with * for all labels that start like this.")</div>
     <div data-when="keys=id">@template.ui.field(label = "ID", name = "id", hint = "Hexadecimal, such as 0a1b.")</div>
@@ -60,6 +63,7 @@
 @if(editable && frame.may(AdminOperation.APPLICATION_SET))
   @template.ui.dialog(frame = frame, label = "Edit", about = name, submit = "Save", action = path + "/settings", cli = ApplicationLinks.command("set", name) + " --signatures-per-second N", content = @`
     @template.ui.field(label = "Description", name = "description", value = application.path("description").asText())
+    @template.ui.select(label = "KMIP profile", name = "profile", value = profile.text(), options = Stream.of(ClientProfile.values()).flatMap(it -> Stream.of(it.text(), ApplicationLinks.capitalised(it.title()))).toList(), hint = "Adapts KMIP to a product. It changes no grant.")
     <div class="fields">
       @template.ui.field(label = "Signatures per second", name = "signaturesPerSecond", type = "number", value = value.apply("signaturesPerSecond"), placeholder = "No limit")
       @template.ui.field(label = "Other operations per second", name = "operationsPerSecond", type = "number", value = value.apply("operationsPerSecond"), placeholder = "No limit")
@@ -80,6 +84,9 @@
 `, content = @`
 <dl class="facts">
   @template.ui.fact(name = "State", content = @`@template.applicationState(application = application)`)
+  @if(profile != ClientProfile.NONE)
+    @template.ui.fact(name = "KMIP profile", value = profile.title())
+  @endif
   @template.ui.fact(name = "Changed by", value = application.path("changedBy").asText())
   @template.ui.fact(name = "Changed", content = @`@template.ui.time(frame = frame, at = application.path("changedAt").asText(), none = "–")`)
 </dl>

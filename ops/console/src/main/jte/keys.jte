@@ -63,7 +63,7 @@
     @for(KeyEntry key : list.rows())
       !{boolean isUnique = !byHandle && list.rows().stream().filter(it -> it.label().equals(key.label())).count() == 1;}
       <tr>
-        <th scope="row"><a href="${list.path()}/${KeyFormat.address(key, isUnique)}">${KeyFormat.label(key)}</a><span class="sub">${KeyFormat.kind(key)}@if(!isUnique && !key.label().isEmpty()), handle ${key.key()}@endif@if(key.deletionAt() != null), deletion scheduled@endif</span>@for(String text : key.properties().values())<span class="sub">${Printable.shortened(text)}</span>@endfor</th>
+        <th scope="row"><a href="${list.path()}/${KeyFormat.address(key, isUnique)}">${KeyFormat.label(key)}</a>@template.key-extractable(how = key.extractable())<span class="sub">${KeyFormat.kind(key)}@if(!isUnique && !key.label().isEmpty()), handle ${key.key()}@endif@if(key.deletionAt() != null), deletion scheduled@endif</span>@for(String text : key.properties().values())<span class="sub">${Printable.shortened(text)}</span>@endfor</th>
         @for(KeyColumn column : columns)
           <td data-label="${column.title()}" class="${column.isWideOnly() && (column != KeyColumn.STATE || KeyFormat.tone(KeyFormat.shownState(key)).equals("good")) ? "wide-only" : ""}${column == KeyColumn.USES ? " num" : ""}">@template.key-cell(frame = frame, key = key, column = column)</td>
         @endfor

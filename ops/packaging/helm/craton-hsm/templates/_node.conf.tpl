@@ -40,6 +40,7 @@ gateway {
   applications = {{ toJson .Values.applications }}
 }
 kms.port = 7110
+kmip.port = 5696
 status.socket = "/tmp/status.sock"
 admin {
   host = "0.0.0.0"

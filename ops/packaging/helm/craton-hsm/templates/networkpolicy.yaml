@@ -17,7 +17,7 @@ spec:
     {{- /* A rule without peers would admit everyone, so it is left out. */}}
     {{- with .Values.networkPolicy.applications }}
     - from: {{- toYaml . | nindent 8 }}
-      ports: [{port: 7106}, {port: 7110}]
+      ports: [{port: 7106}, {port: 7110}, {port: 5696}]
     {{- end }}
     {{- with .Values.networkPolicy.operators }}
     - from: {{- toYaml . | nindent 8 }}

@@ -18,6 +18,7 @@ spec:
     - {name: api, port: 7103, targetPort: api}
     - {name: applications, port: 7106, targetPort: applications}
     - {name: kms, port: 7110, targetPort: kms}
+    - {name: kmip, port: 5696, targetPort: kmip}
 ---
 apiVersion: v1
 kind: Service
@@ -34,6 +35,7 @@ spec:
   ports:
     - {name: applications, port: 7106, targetPort: applications}
     - {name: kms, port: 7110, targetPort: kms}
+    - {name: kmip, port: 5696, targetPort: kmip}
 ---
 apiVersion: v1
 kind: Service

@@ -116,6 +116,7 @@ spec:
             - {name: applications, containerPort: 7106}
             - {name: health, containerPort: 7108}
             - {name: kms, containerPort: 7110}
+            - {name: kmip, containerPort: 5696}
           {{- if not .Values.maintenance }}
           # No time limit: a starting node may wait for the others, and a restart would not help it.
           startupProbe:

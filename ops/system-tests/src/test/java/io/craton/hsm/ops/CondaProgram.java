@@ -16,6 +16,7 @@ public enum CondaProgram {
     KUBECTL("kubernetes-client", "kubectl"),
     ETCD("etcd", "etcd"),
     ETCDCTL("etcd", "etcdctl"),
+    MONGOD("mongodb", "mongod"),
     GRPCURL("grpcurl", "grpcurl");
 
     private final String condaPackage;

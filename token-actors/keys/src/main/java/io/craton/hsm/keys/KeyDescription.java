@@ -74,6 +74,13 @@ public record KeyDescription(Key.Version version) {
         return main().holdsKeyMaterial() && RECOVERS_DATA.stream().anyMatch(attributes()::flag);
     }
 
+    /** How its value can leave the token: {@code plain} or {@code wrapped}. Empty if it cannot, or is not a secret or private key. */
+    public Optional<String> extractable() {
+        return main().holdsKeyMaterial() && main().isExtractable()
+                ? Optional.of(main().isSensitive() ? "wrapped" : "plain")
+                : Optional.empty();
+    }
+
     /** Sentences on its origin, and on whether it can leave the token. */
     public List<String> protection() {
         Attributes key = attributes();

@@ -62,6 +62,7 @@ public final class LocalNode implements NodeFacts {
     private final Function<GroupId, Optional<FormerKeys>> formerKeys;
     private final Optional<String> gateway;
     private final Optional<String> kmsUrl;
+    private final Optional<String> kmipAddress;
     private final Instant started =
             ProcessHandle.current().info().startInstant().orElseGet(Instant::now);
 
@@ -87,7 +88,8 @@ public final class LocalNode implements NodeFacts {
             Supplier<List<OperationUse>> operations,
             Function<GroupId, Optional<FormerKeys>> formerKeys,
             Optional<String> gateway,
-            Optional<String> kmsUrl) {
+            Optional<String> kmsUrl,
+            Optional<String> kmipAddress) {
         this.version = version;
         this.level = level;
         this.raft = raft;
@@ -103,6 +105,7 @@ public final class LocalNode implements NodeFacts {
         this.formerKeys = formerKeys;
         this.gateway = gateway;
         this.kmsUrl = kmsUrl;
+        this.kmipAddress = kmipAddress;
     }
 
     @Override
@@ -120,7 +123,8 @@ public final class LocalNode implements NodeFacts {
                 counters.get(),
                 operations.get(),
                 gateway,
-                kmsUrl);
+                kmsUrl,
+                kmipAddress);
     }
 
     private static Backend backend(BackendStatus status) {

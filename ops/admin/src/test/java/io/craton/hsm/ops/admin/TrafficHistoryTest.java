@@ -156,6 +156,7 @@ class TrafficHistoryTest {
                         List.of(),
                         List.of(new OperationUse(Mechanism.ECDSA, Operation.SIGN, done / 10, done * 30_000, buckets)),
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.empty()),
                 Instant.EPOCH);
     }

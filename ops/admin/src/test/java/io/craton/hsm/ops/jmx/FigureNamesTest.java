@@ -90,6 +90,7 @@ class FigureNamesTest {
                 GATEWAY.stream().map(name -> new Counter(name, 5)).toList(),
                 List.of(new OperationUse(Mechanism.ECDSA, Operation.SIGN, 2, 560_000, buckets)),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
         NodeAccess node = new FakeNode(
                 Optional.of(cluster.admin()), Optional.empty(), Optional.empty(), busy, MemoryTrail.service());

@@ -224,6 +224,7 @@ final class ApplicationPages implements Area {
     static String grant(Form form) {
         String keys = switch (form.text("keys")) {
             case "all" -> "keys=all";
+            case "own" -> "keys=own";
             case "id" -> field("id", form.text("id"));
             case "attribute" -> field(form.text("attribute").replaceAll("[^a-z0-9-]", ""), form.text("value"));
             default -> field("label", form.text("label"));
@@ -257,6 +258,9 @@ final class ApplicationPages implements Area {
     /** An empty field removes the limit. Anything but a number is passed on for the API to refuse. */
     private static Map<String, Object> settings(Form form) {
         Map<String, Object> body = new HashMap<>(Map.of("description", form.text("description")));
+        if (!form.text("profile").isEmpty()) {
+            body.put("profile", form.text("profile"));
+        }
         for (String limit : LIMITS) {
             String text = form.text(limit).isBlank() ? "0" : form.text(limit).strip();
             body.put(limit, text.matches("\\d{1,9}") ? (Object) Integer.valueOf(text) : text);

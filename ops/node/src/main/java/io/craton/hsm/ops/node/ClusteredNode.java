@@ -161,7 +161,8 @@ public final class ClusteredNode implements NodeAssembly.Running {
                 group -> Optional.ofNullable(serving)
                         .flatMap(parts -> parts.keys().left(group)),
                 configuration.gateway().network().map(NodeConfiguration.Network::advertised),
-                configuration.kmsUrl());
+                configuration.kmsUrl(),
+                configuration.kmipAddress());
         this.clientCertificates = foundation.watchClients(configuration, () -> Optional.ofNullable(serving));
         this.monitor = new AlertMonitor(configuration, access(), this::sharedAlerts, this::rejectedCalls);
         this.backups =

@@ -30,6 +30,7 @@ class KnownGatewaysTest {
                         List.of(),
                         List.of(),
                         gateway,
+                        Optional.empty(),
                         Optional.empty()),
                 Instant.EPOCH);
     }

@@ -24,7 +24,8 @@ class InstallAndSignIT {
             node.run("craton-hsm", "setup", "--host", "127.0.0.1").fails(NODE_IS_NOT_RUNNING);
             NodeService service = node.service("craton-hsm").start().awaitServing();
             assertThat(node.run("craton-hsm", "setup").succeeds().out()).contains("https://127.0.0.1:7110");
-            node.run("bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/7110").succeeds();
+            node.run("bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/7110 4<>/dev/tcp/127.0.0.1/5696")
+                    .succeeds();
             assertThat(service.log()).contains("integrity=OK");
 
             String files = node.run("craton-hsm", "client-certificate", "web")

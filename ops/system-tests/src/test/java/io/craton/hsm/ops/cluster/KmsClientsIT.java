@@ -68,6 +68,7 @@ class KmsClientsIT {
     List<DynamicTest> programsFollowTheirGuidesAndContinueWhenANodeIsKilled() {
         AzureGuides azure = new AzureGuides(cluster, guides);
         AwsGuides aws = new AwsGuides(guides);
+        KmipGuides kmip = new KmipGuides(cluster, guides);
         return List.of(
                 follows("vault command", guides::vaultCommand),
                 follows("Vault server", guides::vaultServer),
@@ -93,6 +94,9 @@ class KmsClientsIT {
                 follows("cosign with Azure", azure::cosign),
                 follows("Vault server with Azure", azure::vaultServer),
                 follows("Azure EKM", azure::ekm),
+                follows("PyKMIP", kmip::pyKmip),
+                follows("MongoDB with KMIP", () -> kmip.mongoDb(false)),
+                follows("MongoDB with delegated KMIP", () -> kmip.mongoDb(true)),
                 dynamicTest("no check fails while the token's leader is killed", this::killTheLeader));
     }
 

@@ -453,6 +453,14 @@ final class TestCluster implements AutoCloseable {
         return URI.create(kmsUrl(node)).getPort();
     }
 
+    int kmipPort(String node) {
+        return URI.create("//"
+                        + NodeConf.read(home.resolve(node).resolve("node.conf"))
+                                .kmipAddress()
+                                .orElseThrow())
+                .getPort();
+    }
+
     String kmsUrl(String node) {
         return NodeConf.read(home.resolve(node).resolve("node.conf")).kmsUrl().orElseThrow();
     }

@@ -39,6 +39,7 @@ final class KeyMessages {
                 .setState(key.state().word())
                 .addAllUsages(current.usages())
                 .setWrappable(current.main().isExtractable())
+                .setReadable(key.main().isReadable())
                 .setTags(KeyProperty.TAGS.of(key));
     }
 

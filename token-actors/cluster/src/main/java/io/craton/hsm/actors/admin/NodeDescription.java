@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param operations usage statistics since it started serving
  * @param gateway its address for remote applications, as {@code tls://host:port}; empty if it has none
  * @param kmsUrl the URL of its KMS listener; empty if it has none
+ * @param kmipAddress {@code host:port} of its KMIP listener; empty if it has none
  */
 public record NodeDescription(
         String node,
@@ -29,7 +30,8 @@ public record NodeDescription(
         List<Counter> counters,
         List<OperationUse> operations,
         Optional<String> gateway,
-        Optional<String> kmsUrl) {
+        Optional<String> kmsUrl,
+        Optional<String> kmipAddress) {
     public NodeDescription {
         groups = List.copyOf(groups);
         certificates = List.copyOf(certificates);
@@ -67,6 +69,7 @@ public record NodeDescription(
                 backends,
                 counters,
                 List.of(),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
     }

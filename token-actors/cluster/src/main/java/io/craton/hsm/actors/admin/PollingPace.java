@@ -67,7 +67,8 @@ final class PollingPace {
                 node.counters(),
                 node.operations(),
                 node.gateway(),
-                node.kmsUrl());
+                node.kmsUrl(),
+                node.kmipAddress());
     }
 
     private static Group outline(Group group) {

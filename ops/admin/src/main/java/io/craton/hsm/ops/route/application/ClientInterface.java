@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.route.application;
 
+import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.SecretKind;
 import java.util.List;
@@ -63,7 +64,9 @@ enum ClientInterface {
             CRATON_KMS_CA=/etc/craton-kubernetes/ca.pem
             CRATON_TOKEN={label}
             CRATON_API_TOKEN_FILE=/etc/craton-kubernetes/api.token
-            """);
+            """),
+    /** The settings are those of the application's profile. */
+    KMIP("KMIP", Needs.CERTIFICATE, "");
 
     /** The credentials that an interface accepts. */
     private enum Needs {
@@ -109,8 +112,8 @@ enum ClientInterface {
         return title;
     }
 
-    String template() {
-        return template;
+    String template(ClientProfile profile) {
+        return this == KMIP ? profile.template() : template;
     }
 
     /** A hint, unless one of the credentials works with this interface. */

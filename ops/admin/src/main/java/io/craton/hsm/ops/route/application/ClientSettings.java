@@ -9,6 +9,7 @@ import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.view.TokenDetails;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.SecretKind;
@@ -58,12 +59,17 @@ public record ClientSettings(List<String> hints, List<InterfaceSettings> interfa
         }
         return of(
                 application.credentials(),
+                application.profile(),
                 GrantedTokens.details(node, application.policy()::sees)
                         .limit(MAX_TOKENS)
                         .map(ClientSettings::token)
                         .toList(),
                 nodes.stream().flatMap(it -> it.gateway().stream()).distinct().toList(),
-                nodes.stream().flatMap(it -> it.kmsUrl().stream()).distinct().toList());
+                nodes.stream().flatMap(it -> it.kmsUrl().stream()).distinct().toList(),
+                nodes.stream()
+                        .flatMap(it -> it.kmipAddress().stream())
+                        .distinct()
+                        .toList());
     }
 
     private static Token token(TokenDetails details) {
@@ -72,7 +78,12 @@ public record ClientSettings(List<String> hints, List<InterfaceSettings> interfa
     }
 
     static ClientSettings of(
-            List<Credential> credentials, List<Token> tokens, List<String> gateways, List<String> urls) {
+            List<Credential> credentials,
+            ClientProfile profile,
+            List<Token> tokens,
+            List<String> gateways,
+            List<String> urls,
+            List<String> kmip) {
         List<String> labels = tokens.stream()
                 .sorted(Comparator.comparing(it -> !it.isUnattended()))
                 .map(Token::label)
@@ -82,15 +93,16 @@ public record ClientSettings(List<String> hints, List<InterfaceSettings> interfa
                         label,
                         labels.size() <= 1,
                         orElse(gateways, "tls://HOST:PORT"),
-                        orElse(urls, HTTPS + "HOST:PORT")))
+                        orElse(urls, HTTPS + "HOST:PORT"),
+                        orElse(kmip, "HOST:PORT")))
                 .toList();
         long nowMillis = System.currentTimeMillis();
         return new ClientSettings(
-                hints(tokens, urls),
+                hints(profile, tokens, urls, kmip),
                 Stream.of(ClientInterface.values())
                         .map(it -> new InterfaceSettings(
                                 it.title(),
-                                filled(it.template(), values),
+                                filled(it.template(profile), values),
                                 it.missingAmong(credentials, nowMillis).orElse(null)))
                         .toList());
     }
@@ -100,7 +112,13 @@ public record ClientSettings(List<String> hints, List<InterfaceSettings> interfa
     }
 
     /** Others choose the label, so each form of it is quoted, encoded or checked. */
-    private static Map<String, String> values(String label, boolean isOnly, List<String> gateways, List<String> urls) {
+    private static Map<String, String> values(
+            String label, boolean isOnly, List<String> gateways, List<String> urls, List<String> kmip) {
+        String port = kmip.getFirst().substring(kmip.getFirst().lastIndexOf(':'));
+        List<String> hosts = kmip.stream()
+                .filter(it -> it.endsWith(port))
+                .map(it -> it.substring(0, it.length() - port.length()))
+                .toList();
         String authority = urls.getFirst().substring(HTTPS.length());
         String region = DNS_LABEL.matcher(label).matches() ? label : "default";
         return Map.ofEntries(
@@ -112,6 +130,12 @@ public record ClientSettings(List<String> hints, List<InterfaceSettings> interfa
                 entry("url", urls.getFirst()),
                 entry("urls", String.join(",", urls)),
                 entry("sockets", "socket = " + String.join("\nsocket = ", gateways)),
+                entry("kmipAddresses", String.join(", ", kmip)),
+                entry("kmipStandby", kmip.getLast()),
+                entry("kmipHost", hosts.getFirst()),
+                entry("kmipHosts", String.join(",", hosts)),
+                entry("kmipPort", port.substring(1)),
+                entry("directory", ClientProfile.DIRECTORY_PLACEHOLDER),
                 entry("apiToken", SecretKind.API_TOKEN.placeholder()),
                 entry("accessKey", SecretKind.ACCESS_KEY.placeholder()),
                 entry("accessKeyId", SecretKind.ACCESS_KEY.idPlaceholder()));
@@ -129,10 +153,16 @@ public record ClientSettings(List<String> hints, List<InterfaceSettings> interfa
                 .collect(Collectors.joining());
     }
 
-    private static List<String> hints(List<Token> tokens, List<String> urls) {
+    private static List<String> hints(ClientProfile profile, List<Token> tokens, List<String> urls, List<String> kmip) {
         List<String> hints = new ArrayList<>();
         if (urls.isEmpty()) {
-            hints.add("No node has a KMS listener, so only PKCS#11 works.");
+            hints.add("No node has a KMS listener, so only PKCS#11 " + (kmip.isEmpty() ? "works." : "and KMIP work."));
+        }
+        if (profile != ClientProfile.NONE && kmip.isEmpty()) {
+            hints.add("No node has a KMIP listener. Set kmip.port in node.conf, and restart the nodes one by one.");
+        }
+        if (profile != ClientProfile.NONE && tokens.size() > 1) {
+            hints.add("With several tokens, a KMIP client must send the label of one as its user name.");
         }
         if (tokens.isEmpty()) {
             hints.add("No token is granted, or none has answered. The settings have \"label\" in place of its label.");

@@ -9,6 +9,7 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.usage.UseCount;
 import io.craton.hsm.formats.inventory.InventoryRule;
 import io.craton.hsm.formats.inventory.KeyStrength;
+import io.craton.hsm.keys.KeyDescription;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.ops.api.inventory.InventoryPage.InventoryCheck;
@@ -64,6 +65,7 @@ final class InventoryRecords {
                 strength.map(KeyStrength::securityBits).orElse(null),
                 strength.map(KeyStrength::quantumCategory).orElse(null),
                 TokenObject.of(summary.main()).usages(),
+                new KeyDescription(summary).extractable().orElse(null),
                 summary.isLocked() && summary.state() == KeyState.ACTIVE
                         ? "unknown"
                         : summary.state().word(),

@@ -48,6 +48,7 @@ final class KeyRecords {
                 facts.type().map(KeyWords::word).orElse(null),
                 facts.algorithm(),
                 facts.usages(),
+                facts.extractable().orElse(null),
                 facts.main().isKey() || version.state() == KeyState.DISABLED
                         ? version.state().word()
                         : "",

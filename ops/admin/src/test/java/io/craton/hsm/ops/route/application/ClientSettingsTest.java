@@ -3,6 +3,7 @@ package io.craton.hsm.ops.route.application;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.ops.route.application.ClientSettings.Token;
@@ -18,9 +19,11 @@ class ClientSettingsTest {
     private static ClientSettings settings(List<Credential> credentials, Token... tokens) {
         return ClientSettings.of(
                 credentials,
+                ClientProfile.KMIP,
                 List.of(tokens),
                 List.of("tls://a:1", "tls://b:1"),
-                List.of("https://a.example:2", "https://b.example:2"));
+                List.of("https://a.example:2", "https://b.example:2"),
+                List.of("a:3", "b:3", "c:4"));
     }
 
     private static String text(ClientSettings settings, ClientInterface wanted) {
@@ -41,6 +44,7 @@ class ClientSettingsTest {
         assertThat(text(settings, ClientInterface.PKCS11)).contains("\nsocket = tls://a:1\nsocket = tls://b:1\n");
         assertThat(text(settings, ClientInterface.AZURE)).contains("URL='https://a.example:2'");
         assertThat(text(settings, ClientInterface.KUBERNETES)).contains("a.example:2", "b.example:2");
+        assertThat(text(settings, ClientInterface.KMIP)).contains("\nhost=a,b\nport=3\n");
     }
 
     @Test
@@ -64,10 +68,10 @@ class ClientSettingsTest {
         assertThat(usableWith(new Credential.Generated(SecretKind.ACCESS_KEY, id, Octets.EMPTY, 1)))
                 .isEmpty();
         assertThat(usableWith(Credential.parse("user:www"))).containsExactly("PKCS#11");
-        assertThat(ClientSettings.of(List.of(), List.of(), List.of(), List.of())
+        assertThat(ClientSettings.of(List.of(), ClientProfile.VSPHERE, List.of(), List.of(), List.of(), List.of())
                         .hints()
                         .toString())
-                .contains("No node has a KMS listener", "No token is granted");
+                .contains("No node has a KMS listener", "No node has a KMIP listener", "No token is granted");
     }
 
     @Test

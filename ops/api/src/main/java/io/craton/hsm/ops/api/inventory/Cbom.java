@@ -140,6 +140,7 @@ public final class Cbom {
         property(component, "kind", key.kind());
         property(component, "version", key.version());
         property(component, "lastUsedAt", key.lastUsedAt());
+        property(component, "extractable", key.extractable());
         property(component, "uses", key.uses());
         property(component, "nextRotationAt", key.nextRotationAt());
         key.usages().forEach(usage -> property(component, "usage", usage));

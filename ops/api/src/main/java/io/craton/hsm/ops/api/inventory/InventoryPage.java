@@ -43,6 +43,7 @@ public record InventoryPage(
      *     for a private object of a token without a login, which has no label or algorithm and is not checked.
      * @param size in bits; absent if a parameter set determines it
      * @param quantumCategory NIST's category from 1 to 5; 0 if a quantum computer breaks the key
+     * @param extractable {@code plain} or {@code wrapped} if a private or secret key can leave the token
      * @param createdAt absent if the key is older than the statistics
      * @param findings the rules that the key does not meet
      */
@@ -59,6 +60,7 @@ public record InventoryPage(
             @Nullable Integer securityBits,
             @Nullable Integer quantumCategory,
             List<String> usages,
+            @Nullable String extractable,
             String state,
             int version,
             @Nullable String createdAt,

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param id hexadecimal
  * @param algorithm for example {@code RSA 3072}; empty for an object that is not a key
  * @param usages what any of its objects may be used for
+ * @param extractable {@code plain} or {@code wrapped} if a private or secret key can leave the token
  * @param state the SP 800-57 state, such as {@code pre-active}; empty for an object that is not a key
  * @param unusable why the key cannot be used whatever its state: {@code no-usage}, {@code not-approved}, {@code
  *     exhausted} if a usage limit is used up, or {@code blocked} after a restore
@@ -34,6 +35,7 @@ public record KeyEntry(
         @Nullable String keyType,
         String algorithm,
         List<String> usages,
+        @Nullable String extractable,
         String state,
         @Nullable String unusable,
         @Nullable String validFrom,

@@ -36,6 +36,7 @@ import picocli.CommandLine.Parameters;
             ApplicationCommands.ListAll.class,
             ApplicationCommands.Show.class,
             ApplicationCommands.Create.class,
+            OnboardCommand.class,
             ApplicationCommands.Change.class,
             ClientCertificateCommands.EnrolApplication.class,
             CredentialCommands.ApiTokens.class,
@@ -75,6 +76,13 @@ public final class ApplicationCommands {
         private @Nullable String description;
 
         @Option(
+                names = "--profile",
+                paramLabel = "PRODUCT",
+                completionCandidates = OnboardCommand.Profiles.class,
+                description = "The KMIP product: ${COMPLETION-CANDIDATES}. It changes no grant.")
+        private @Nullable String profile;
+
+        @Option(
                 names = "--signatures-per-second",
                 paramLabel = "N",
                 description = "Rate limit of signatures; 0 for none.")
@@ -108,6 +116,9 @@ public final class ApplicationCommands {
             RequestBody body = new RequestBody();
             if (description != null) {
                 body.put("description", description);
+            }
+            if (profile != null) {
+                body.put("profile", profile);
             }
             put(body, "signaturesPerSecond", signatures);
             put(body, "operationsPerSecond", operations);

@@ -38,6 +38,7 @@ final class ApplicationText {
         TextTable table =
                 new TextTable("Name:", PlainText.of(application.path("name").asText()));
         table.row("Description:", application.path("description").asText());
+        table.row("Profile:", application.path("profile").asText());
         table.row("State:", application.path("state").asText());
         rows(table, "Credentials:", rules(application.path("credentials")), "none");
         for (SecretKind kind : SecretKind.values()) {
@@ -73,6 +74,10 @@ final class ApplicationText {
                     + (each.has("missing") ? " (" + each.path("missing").asText() + "):" : ":"));
             each.path("text").asText().lines().forEach(line -> lines.add("  " + line));
         }
+        return plain(lines);
+    }
+
+    static String plain(List<String> lines) {
         return lines.stream()
                 .map(line -> PlainText.of(line) + System.lineSeparator())
                 .collect(Collectors.joining());

@@ -35,6 +35,9 @@ final class GrantOptions extends TokenOption {
     @Option(names = "--all-keys", description = "All objects of the token.")
     private boolean allKeys;
 
+    @Option(names = "--own-keys", description = "Objects that the application has created.")
+    private boolean ownKeys;
+
     @Option(
             names = "--allow",
             split = ",",
@@ -60,7 +63,8 @@ final class GrantOptions extends TokenOption {
                 return Grant.parse(text);
             }
             if (allKeys != keys.isEmpty()) {
-                throw new IllegalArgumentException("specify either --all-keys, or --key, --key-id or --attribute");
+                throw new IllegalArgumentException(
+                        "specify either --all-keys, or --key, --key-id, --own-keys or --attribute");
             }
             Set<Right> rights = allow.isEmpty()
                     ? byDefault.stream().filter(it -> allKeys || it != Right.SO).collect(Collectors.toSet())
@@ -73,6 +77,9 @@ final class GrantOptions extends TokenOption {
 
     private List<KeyCondition> keys() {
         List<KeyCondition> keys = new ArrayList<>();
+        if (ownKeys) {
+            keys.add(KeyCondition.parse("keys", "own"));
+        }
         if (label != null) {
             keys.add(KeyCondition.parse("label", label));
         }

@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.cli.certificate;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.tls.EnrolledClients;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.formats.file.PrivateFile;
@@ -18,16 +18,14 @@ import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import javax.naming.ldap.Rdn;
-import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -137,31 +135,27 @@ public final class ClientCertificateCommands {
                 "Example: craton-admin application certificate web --out web-2027"
             })
     public static final class EnrolApplication extends AdminCommand {
-        private static final int DEFAULT_DAYS = 365;
 
         @Parameters(paramLabel = "NAME", description = "Name of the application.")
         private String name = "";
 
-        @Option(names = "--days", paramLabel = "N", description = "Lifetime of the certificate (default: 365).")
-        private @Nullable Integer days;
-
-        @Option(
-                names = "--out",
-                paramLabel = "DIRECTORY",
-                description = "Where to write client.pem and client.key (default: the current directory).")
-        private Path out = Path.of("");
+        @Mixin
+        private ClientFiles files = new ClientFiles();
 
         @Override
         public Integer call() throws CliException, IOException, GeneralSecurityException {
             AdminClient client = client();
+            ClientProfile profile = ClientProfile.parse(client.call(AdminOperation.APPLICATION_SHOW, name)
+                    .path("profile")
+                    .asText());
             // The key is on disk before the cluster trusts it.
-            NewCertificate.Written written = write(out.toAbsolutePath());
+            NewCertificate.Written written = files.write(name, profile);
             try (RequestBody body =
                     new RequestBody().put("addCredentials", List.of("certificate:" + written.fingerprint()))) {
                 JsonNode reply = client.send(AdminOperation.APPLICATION_SET, body, name);
                 return done(
                         reply,
-                        written.words() + " Give both files to " + name + ". "
+                        written.words() + " Give the files to " + name + ". "
                                 + reply.path("words").asText());
             } catch (CliException e) {
                 if (e.isRefusal()) {
@@ -171,28 +165,6 @@ public final class ClientCertificateCommands {
                 }
                 throw e;
             }
-        }
-
-        private NewCertificate.Written write(Path directory)
-                throws CliException, IOException, GeneralSecurityException {
-            List<Path> files = List.of(directory.resolve("client.pem"), directory.resolve("client.key"));
-            for (Path file : files) {
-                if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-                    throw new CliException(ExitCode.USAGE, file + " exists; use another --out");
-                }
-            }
-            KeyPair keys = LocalIssuer.newKeyPair();
-            byte[] certificate = NewCertificate.selfSigned(
-                    EnrolledClients.APPLICATION_ISSUER,
-                    new X500Principal("CN=" + Rdn.escapeValue(name)),
-                    keys,
-                    NewCertificate.lifetime(days, DEFAULT_DAYS));
-            Files.createDirectories(directory);
-            PrivateFile.replace(
-                    files.getLast(),
-                    NewCertificate.pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
-            PrivateFile.replace(files.getFirst(), NewCertificate.pem("CERTIFICATE", certificate));
-            return new NewCertificate.Written(files, Sha256.hex(certificate));
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.cli.certificate;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.application.ClientProfile.ClientKey;
 import io.craton.hsm.core.x509.CertificateWriter;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -13,21 +14,31 @@ import java.time.Instant;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
 
-/** Issues certificates with a P-256 key that was generated on this machine. */
+/** Issues certificates with a P-256 or RSA key that was generated on this machine. */
 public record LocalIssuer(BigInteger serial, X500Principal issuer, Instant notBefore, Instant notAfter) {
 
+    /** The size that every appliance accepts. */
+    static final int RSA_BITS = 2048;
+
+    private static final Octets SHA256_WITH_RSA = Octets.ofHex("300d06092a864886f70d01010b0500");
+
     public static KeyPair newKeyPair() throws GeneralSecurityException {
-        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-        generator.initialize(256);
+        return newKeyPair(ClientKey.EC);
+    }
+
+    static KeyPair newKeyPair(ClientKey type) throws GeneralSecurityException {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance(type.name());
+        generator.initialize(type == ClientKey.RSA ? RSA_BITS : 256);
         return generator.generateKeyPair();
     }
 
     public byte[] sign(X500Principal subject, PublicKey key, List<Octets> extensions, PrivateKey signer)
             throws GeneralSecurityException {
-        Octets algorithm = CertificateWriter.ECDSA_WITH_SHA256;
+        boolean isRsa = signer.getAlgorithm().equals("RSA");
+        Octets algorithm = isRsa ? SHA256_WITH_RSA : CertificateWriter.ECDSA_WITH_SHA256;
         byte[] toBeSigned = new CertificateWriter(serial, algorithm, issuer, notBefore, notAfter)
                 .toBeSigned(subject, key.getEncoded(), extensions);
-        Signature signature = Signature.getInstance("SHA256withECDSA");
+        Signature signature = Signature.getInstance(isRsa ? "SHA256withRSA" : "SHA256withECDSA");
         signature.initSign(signer);
         signature.update(toBeSigned);
         return CertificateWriter.signed(toBeSigned, algorithm, signature.sign());

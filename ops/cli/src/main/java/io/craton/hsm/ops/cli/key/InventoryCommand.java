@@ -117,6 +117,7 @@ final class InventoryCommand extends AdminCommand {
                 "STATE",
                 "AGE (DAYS)",
                 "LAST USED",
+                "EXTRACTABLE",
                 "FINDINGS");
         report.keys()
                 .forEach(key -> table.row(KeyText.cells(
@@ -129,6 +130,7 @@ final class InventoryCommand extends AdminCommand {
                         key.state(),
                         key.ageDays(),
                         key.lastUsedAt(),
+                        key.extractable(),
                         key.findings())));
         return table.toString();
     }

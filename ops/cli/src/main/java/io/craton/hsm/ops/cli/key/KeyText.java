@@ -30,7 +30,17 @@ final class KeyText {
                         list.keys().stream().anyMatch(it -> !it.text(property).isEmpty()))
                 .toList();
         TextTable table = new TextTable(Stream.concat(
-                        Stream.of("HANDLE", "LABEL", "KIND", "ALGORITHM", "USAGE", "STATE", "USES", "LAST USED", "BY"),
+                        Stream.of(
+                                "HANDLE",
+                                "LABEL",
+                                "KIND",
+                                "ALGORITHM",
+                                "USAGE",
+                                "STATE",
+                                "USES",
+                                "LAST USED",
+                                "BY",
+                                "EXTRACTABLE"),
                         described.stream().map(it -> it.title().toUpperCase(Locale.ROOT)))
                 .toArray(String[]::new));
         for (KeyEntry it : list.keys()) {
@@ -43,7 +53,8 @@ final class KeyText {
                     state(it),
                     it.uses(),
                     it.lastUsedAt(),
-                    it.lastUsedBy());
+                    it.lastUsedBy(),
+                    it.extractable());
             table.row(Stream.concat(Stream.of(fixed), described.stream().map(it::text))
                     .toArray(String[]::new));
         }

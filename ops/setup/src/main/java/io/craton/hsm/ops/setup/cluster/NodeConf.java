@@ -46,6 +46,7 @@ public final class NodeConf {
               tls { host = %s, port = %s, authorities = %sapplications.pem, revocation-lists = [ %8$sapplications.crl ] }
             }
             kms { port = %s }
+            kmip { port = %s }
             status { socket = status.sock }
             """;
 
@@ -143,7 +144,8 @@ public final class NodeConf {
                         word(self.host()),
                         self.ports().gateway(),
                         applications,
-                        self.ports().kms());
+                        self.ports().kms(),
+                        self.ports().kmip());
     }
 
     private static String groups() {
@@ -218,13 +220,22 @@ public final class NodeConf {
             document = document.withoutPath("node.listen-address");
         }
         Map<String, Integer> listeners = Map.of(
-                "gateway.tls", ports.gateway(),
-                "kms", ports.kms(),
-                "admin", ports.admin(),
-                "admin.console", ports.console(),
-                "admin.health", ports.health(),
-                "jmx", ports.jmx(),
-                "grpc", ports.grpc());
+                "gateway.tls",
+                ports.gateway(),
+                "kms",
+                ports.kms(),
+                "kmip",
+                ports.kmip(),
+                "admin",
+                ports.admin(),
+                "admin.console",
+                ports.console(),
+                "admin.health",
+                ports.health(),
+                "jmx",
+                ports.jmx(),
+                "grpc",
+                ports.grpc());
         for (Map.Entry<String, Integer> listener : listeners.entrySet()) {
             String host = listener.getKey() + ".host";
             String port = listener.getKey() + ".port";
@@ -296,13 +307,24 @@ public final class NodeConf {
         return string("kms.host").or(() -> string("gateway.tls.host")).flatMap(host -> url("https", "kms", host));
     }
 
+    /** {@code HOST:PORT} of the KMIP listener. */
+    public Optional<String> kmipAddress() {
+        return string("kmip.host")
+                .or(() -> string("gateway.tls.host"))
+                .flatMap(host -> string("kmip.port").map(port -> authority(host, port)));
+    }
+
     private Optional<String> url(String scheme, String section, String host) {
         return string(section + ".port").map(port -> address(scheme, host, port));
     }
 
     private String address(String scheme, String host, String port) {
+        return scheme + "://" + authority(host, port);
+    }
+
+    private String authority(String host, String port) {
         String reachable = host.equals("0.0.0.0") || host.equals("::") ? self().host() : host;
-        return scheme + "://" + (reachable.contains(":") ? "[" + reachable + "]" : reachable) + ":" + port;
+        return (reachable.contains(":") ? "[" + reachable + "]" : reachable) + ":" + port;
     }
 
     /** The roles that each organisational unit of an operator's certificate grants in a new cluster. */

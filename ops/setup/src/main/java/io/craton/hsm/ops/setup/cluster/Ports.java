@@ -43,4 +43,9 @@ public record Ports(int first) {
     public int kms() {
         return first + 9;
     }
+
+    /** Its registered port on a machine of its own. Other nodes have no join server, and use that port. */
+    public int kmip() {
+        return equals(STANDARD) ? 5696 : first + 8;
+    }
 }

@@ -36,7 +36,7 @@ public final class InitCommand extends FilesCommand {
                  sudo craton-hsm install --new-cluster DIRECTORY && rm -r DIRECTORY
                  sudo systemctl enable --now craton-hsm
                The nodes must reach each other on ports %s and %s. Operators use %s and %s,
-               and applications %s (PKCS#11) and %s (gRPC, REST and the Vault API).
+               and applications %s (PKCS#11), %s (gRPC, REST and the Vault API) and %s (KMIP).
             3. Give each operator their two files from %2$s/operators:
                  cluster-admin.pem, .key     nodes, backups and upgrades
                  security-officer.pem, .key  tokens, operators and the cluster key
@@ -88,6 +88,7 @@ public final class InitCommand extends FilesCommand {
                 ports.console(),
                 ports.gateway(),
                 ports.kms(),
+                ports.kmip(),
                 hosts.stream()
                         .map(host -> "https://" + host + ":" + ports.admin())
                         .collect(Collectors.joining(",")),

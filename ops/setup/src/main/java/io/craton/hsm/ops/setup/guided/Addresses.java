@@ -101,7 +101,8 @@ record Addresses(List<InetAddress> routable) {
                 ports.console(),
                 ports.gateway(),
                 ports.health(),
-                ports.kms())) {
+                ports.kms(),
+                ports.kmip())) {
             try (ServerSocket socket = new ServerSocket()) {
                 socket.bind(listenAddress(host, port));
             } catch (IOException e) {

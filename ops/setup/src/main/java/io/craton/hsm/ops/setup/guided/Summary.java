@@ -23,6 +23,7 @@ final class Summary {
               User PIN:   %s (token in slot 0)
               SO PIN:     %s
               KMS:        %15$s (gRPC, REST and the Vault API; see docs/operate/kms.md)
+              KMIP:       %16$s (see docs/integrate/kmip.md)
               Guides:     %13$s
             %14$s
             Create a key and sign with it (needs the packages craton-hsm-client and opensc):
@@ -69,7 +70,8 @@ final class Summary {
                 Lifetimes.NODE.toDays(),
                 documents(),
                 keptClientConf(installation, conf),
-                conf.kmsUrl().orElse("off"));
+                conf.kmsUrl().orElse("off"),
+                conf.kmipAddress().orElse("off"));
     }
 
     private static String breakGlassPassword(Installation installation) {
