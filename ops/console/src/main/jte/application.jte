@@ -35,10 +35,11 @@
   @template.ui.dialog(frame = frame, label = "Grant access", title = "Grant access to " + name, submit = "Grant", style = "primary", action = path + "/grant", cli = ApplicationLinks.command("grant", name) + " --token TOKEN --key LABEL", content = @`
     <div class="fields">
       @template.ui.select(label = "Token", name = "slot", options = tokens)
-      @template.ui.select(label = "Keys", name = "keys", options = List.of("label", "With a label", "id", "With an ID", "attribute", "With an attribute", "own", "Created by this application", "all", "All keys of the token"))
+      @template.ui.select(label = "Keys", name = "keys", options = List.of("label", "With a label", "id", "With an ID", "attribute", "With an attribute", "owner", "Created by an application", "all", "All keys of the token"))
     </div>
     <div data-when="keys=label">@template.ui.field(label = "Label", name = "label", hint = "End it with * for all labels that start like this.")</div>
     <div data-when="keys=id">@template.ui.field(label = "ID", name = "id", hint = "Hexadecimal, such as 0a1b.")</div>
+    <div data-when="keys=owner">@template.ui.field(label = "Owner", name = "owner", value = name)</div>
     <div data-when="keys=attribute" class="fields">
       @template.ui.field(label = "Attribute", name = "attribute", placeholder = "key-type")
       @template.ui.field(label = "Value", name = "value", placeholder = "ec")

@@ -54,6 +54,7 @@
   @if(!key.id().isEmpty())
     @template.ui.fact(name = "ID", content = @`@template.ui.code(value = key.id(), what = "the ID", shown = Format.shortened(key.id()))`)
   @endif
+  @template.ui.fact(name = "KMIP identifier", content = @`@template.ui.code(value = shown.details().uniqueId(), what = "the KMIP identifier", shown = Format.shortened(shown.details().uniqueId()))`)
   @template.ui.fact(name = "Created", content = @`@template.ui.time(frame = frame, at = key.createdAt(), none = "not recorded")@if(key.createdBy() != null) by ${key.createdBy()}@endif`)
   @if(key.keyType() != null)
     @template.ui.fact(name = "Last used", content = @`@template.ui.time(frame = frame, at = key.lastUsedAt(), none = "no use recorded")@if(key.lastUsedBy() != null) by ${key.lastUsedBy()}@endif`)

@@ -95,10 +95,13 @@ public final class KmsFixture {
 
     /** Registers or changes an application, and returns its bearer token. A certificate with its name also works. */
     public String application(String name, String... grants) {
+        return application(name, ClientProfile.NONE, grants);
+    }
+
+    public String application(String name, ClientProfile profile, String... grants) {
         AccessPolicy policy =
                 new AccessPolicy(Stream.of(grants).map(Grant::parse).toList(), Rates.UNLIMITED);
-        applications.put(
-                name + "-token", new Authenticated(new Peer.Named(name, "test"), policy, null, ClientProfile.NONE));
+        applications.put(name + "-token", new Authenticated(new Peer.Named(name, "test"), policy, null, profile));
         applications.put(accessKeyId(name), applications.get(name + "-token"));
         return name + "-token";
     }

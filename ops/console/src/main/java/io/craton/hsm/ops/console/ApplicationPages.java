@@ -224,7 +224,7 @@ final class ApplicationPages implements Area {
     static String grant(Form form) {
         String keys = switch (form.text("keys")) {
             case "all" -> "keys=all";
-            case "own" -> "keys=own";
+            case "owner" -> field("owner", form.text("owner"));
             case "id" -> field("id", form.text("id"));
             case "attribute" -> field(form.text("attribute").replaceAll("[^a-z0-9-]", ""), form.text("value"));
             default -> field("label", form.text("label"));

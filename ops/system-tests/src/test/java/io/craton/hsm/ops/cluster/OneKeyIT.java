@@ -8,8 +8,10 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
 import com.microsoft.playwright.Page;
 import io.craton.hsm.gateway.wire.Ckr;
+import io.craton.hsm.kms.kmip.ttlv.Ttlv;
 import io.craton.hsm.ops.cluster.Signer.Key;
 import io.craton.hsm.ops.cluster.Signer.RefusedException;
 import io.craton.hsm.ops.cluster.Signer.Signature;
@@ -43,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Six applications use the same keys through PKCS#11 and every protocol of the KMS listener, on different nodes. */
+/** Applications use the same keys through PKCS#11, KMIP and every protocol of the KMS listener, on different nodes. */
 @Tag("cluster")
 @Tag("full")
 @Timeout(400)
@@ -65,6 +67,7 @@ class OneKeyIT {
     private Signer.Transit transit;
     private Signer.Aws aws;
     private Signer.Azure azure;
+    private KmipApplication kmip;
     private final List<Signer> signers = new ArrayList<>();
 
     @BeforeAll
@@ -85,6 +88,8 @@ class OneKeyIT {
                 AccessKey.of(admin.json("application access-key create " + ofAws.name())));
         azure = new Signer.Azure(Signer.Https.connect(application("azure", "use"), "n2", HttpClient.Version.HTTP_2));
         signers.addAll(List.of(rest, transit, aws, azure));
+        admin.done("application certificate " + name(rest) + " --out " + directory);
+        kmip = KmipApplication.of(cluster, "n3", directory.resolve("client"));
     }
 
     private KmsApplication application(String name, String rights) {
@@ -228,6 +233,23 @@ class OneKeyIT {
         assertThat(uses).allSatisfy(Callable::call);
     }
 
+    @Test
+    void aKeyThatIsCreatedOverKmipSignsEverywhereUntilItIsRevoked() throws Exception {
+        Key key = new Key("from-kmip", "rsa-2048");
+        Ttlv id = kmip.createRsa(key.name());
+        assertVerifiesEverywhere(new Signature(key, "kmip", 1, ByteString.copyFrom(kmip.sign(id, "kmip"))));
+        for (Signer signer : signers) {
+            assertVerifiesEverywhere(signer.sign(key, "earlier"));
+        }
+
+        kmip.revoke(id);
+
+        assertThat(refusal(pkcs11, key)).isEqualTo(Long.toHexString(Ckr.KEY_FUNCTION_NOT_PERMITTED));
+        assertThat(signers.subList(1, signers.size()))
+                .allSatisfy(signer -> assertThat(refusal(signer, key)).contains("deactivated"));
+        assertThatThrownBy(() -> kmip.sign(id, "later")).isInstanceOf(RefusedException.class);
+    }
+
     private void throughAws(String action, Key... keys) throws Exception {
         for (Key key : keys) {
             JsonNode described = aws.call("DescribeKey", Map.of("KeyId", "alias/" + key.name()));
@@ -237,7 +259,7 @@ class OneKeyIT {
 
     private record Encryption(Signer by, Callable<?> request) {}
 
-    /** Through PKCS#11, REST, Transit, AWS KMS, XKS, Azure Key Vault, EKM and the plugin for Kubernetes. */
+    /** Through PKCS#11, KMIP, REST, Transit, AWS KMS, XKS, Azure Key Vault, EKM and the plugin for Kubernetes. */
     private List<Encryption> encryptions(Key key) throws IOException {
         plugins.add(KubernetesPlugin.start(grpc.application(), "n3", key.name(), directory));
         String name = key.name();
@@ -257,6 +279,7 @@ class OneKeyIT {
                     return key;
                 }),
                 new Encryption(grpc, plugins.getLast()::encrypt),
+                new Encryption(rest, () -> kmip.encrypt(name)),
                 new Encryption(rest, () -> rest.https().post("/kms/v1/tokens/TOKEN/keys/" + name + "/encrypt", plain)),
                 new Encryption(transit, () -> transit.https().post("/v1/TOKEN/encrypt/" + name, plain)),
                 new Encryption(aws, () -> aws.call("Encrypt", Map.of("KeyId", "alias/" + name, "Plaintext", data))),

@@ -13,6 +13,7 @@ import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.OpenSshKey;
 import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
+import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.key.CertificateEntry;
 import io.craton.hsm.ops.api.key.KeyApi;
@@ -61,6 +62,7 @@ final class KeyDetailResource {
                 KeyRecords.state(main.handle(), version.status(), keys.time().millis(), null),
                 objects.stream().map(KeyRecords::whole).toList(),
                 new KeyDescription(version).protection(),
+                ManagedObject.uniqueId(key.selecting(version)),
                 main.publicKeyPem().orElse(null),
                 OpenSshKey.of(main).orElse(null),
                 objects.stream()

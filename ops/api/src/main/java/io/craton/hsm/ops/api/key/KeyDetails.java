@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param token the label of its token
  * @param stateRecord absent for a built-in object
  * @param objects the main object first, each with all its public attributes
+ * @param uniqueId the CKA_UNIQUE_ID of the main object, which is its identifier in KMIP
  * @param protection sentences on whether the key can leave the token, and on its origin
  * @param publicKey PEM; absent if there is none
  * @param openSshKey the public key as a line of {@code authorized_keys}; absent if OpenSSH does not know its type
@@ -26,6 +27,7 @@ public record KeyDetails(
         @Nullable KeyStateView stateRecord,
         List<ObjectView> objects,
         List<String> protection,
+        String uniqueId,
         @Nullable String publicKey,
         @Nullable String openSshKey,
         List<CertificateEntry> certificates,

@@ -35,8 +35,8 @@ final class GrantOptions extends TokenOption {
     @Option(names = "--all-keys", description = "All objects of the token.")
     private boolean allKeys;
 
-    @Option(names = "--own-keys", description = "Objects that the application has created.")
-    private boolean ownKeys;
+    @Option(names = "--owner", paramLabel = "APPLICATION", description = "Objects that this application has created.")
+    private @Nullable String owner;
 
     @Option(
             names = "--allow",
@@ -64,7 +64,7 @@ final class GrantOptions extends TokenOption {
             }
             if (allKeys != keys.isEmpty()) {
                 throw new IllegalArgumentException(
-                        "specify either --all-keys, or --key, --key-id, --own-keys or --attribute");
+                        "specify either --all-keys, or --key, --key-id, --owner or --attribute");
             }
             Set<Right> rights = allow.isEmpty()
                     ? byDefault.stream().filter(it -> allKeys || it != Right.SO).collect(Collectors.toSet())
@@ -77,8 +77,8 @@ final class GrantOptions extends TokenOption {
 
     private List<KeyCondition> keys() {
         List<KeyCondition> keys = new ArrayList<>();
-        if (ownKeys) {
-            keys.add(KeyCondition.parse("keys", "own"));
+        if (owner != null) {
+            keys.add(KeyCondition.parse("owner", owner));
         }
         if (label != null) {
             keys.add(KeyCondition.parse("label", label));

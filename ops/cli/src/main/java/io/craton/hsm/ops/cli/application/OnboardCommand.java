@@ -115,7 +115,7 @@ final class OnboardCommand extends AdminCommand {
         }
         return new Grant(
                 SlotSet.of(List.of(slot)),
-                List.of(label == null ? KeyCondition.parse("keys", "own") : KeyCondition.parse("label", label)),
+                List.of(label == null ? KeyCondition.parse("owner", name) : KeyCondition.parse("label", label)),
                 profile.rights());
     }
 

@@ -125,6 +125,7 @@ final class KeyText {
                 .row(cells("Version", key.version()))
                 .row("Label", key.label())
                 .row("ID", key.id())
+                .row("KMIP identifier", details.uniqueId())
                 .row("Kind", (key.kind() + " " + key.algorithm()).strip())
                 .row("Objects", parts(details.objects()))
                 .row(cells("Usage", key.usages()))
