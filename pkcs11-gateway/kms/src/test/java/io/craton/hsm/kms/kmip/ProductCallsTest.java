@@ -136,7 +136,7 @@ class ProductCallsTest {
         assertThat(locate(name)).containsExactly(id);
         assertThat(state(id)).isEqualTo(State.ACTIVE);
         assertThat(attribute(id, "Activation Date").time()).isAfter(Instant.EPOCH);
-        Ttlv next = client.call(Operation.RE_KEY, id).get(Tag.UNIQUE_IDENTIFIER);
+        Ttlv next = client.call(Operation.REKEY, id).get(Tag.UNIQUE_IDENTIFIER);
         assertThat(get(next)).hasSize(32).isNotEqualTo(get(id));
         revokeAndDestroy(id);
         assertThat(locate(name)).containsExactly(next);

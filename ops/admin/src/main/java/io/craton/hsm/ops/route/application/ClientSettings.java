@@ -156,7 +156,7 @@ public record ClientSettings(List<String> hints, List<InterfaceSettings> interfa
     private static List<String> hints(ClientProfile profile, List<Token> tokens, List<String> urls, List<String> kmip) {
         List<String> hints = new ArrayList<>();
         if (urls.isEmpty()) {
-            hints.add("No node has a KMS listener, so only PKCS#11 " + (kmip.isEmpty() ? "works." : "and KMIP work."));
+            hints.add("No node has a KMS listener, so only PKCS#11 works.");
         }
         if (profile != ClientProfile.NONE && kmip.isEmpty()) {
             hints.add("No node has a KMIP listener. Set kmip.port in node.conf, and restart the nodes one by one.");

@@ -49,7 +49,7 @@ final class KeyRecords {
                 facts.algorithm(),
                 facts.usages(),
                 facts.extractable().orElse(null),
-                facts.main().isKey() || version.state() == KeyState.DISABLED
+                facts.main().isKey() || version.state() != KeyState.ACTIVE
                         ? version.state().word()
                         : "",
                 unusable(keys, facts, isApprovedMode).orElse(null),
