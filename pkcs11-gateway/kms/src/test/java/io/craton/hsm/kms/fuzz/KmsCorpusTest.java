@@ -3,8 +3,17 @@ package io.craton.hsm.kms.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Fuzzers;
+import io.craton.hsm.kms.KmsFixture;
+import io.craton.hsm.kms.kmip.KmipClient;
+import io.craton.hsm.kms.kmip.ttlv.Ttlv;
+import io.craton.hsm.kms.kmip.ttlv.TtlvCodec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,6 +28,7 @@ class KmsCorpusTest {
 
     @Test
     void noRequestBreaksAnAdapter() throws IOException {
+        Fuzzers.replay("KmipFuzz", KmipFuzz::fuzzerTestOneInput);
         Fuzzers.replay("AzureFuzz", AzureFuzz::fuzzerTestOneInput);
         Fuzzers.replay("GrpcFuzz", GrpcFuzz::fuzzerTestOneInput);
         Fuzzers.replay("AwsFuzz", AwsFuzz::fuzzerTestOneInput);
@@ -39,5 +49,31 @@ class KmsCorpusTest {
         assertThat(CredentialFuzz.isAccepted(
                         CredentialFuzz.token(3, jwt.replace('\'', '"').getBytes(StandardCharsets.UTF_8))))
                 .isTrue();
+    }
+
+    @Test
+    void noVariationOfAKmipMessageBreaksTheAdapter() throws IOException {
+        KmipClient owner = KmipClient.of(new KmsFixture());
+        Set<String> defects = new HashSet<>();
+        try (Stream<Path> files = Files.list(Fuzzers.CORPUS.resolve("KmipFuzz"))) {
+            for (Path file : files.filter(it -> it.toString().endsWith(".ttlv")).toList()) {
+                Ttlv message = TtlvCodec.decode(Files.readAllBytes(file));
+                KmipFuzz.failure(owner.send(message))
+                        .ifPresent(it -> defects.add(file.getFileName() + " itself: " + it));
+                for (Ttlv variation : KmipFuzz.variations(message)) {
+                    try {
+                        KmipFuzz.send(owner, TtlvCodec.encode(variation));
+                    } catch (RuntimeException e) {
+                        defects.add(e + " at "
+                                + Stream.of(e.getStackTrace())
+                                        .filter(it -> it.getClassName().startsWith("io.craton"))
+                                        .limit(4)
+                                        .toList());
+                    }
+                }
+            }
+        }
+
+        assertThat(defects).isEmpty();
     }
 }

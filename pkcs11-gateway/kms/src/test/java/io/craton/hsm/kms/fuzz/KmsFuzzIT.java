@@ -22,6 +22,7 @@ class KmsFuzzIT {
     @ValueSource(
             classes = {
                 AzureFuzz.class,
+                KmipFuzz.class,
                 GrpcFuzz.class,
                 AwsFuzz.class,
                 RestFuzz.class,

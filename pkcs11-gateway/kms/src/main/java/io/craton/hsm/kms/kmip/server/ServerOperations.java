@@ -75,6 +75,7 @@ final class ServerOperations {
         }
         if (asked.contains(QueryFunction.QUERY_CAPABILITIES.item())) {
             result.add(Tag.CAPABILITY_INFORMATION.of(
+                    Tag.STREAMING_CAPABILITY.of(true),
                     Tag.ASYNCHRONOUS_CAPABILITY.of(false),
                     Tag.ATTESTATION_CAPABILITY.of(false),
                     Tag.BATCH_UNDO_CAPABILITY.of(false),

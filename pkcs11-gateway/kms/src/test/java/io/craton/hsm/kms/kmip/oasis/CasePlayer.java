@@ -93,9 +93,10 @@ public final class CasePlayer {
             playback.beginCase();
             for (; 2 * step < messages.size(); step++) {
                 XmlItem request = messages.get(2 * step);
+                XmlItem expected = messages.get(2 * step + 1);
                 // Everything before the first use of what is not offered must pass.
-                exclusion = exclusion.or(() -> Exclusions.of(request));
-                playback.exchange(request, messages.get(2 * step + 1));
+                exclusion = exclusion.or(() -> Exclusions.of(request, expected));
+                playback.exchange(request, expected);
             }
             results.passed.add(file);
         } catch (AssertionError | RuntimeException e) {

@@ -21,7 +21,14 @@ final class Exclusions {
     private Exclusions() {}
 
     /** Why this request cannot get the expected response; empty if it must. */
-    static Optional<String> of(XmlItem request) {
+    static Optional<String> of(XmlItem request, XmlItem expected) {
+        if (expected.mentions(Tag.RESULT_STATUS, "OperationUndone")) {
+            return Optional.of("undoing a batch");
+        }
+        if (request.mentions(Tag.CRYPTOGRAPHIC_ALGORITHM, "RSA")
+                && request.mentions(Tag.CRYPTOGRAPHIC_LENGTH, "[5-9]..|1...")) {
+            return Optional.of("RSA below 2048 bits");
+        }
         return RULES.stream()
                 .flatMap(rule -> request.tree()
                         .filter(it -> it.meaning() == rule.tag && it.value().matches(rule.values))

@@ -92,9 +92,12 @@ final class Playback {
             comparisons.get(i).require(wanted.get(i), results.get(i));
         }
         assertThat(results).hasSameSizeAs(wanted);
-        comparisons
-                .getFirst()
-                .require(expected.items().getFirst(), response.items().getFirst());
+        // Not the version in the file, which can be mistyped.
+        assertThat(response.get(Tag.RESPONSE_HEADER).items())
+                .as("the header")
+                .startsWith(sent.get(Tag.REQUEST_HEADER).get(Tag.PROTOCOL_VERSION))
+                .endsWith(Tag.BATCH_COUNT.of(results.size()))
+                .anyMatch(it -> it.is(Tag.TIME_STAMP));
     }
 
     private Ttlv filled(XmlItem item) {

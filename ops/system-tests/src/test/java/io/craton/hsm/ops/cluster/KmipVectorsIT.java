@@ -1,0 +1,36 @@
+package io.craton.hsm.ops.cluster;
+
+import io.craton.hsm.core.tls.TestAuthority;
+import io.craton.hsm.core.tls.TlsFiles;
+import io.craton.hsm.kms.kmip.KmipClient;
+import io.craton.hsm.kms.kmip.oasis.CasePlayer;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.List;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Tag("cluster")
+@Tag("full")
+@Timeout(600)
+class KmipVectorsIT {
+    @Test
+    void aRunningNodePassesTheTestCasesOfOasis() throws IOException {
+        List<Path> cases = CasePlayer.cases();
+        TestCluster cluster = TestCluster.shared().withOwnToken("kmip-cases");
+        String application = KmsApplication.create(cluster, "kmip-cases").name();
+        cluster.craton("client-certificate", application);
+        Path files = cluster.home().resolve("applications").resolve(application);
+        SSLContext tls = TestAuthority.foreign(
+                        new TlsFiles(cluster.caFile(), files.resolve("client.pem"), files.resolve("client.key")))
+                .context();
+
+        try (Socket socket = tls.getSocketFactory().createSocket("127.0.0.1", cluster.kmipPort("n1"))) {
+            socket.setSoTimeout(60_000);
+            CasePlayer.check(cases, KmipClient.of(socket), "a running node");
+        }
+    }
+}
