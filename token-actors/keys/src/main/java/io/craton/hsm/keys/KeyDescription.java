@@ -11,11 +11,15 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The facts about one version of a key that follow from the attributes of its parts. */
 public record KeyDescription(Key.Version version) {
@@ -57,11 +61,22 @@ public record KeyDescription(Key.Version version) {
     }
 
     public Optional<LocalDate> validFrom() {
-        return KeyDates.date(attributes(), AttributeType.START_DATE);
+        return days(AttributeType.START_DATE, AttributeType.VENDOR_START_TIME).max(Comparator.naturalOrder());
     }
 
     public Optional<LocalDate> validUntil() {
-        return KeyDates.date(attributes(), AttributeType.END_DATE);
+        return days(AttributeType.END_DATE, AttributeType.VENDOR_END_TIME).min(Comparator.naturalOrder());
+    }
+
+    /** PKCS#11 sets dates, and KMIP sets times. */
+    private Stream<LocalDate> days(AttributeType date, AttributeType time) {
+        return Stream.concat(
+                KeyDates.date(attributes(), date).stream(),
+                attributes()
+                        .number(time)
+                        .filter(it -> it != KeyDates.NEVER)
+                        .map(it -> LocalDate.ofInstant(Instant.ofEpochMilli(it), ZoneOffset.UTC))
+                        .stream());
     }
 
     /** Whether approved mode lets it be used. */

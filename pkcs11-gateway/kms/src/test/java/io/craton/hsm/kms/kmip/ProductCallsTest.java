@@ -201,10 +201,11 @@ class ProductCallsTest {
     @ParameterizedTest
     @EnumSource(names = {"V1_2", "V1_4"})
     void openBaoSealsWithKeysOfSomeoneElse(Version version) {
+        connect(ClientProfile.NONE, version);
         Ttlv aes = client.createAes();
         client.call(Operation.ACTIVATE, aes);
         List<Ttlv> rsa = activeRsaPair();
-        connect(ClientProfile.OPENBAO, version, "owner=owner");
+        connect(ClientProfile.OPENBAO, version, "owner=none");
 
         assertRoundTrip(
                 aes,
