@@ -35,7 +35,7 @@
   @template.ui.dialog(frame = frame, label = "Grant access", title = "Grant access to " + name, submit = "Grant", style = "primary", action = path + "/grant", cli = ApplicationLinks.command("grant", name) + " --token TOKEN --key LABEL", content = @`
     <div class="fields">
       @template.ui.select(label = "Token", name = "slot", options = tokens)
-      @template.ui.select(label = "Keys", name = "keys", options = List.of("label", "With a label", "id", "With an ID", "attribute", "With an attribute", "owner", "Created by an application", "all", "All keys of the token"))
+      @template.ui.select(label = "Keys", name = "keys", options = List.of("label", "With a label", "id", "With an ID", "attribute", "With an attribute", "owner", "With a KMIP owner", "all", "All keys of the token"))
     </div>
     <div data-when="keys=label">@template.ui.field(label = "Label", name = "label", hint = "End it with * for all labels that start like this.")</div>
     <div data-when="keys=id">@template.ui.field(label = "ID", name = "id", hint = "Hexadecimal, such as 0a1b.")</div>

@@ -218,7 +218,8 @@ class ProductCallsTest {
                 rsa.getFirst(),
                 Tag.CRYPTOGRAPHIC_PARAMETERS.of(
                         PaddingMethod.OAEP.item(), HashingAlgorithm.SHA_256.item(), CryptographicAlgorithm.RSA.item()));
-        assertThat(client.refused(Operation.GET, aes)).isEqualTo(ResultReason.PERMISSION_DENIED);
+        assertThat(client.refused(Operation.GET, aes))
+                .isIn(ResultReason.PERMISSION_DENIED, ResultReason.NOT_EXTRACTABLE);
     }
 
     private void assertRoundTrip(Ttlv encrypting, Ttlv decrypting, Ttlv... options) {

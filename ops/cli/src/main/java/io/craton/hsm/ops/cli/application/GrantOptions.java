@@ -35,7 +35,10 @@ final class GrantOptions extends TokenOption {
     @Option(names = "--all-keys", description = "All objects of the token.")
     private boolean allKeys;
 
-    @Option(names = "--owner", paramLabel = "APPLICATION", description = "Objects that this application has created.")
+    @Option(
+            names = "--owner",
+            paramLabel = "NAME",
+            description = "Objects that KMIP clients have created with this owner.")
     private @Nullable String owner;
 
     @Option(
