@@ -197,9 +197,10 @@ public final class VersionInUse {
                         fault,
                         "This node does not serve the mechanism " + scheme.mechanism()
                                 + (subkey == SubkeyUse.NONE
-                                        ? (scheme.purpose() == Scheme.Purpose.EXPLICIT
+                                        ? (scheme.purpose() != Scheme.Purpose.DIGEST_SIGNATURE
+                                                                && scheme.purpose() != Scheme.Purpose.UNHASHED_SIGNATURE
                                                         ? " to " + KeyWords.word(operation)
-                                                                + ". Approved mode has fewer mechanisms."
+                                                                + ". In approved mode, it has fewer."
                                                         : ". In approved mode, sign the message instead of its digest.")
                                                 + " See 'craton-admin mechanism list'."
                                         : " with " + key()

@@ -6,7 +6,9 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.keys.KeyOperations;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.KeyWords;
@@ -86,6 +88,13 @@ public record PartOperations(KeyService keys, Key key) {
         boolean isGuarded = !isReadable();
         Purpose purpose = isGuarded && cipher.isKeyWrap() ? Purpose.DATA_WRAPPING : Purpose.EXPLICIT;
         VersionInUse use = VersionInUse.ofSelected(keys, key, operation, purpose, cipher.mechanism());
+        if (isGuarded
+                && operation == Operation.DECRYPT
+                && cipher.algorithm() == Algorithm.RSA_PKCS1
+                && use.attributes().flag(AttributeType.SIGN)) {
+            // Its refusals are a padding oracle (Bleichenbacher, Crypto 1998).
+            use.require(Right.SIGN, "decrypt PKCS#1 v1.5, which can also sign,");
+        }
         boolean revealsKeyStream = operation == Operation.ENCRYPT && cipher.revealsKeyStream();
         if (!isGuarded || !(revealsKeyStream || cipher.isUnauthenticated())) {
             return use;

@@ -100,7 +100,10 @@ public final class DeriveKey {
     }
 
     private static Kdf kdf(Ttlv name, Ttlv given, List<KmipObject> sources) {
-        DerivationMethod method = name.as(DerivationMethod.class);
+        // KMIP 1.x has no name for HKDF. PyKMIP calls it HMAC, which otherwise takes no salt.
+        DerivationMethod method = name.is(DerivationMethod.HMAC) && given.has(Tag.SALT)
+                ? DerivationMethod.HKDF
+                : name.as(DerivationMethod.class);
         Ttlv fields = sources.size() == 1 || method == DerivationMethod.ASYMMETRIC_KEY
                 ? given
                 : withData(given, sources.getLast());
