@@ -52,11 +52,20 @@ record VersionFilter(Version version) {
     }
 
     private Optional<Ttlv> known(Ttlv item) {
+        try {
+            return adapted(item);
+        } catch (KmipError _) {
+            // Clients can put anything into the structures that they store.
+            return Optional.empty();
+        }
+    }
+
+    private Optional<Ttlv> adapted(Ttlv item) {
         if (item.is(Tag.ATTRIBUTE)) {
             return attribute(item);
         }
         if (item.is(Tag.ATTRIBUTE_NAME) || item.is(Tag.ATTRIBUTE_REFERENCE)) {
-            return Optional.of(item).filter(it -> knows(AttributeName.read(it)));
+            return Optional.of(item).filter(it -> knows(AttributeName.read(it), it));
         }
         if (item.type() == ItemType.STRUCTURE) {
             return structure(item);
@@ -96,26 +105,25 @@ record VersionFilter(Version version) {
             return version.knowsAttribute(tag);
         }
         // Only the value of a custom attribute can have a client's own tags.
-        return (version.knows(tag) || (tag == Tag.EXTENSION && structure.is(Tag.ATTRIBUTE_VALUE)))
+        return (version.knows(tag)
+                        || (tag == Tag.EXTENSION && (structure.is(Tag.ATTRIBUTE_VALUE) || structure.is(tag))))
                 && version.isAtLeast(LATER_FIELDS.getOrDefault(List.of(structure.tag(), tag), Version.V1_0));
     }
 
     private Optional<Ttlv> attribute(Ttlv attribute) {
-        // Clients can put anything into the structures that they store.
-        try {
-            AttributeName name = AttributeName.read(version.is2() ? attribute : attribute.get(Tag.ATTRIBUTE_NAME));
-            Ttlv value = attribute.get(Tag.ATTRIBUTE_VALUE);
-            return Optional.of(name.isCustom() ? value : value.under(name.tag()))
-                    .filter(_ -> knows(name))
-                    .flatMap(this::known)
-                    .map(name::with)
-                    .map(it -> version.is2() ? it : KmipAttributes.named(it, KmipAttributes.index(attribute)));
-        } catch (KmipError _) {
-            return Optional.empty();
-        }
+
+        AttributeName name = AttributeName.read(version.is2() ? attribute : attribute.get(Tag.ATTRIBUTE_NAME));
+        Ttlv value = attribute.get(Tag.ATTRIBUTE_VALUE);
+        return Optional.of(name.isCustom() ? value : value.under(name.tag()))
+                .filter(_ -> knows(name, attribute.get(Tag.ATTRIBUTE_NAME)))
+                .flatMap(this::known)
+                .map(name::with)
+                .map(it -> version.is2() ? it : KmipAttributes.named(it, KmipAttributes.index(attribute)));
     }
 
-    private boolean knows(AttributeName name) {
-        return version.knowsAttribute(name.tag());
+    /** In 1.x, the attribute "Group" of a vendor "Object" must not pass for Object Group. */
+    private boolean knows(AttributeName name, Ttlv written) {
+        return version.knowsAttribute(name.tag())
+                && (version.is2() || name.write(version).equals(written));
     }
 }

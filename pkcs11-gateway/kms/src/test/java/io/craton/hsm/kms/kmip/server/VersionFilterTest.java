@@ -27,7 +27,7 @@ class VersionFilterTest {
         Ttlv next = Tag.LINK.of(Tag.LINK_TYPE.enumeration(0x10B), Tag.LINKED_OBJECT_IDENTIFIER.of("1"));
         Ttlv format = KeyFormatType.RAW.item();
         Ttlv custom = new AttributeName(Tag.ATTRIBUTE, "x", "ID").with(fresh);
-        Ttlv foreign = new AttributeName(Tag.ATTRIBUTE, "acme", "ID").with(fresh);
+        Ttlv foreign = new AttributeName(Tag.ATTRIBUTE, "Object", "Group").with(fresh);
         Ttlv[] all = {policy, fresh, next, format, custom, foreign};
 
         assertThat(shown(Version.V1_0, all)).containsExactly(policy, custom);
@@ -61,5 +61,11 @@ class VersionFilterTest {
         assertThat(new VersionFilter(Version.V2_0).payload(payload)).isEqualTo(payload);
         assertThatThrownBy(() -> new VersionFilter(Version.V1_4).payload(payload))
                 .hasMessageContaining("KMIP 1.4");
+    }
+
+    @Test
+    void leavesOutAMalformedFieldThatAClientHasStored() {
+        assertThat(shown(Version.V2_1, Tag.CRYPTOGRAPHIC_PARAMETERS.of(Tag.ATTRIBUTE_REFERENCE.of(1))))
+                .containsExactly(Tag.CRYPTOGRAPHIC_PARAMETERS.of());
     }
 }

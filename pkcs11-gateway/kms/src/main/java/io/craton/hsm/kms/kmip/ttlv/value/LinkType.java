@@ -4,18 +4,11 @@ import io.craton.hsm.kms.kmip.ttlv.Enumerated;
 
 /** The values of {@code LinkType} that the server refers to. */
 public enum LinkType implements Enumerated {
-    CERTIFICATE_LINK,
     PUBLIC_KEY_LINK,
     PRIVATE_KEY_LINK,
     DERIVATION_BASE_OBJECT_LINK,
     DERIVED_KEY_LINK,
     REPLACEMENT_OBJECT_LINK,
     REPLACED_OBJECT_LINK,
-    PARENT_LINK,
-    CHILD_LINK,
-    PREVIOUS_LINK,
-    NEXT_LINK,
-    PKCS12_CERTIFICATE_LINK,
-    PKCS12_PASSWORD_LINK,
     WRAPPING_KEY_LINK
 }
