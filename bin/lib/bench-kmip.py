@@ -26,8 +26,9 @@ TIMEOUT_SECONDS = 60
 SLOW_LOCATE_SECONDS = 15
 MIN_RATIO = 10
 
-STRUCTURE, INTEGER, ENUMERATION, TEXT = 1, 2, 5, 7
+STRUCTURE, INTEGER, ENUMERATION, BOOLEAN, TEXT = 1, 2, 5, 6, 7
 CREATE, LOCATE, GET, DESTROY = 1, 8, 10, 20
+FIRST_GET = "the Get that changes the attribute Fresh"
 TAGS = dict(Attribute=0x08, AttributeName=0x0A, AttributeValue=0x0B, BatchCount=0x0D, BatchItem=0x0F, NameType=0x54,
             NameValue=0x55, ObjectType=0x57, Operation=0x5C, ProtocolVersion=0x69, Major=0x6A, Minor=0x6B,
             RequestHeader=0x77, RequestMessage=0x78, RequestPayload=0x79, ResultStatus=0x7F, TemplateAttribute=0x91,
@@ -35,7 +36,7 @@ TAGS = dict(Attribute=0x08, AttributeName=0x0A, AttributeValue=0x0B, BatchCount=
 
 
 def item(tag, kind, value):
-    data = value.encode() if kind == TEXT else value if kind == STRUCTURE else struct.pack(">i", value)
+    data = value.encode() if kind == TEXT else value if isinstance(value, bytes) else struct.pack(">i", value)
     return struct.pack(">HBBI", 0x4200, TAGS[tag], kind, len(data)) + data + bytes(-len(data) % 8)
 
 
@@ -57,6 +58,8 @@ SUCCESS = item("ResultStatus", ENUMERATION, 0)
 IDENTIFIER = item("UniqueIdentifier", TEXT, "")[:4]
 AES_256 = (attribute("Cryptographic Algorithm", ENUMERATION, 3) + attribute("Cryptographic Length", INTEGER, 256)
            + attribute("Cryptographic Usage Mask", INTEGER, 12))
+# Stands for an earlier Get. PyKMIP does not have the attribute.
+FETCHED = attribute("Fresh", BOOLEAN, bytes(8))
 
 
 class Connection(contextlib.AbstractContextManager):
@@ -82,8 +85,9 @@ class Connection(contextlib.AbstractContextManager):
             sys.exit(f"operation {operation} failed: {reply}")
         return rest[4:4 + int.from_bytes(rest[:4], "big")].decode(), millis
 
-    def create(self, number):
-        return self.call(CREATE, item("ObjectType", ENUMERATION, 2), structure("TemplateAttribute", AES_256, name(number)))
+    def create(self, number, *more):
+        return self.call(CREATE, item("ObjectType", ENUMERATION, 2),
+                         structure("TemplateAttribute", AES_256, name(number), *more))
 
 
 class Server:
@@ -96,14 +100,16 @@ class Server:
         self.identifiers = {}
         self.unused_numbers = itertools.count(-1, -1)
 
-    def fill(self, numbers):
+    def fill(self, numbers, *more):
         with Connection(self) as connection:
             for number in numbers:
-                self.identifiers[number] = connection.create(number)[0]
+                self.identifiers[number] = connection.create(number, *more)[0]
 
     def request(self, connection, operation):
-        if operation == CREATE:
+        if operation in (CREATE, FIRST_GET):
             identifier, millis = connection.create(next(self.unused_numbers))
+            if operation == FIRST_GET:
+                _, millis = connection.call(GET, item("UniqueIdentifier", TEXT, identifier))
             connection.call(DESTROY, item("UniqueIdentifier", TEXT, identifier))
             return millis
         number = random.randrange(len(self.identifiers))
@@ -125,7 +131,7 @@ class Server:
 def craton(files, port, count):
     server = Server(port, f"{files}/ca.pem", f"{files}/client.pem", f"{files}/client.key")
     with ThreadPoolExecutor(FILL_CONNECTIONS) as threads:
-        list(threads.map(server.fill, (range(first, count, FILL_CONNECTIONS) for first in range(FILL_CONNECTIONS))))
+        list(threads.map(lambda first: server.fill(range(first, count, FILL_CONNECTIONS), FETCHED), range(FILL_CONNECTIONS)))
     return server
 
 
@@ -199,6 +205,7 @@ def main(work, small_port, large_port, keys, rounds, seconds, warm_up):
         print("Measuring", file=sys.stderr)
         results = {"Get": in_turns(ours + [small, large], GET, rounds, seconds),
                    "Locate by name": in_turns(ours + [small], LOCATE, rounds, seconds),
+                   "First Get": in_turns(ours + [small, large], FIRST_GET, rounds, seconds),
                    "Create": in_turns(ours + [small, large], CREATE, rounds, seconds)}
         # This comes last, because the server stays busy after a timeout.
         large.timeout = SLOW_LOCATE_SECONDS

@@ -2,6 +2,7 @@ package io.craton.hsm.core.access;
 
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.SlotSet;
+import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import java.util.Collections;
 import java.util.Comparator;
@@ -76,16 +77,24 @@ public record Grant(SlotSet slots, List<KeyCondition> keys, Set<Right> rights) {
         return slots.has(slot);
     }
 
-    /** Whether this grant applies to a token object. */
+    /**
+     * Whether this grant applies to a token object. An owner chooses its names freely, and could plant keys under the prefix
+     * of another application. A prefix therefore selects an object with an owner only if the grant names an owner too.
+     */
     public boolean selects(SlotId slot, Attributes object) {
         if (!covers(slot)) {
             return false;
         }
         for (int i = 0; i < keys.size(); i++) {
-            if (!keys.get(i).matches(object)) {
+            if (!keys.get(i).matches(object) || (keys.get(i).isPrefix() && hasUnnamedOwner(object))) {
                 return false;
             }
         }
         return true;
+    }
+
+    private boolean hasUnnamedOwner(Attributes object) {
+        return object.has(AttributeType.VENDOR_OWNER)
+                && keys.stream().noneMatch(it -> it.type() == AttributeType.VENDOR_OWNER);
     }
 }

@@ -55,7 +55,7 @@ class ManagedObjectsTest {
 
     @Test
     void keepsAGrantByLabelFromPlantingKeysOnAnOwner() {
-        KeyService shop = token.at("n1", "shop", "label=shop-* allow=use,create");
+        KeyService shop = token.at("n1", "shop", "label=shop-1 allow=use,create");
         KeyProperties owned = objects.properties("shop-1", List.of(revision(1)));
 
         assertThatThrownBy(() -> shop.generate("shop-1", KeySpec.named("aes"), owned))
@@ -106,6 +106,13 @@ class ManagedObjectsTest {
         assertThat(objects.search("tape"))
                 .map(it -> List.of(it.metadata().inherited(), it.metadata().own()))
                 .containsExactly(List.of(NOTE, NOTE), List.of(NOTE, Octets.EMPTY));
+    }
+
+    @Test
+    void keepsAnOwnerFromPlantingKeysUnderAPrefix() {
+        assertThat(List.of("label=k*", "label=k", "label=k* owner=nas"))
+                .map(it -> token.at("n1", "shop", it).list("").keys().size())
+                .containsExactly(0, 1, 1);
     }
 
     private ObjectHandle copy(Attributes changes) {

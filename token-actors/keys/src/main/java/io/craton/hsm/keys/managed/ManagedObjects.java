@@ -208,8 +208,13 @@ public record ManagedObjects(KeyService keys) {
         if (recorded == KeyState.DISABLED) {
             throw TokenAccess.refusal(KeyRefusal.of(object.status().record().holds()));
         }
+        requireNotSuspended(recorded);
+    }
+
+    private static void requireNotSuspended(KeyState recorded) {
         if (recorded == KeyState.SUSPENDED) {
-            throw Refusal.of(Fault.KEY_FUNCTION_NOT_PERMITTED, "The key is suspended.");
+            throw Refusal.of(
+                    Fault.KEY_FUNCTION_NOT_PERMITTED, "The key is suspended. An operator can activate it again.");
         }
     }
 
@@ -237,13 +242,37 @@ public record ManagedObjects(KeyService keys) {
         }
     }
 
-    /** Leaves the other half of a pair as it is, and never ends a suspension. */
+    /** Leaves the other half of a pair as it is, and refuses a suspended key, which a revocation would make readable. */
     public void setState(ManagedObject object, KeyState to, String reason) {
+        requireNotSuspended(object.status().validity().recorded());
         keys.states().setOfPart(object.key(), to, reason);
     }
 
     public void setArchived(ManagedObject object, boolean isArchived) {
         var _ = keys.states().setHold(object.key(), KeyHold.ARCHIVE, isArchived);
+    }
+
+    /** The token checks this again. This check only keeps a request with several changes from being done in part. */
+    public void requireDestroyable(ManagedObject object) {
+        if (object.version().holds().contains(KeyHold.OPERATOR)) {
+            throw TokenAccess.refusal(KeyRefusal.DISABLED_BY_OPERATOR);
+        }
+        if (!token().permits(Right.DESTROY, object.attributes())) {
+            throw new Refusal(ProblemKind.NOT_ALLOWED, "The application needs the right destroy on the object.");
+        }
+        var _ = keys.destroyable(List.of(object.handle()));
+    }
+
+    /** Destroys an object, and passes its label to another one if that frees it. */
+    public void replace(ManagedObject old, ManagedObject next) {
+        destroy(old);
+        String label = old.object().label();
+        if (NameRules.isValid(label) && keys.lookUp(KeySelector.name(label)).isEmpty()) {
+            Attributes named = Attributes.builder()
+                    .put(AttributeType.LABEL, KeyWords.utf8(label))
+                    .build();
+            token().inSession(session -> new HsmRequest.SetAttributes(session, next.handle(), Template.of(named)));
+        }
     }
 
     public void destroy(ManagedObject object) {

@@ -211,10 +211,7 @@ public final class AttributeOperations {
     private static Ttlv checked(KmipCall call, KmipObject object, Ttlv attribute, String replacedId) {
         checkState(call, object, attribute.tag());
         KmipObject.check(call, attribute, replacedId);
-        if ((attribute.equals(Tag.SENSITIVE.of(false)) && object.isSensitive())
-                || (attribute.equals(Tag.EXTRACTABLE.of(true)) && !object.isExtractable())) {
-            throw ResultReason.ATTRIBUTE_READ_ONLY.because("The protection of an object cannot be weakened.");
-        }
+        object.checkProtection(attribute);
         return attribute;
     }
 

@@ -189,6 +189,7 @@ public final class Generation {
         }
         if (!changes.isEmpty()) {
             call.keys().properties().requireChangeable(old.stored().version());
+            old.checkAddition(changes);
         }
         return changes;
     }

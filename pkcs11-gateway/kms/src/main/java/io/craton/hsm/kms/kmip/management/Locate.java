@@ -78,8 +78,11 @@ public final class Locate {
                         && byTag.stream().allMatch(wanted -> meets(it, wanted));
         boolean isByName = criteria.stream()
                 .anyMatch(it -> it.is(Tag.NAME) && AttributeTable.term(it).isPresent());
+        // Of several objects with a name, the one that has it as its label had it first.
         (isByName
                         ? KmipObject.lookUp(call, term, isWanted)
+                                .sorted(Comparator.comparing(
+                                        it -> it.stored().object().label().equals(term)))
                         : KmipObject.search(call, term).filter(isWanted))
                 .forEach(it -> {
                     bytes[0] += TtlvCodec.size(it.identifier());

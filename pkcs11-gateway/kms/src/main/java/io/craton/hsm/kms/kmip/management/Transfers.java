@@ -1,6 +1,8 @@
 package io.craton.hsm.kms.kmip.management;
 
+import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ManagedObjects;
 import io.craton.hsm.kms.kmip.KmipAttributes;
 import io.craton.hsm.kms.kmip.KmipCall;
@@ -8,6 +10,7 @@ import io.craton.hsm.kms.kmip.crypto.KeyWrapping;
 import io.craton.hsm.kms.kmip.object.AttributeTable;
 import io.craton.hsm.kms.kmip.object.KmipObject;
 import io.craton.hsm.kms.kmip.object.RecordedAttributes;
+import io.craton.hsm.kms.kmip.ttlv.KmipError;
 import io.craton.hsm.kms.kmip.ttlv.ResultReason;
 import io.craton.hsm.kms.kmip.ttlv.Tag;
 import io.craton.hsm.kms.kmip.ttlv.Ttlv;
@@ -52,24 +55,45 @@ public final class Transfers {
         if (id.text().isEmpty()) {
             throw ResultReason.INVALID_FIELD.because("The Unique Identifier is empty.");
         }
-        List<KmipObject> existing = KmipObject.search(call, id.text())
-                .filter(it -> it.hasId(id.text()))
-                .toList();
+        List<ManagedObject> existing = withId(call, id);
         if (!existing.isEmpty() && !payload.flag(Tag.REPLACE_EXISTING)) {
-            throw ResultReason.OBJECT_ALREADY_EXISTS.because("An object already has this identifier.");
+            throw alreadyExists();
         }
-        existing.forEach(
-                it -> call.keys().properties().requireChangeable(it.stored().version()));
-        Ttlv given = Tag.ATTRIBUTES.of(KmipAttributes.read(payload));
-        String created =
-                store(call, payload, imported(id, given, call.keys().time().instant()));
         ManagedObjects objects = new ManagedObjects(call.keys());
-        if (given.items().contains(State.COMPROMISED.item())) {
-            objects.setState(
-                    KmipObject.withId(call, created).stored(), KeyState.COMPROMISED, "Imported as compromised");
+        existing.forEach(objects::requireDestroyable);
+        Ttlv given = Tag.ATTRIBUTES.of(KmipAttributes.read(payload));
+        ManagedObject created = KmipObject.withId(
+                        call,
+                        store(
+                                call,
+                                payload,
+                                imported(id, given, call.keys().time().instant())))
+                .stored();
+        // Of concurrent imports, the first one stands.
+        List<ObjectHandle> replaced =
+                existing.stream().map(ManagedObject::handle).toList();
+        if (withId(call, id).stream()
+                .map(ManagedObject::handle)
+                .anyMatch(it -> it.compareTo(created.handle()) < 0 && !replaced.contains(it))) {
+            objects.destroy(created);
+            throw alreadyExists();
         }
-        existing.forEach(it -> objects.destroy(it.stored()));
+        if (given.items().contains(State.COMPROMISED.item())) {
+            objects.setState(created, KeyState.COMPROMISED, "Imported as compromised");
+        }
+        existing.forEach(it -> objects.replace(it, created));
         return List.of(id);
+    }
+
+    private static List<ManagedObject> withId(KmipCall call, Ttlv id) {
+        return KmipObject.search(call, id.text())
+                .filter(it -> it.hasId(id.text()))
+                .map(KmipObject::stored)
+                .toList();
+    }
+
+    private static KmipError alreadyExists() {
+        return ResultReason.OBJECT_ALREADY_EXISTS.because("An object already has this identifier.");
     }
 
     /** Of the attributes that the other server has set, only the state and the count are kept. */

@@ -23,6 +23,7 @@ import io.craton.hsm.kms.kmip.ttlv.value.ObjectType;
 import io.craton.hsm.kms.kmip.ttlv.value.State;
 import io.craton.hsm.kms.kmip.ttlv.value.UsageLimitsUnit;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -71,11 +72,13 @@ public final class KmipObject {
                 "There is no object with this identifier, or the application has no grant for it.");
     }
 
-    /** The oldest match wins, so an import cannot take the place of an object. */
+    /** The identifier that the token gave wins, and then the oldest import, so no object can take the place of another. */
     public static Optional<KmipObject> lookUp(KmipCall call, String id) {
         return id.isEmpty()
                 ? Optional.empty()
-                : lookUp(call, id, it -> it.hasId(id)).findFirst();
+                : lookUp(call, id, it -> it.hasId(id))
+                        .sorted(Comparator.comparing(it -> !it.stored.uniqueId().equals(id)))
+                        .findFirst();
     }
 
     /** See {@link ManagedObjects#lookUp}. */
@@ -286,6 +289,10 @@ public final class KmipObject {
     }
 
     public void allocate(long units) {
+        if (!objects.isChangeable(stored)) {
+            throw ResultReason.PERMISSION_DENIED.because(
+                    "Counting against Usage Limits changes the object, which needs the rights create and destroy.");
+        }
         update((present, next) -> {
             if (units < 0 || units > present.unitsLeft()) {
                 throw ResultReason.PERMISSION_DENIED.because(
@@ -312,6 +319,21 @@ public final class KmipObject {
             }
         } catch (Refusal | KmipError e) {
             LOG.debug("the attributes {} of an object were not recorded: {}", attributes, e.getMessage());
+        }
+    }
+
+    /** Checks that the object has room for these attributes too, and that they would not weaken it. */
+    public void checkAddition(List<Ttlv> attributes) {
+        RecordedAttributes trial = new RecordedAttributes(stored.objectClass(), recorded);
+        attributes.forEach(this::checkProtection);
+        attributes.forEach(trial::put);
+        var _ = trial.settings(1, true);
+    }
+
+    public void checkProtection(Ttlv attribute) {
+        if ((attribute.equals(Tag.SENSITIVE.of(false)) && isSensitive())
+                || (attribute.equals(Tag.EXTRACTABLE.of(true)) && !isExtractable())) {
+            throw ResultReason.ATTRIBUTE_READ_ONLY.because("The protection of an object cannot be weakened.");
         }
     }
 

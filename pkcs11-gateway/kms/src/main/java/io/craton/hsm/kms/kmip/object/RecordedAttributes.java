@@ -3,6 +3,7 @@ package io.craton.hsm.kms.kmip.object;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectMetadata;
+import io.craton.hsm.core.usage.UsageLimits;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ObjectSettings;
@@ -103,9 +104,9 @@ public final class RecordedAttributes {
     /** Passes the attribute to the token if that enforces it. */
     private boolean isEnforced(Ttlv attribute) {
         if (attribute.is(Tag.ACTIVATION_DATE)) {
-            settings.start(Math.max(0, attribute.time().toEpochMilli()));
+            settings.start(millis(attribute));
         } else if (attribute.is(Tag.DEACTIVATION_DATE)) {
-            settings.end(Math.max(0, attribute.time().toEpochMilli()));
+            settings.end(millis(attribute));
         } else if (attribute.is(Tag.SENSITIVE) && objectClass.holdsKeyMaterial()) {
             settings.sensitive(attribute.bool());
         } else if (attribute.is(Tag.EXTRACTABLE) && objectClass.holdsKeyMaterial()) {
@@ -132,5 +133,10 @@ public final class RecordedAttributes {
     private Octets encoded(Predicate<Ttlv> which) {
         return Octets.wrap(
                 TtlvCodec.encode(Tag.ATTRIBUTES.of(items.stream().filter(which).toList())));
+    }
+
+    /** The token knows the years 1970 to 9999. */
+    private static long millis(Ttlv date) {
+        return Math.clamp(date.time().toEpochMilli(), 0, UsageLimits.MAX_MILLIS);
     }
 }

@@ -70,6 +70,7 @@ class ManagementTest {
 
         assertThat(located(client)).containsExactly(mine);
         assertThat(located(other, name(name))).containsExactly(theirs);
+        assertThat(located(KmipClient.of(FIXTURE), name(name))).containsExactly(mine, theirs);
         assertThat(List.of(
                         Operation.GET,
                         Operation.GET_ATTRIBUTES,
@@ -158,6 +159,8 @@ class ManagementTest {
                 .map(it -> client.in(Version.V1_4).refused(it, key))
                 .containsOnly(ResultReason.PERMISSION_DENIED);
 
+        assertThat(client.refused(Operation.REVOKE, key, LEAKED)).isEqualTo(ResultReason.PERMISSION_DENIED);
+        FIXTURE.operatorKeys().states().set(stored(), KeyState.ACTIVE, "test");
         FIXTURE.operatorKeys().states().setHold(stored(), KeyHold.OPERATOR, true);
         client.call(Operation.REVOKE, key, SUPERSEDED);
         client.call(Operation.RECOVER, key);
@@ -293,6 +296,7 @@ class ManagementTest {
         assertThat(located(client)).containsExactly(key);
         assertThat(value(key)).isEqualTo(value);
         assertThat(client.attributesOf(key).items()).contains(name(name), custom(1), ACTIVE, State.COMPROMISED.item());
+        assertThat(stored().state()).isEqualTo(KeyState.COMPROMISED);
     }
 
     @Test
@@ -376,6 +380,31 @@ class ManagementTest {
         await().untilAsserted(() -> assertThat(FIXTURE.requestsOf(
                         () -> value(located(client, name(name)).getFirst())))
                 .containsExactly("GetAttributes"));
+    }
+
+    @Test
+    void keepsOneOfSeveralConcurrentImports() {
+        Ttlv key = client.createAes();
+        Ttlv[] export = client.call(Operation.EXPORT, key).items().toArray(Ttlv[]::new);
+        client.call(Operation.DESTROY, key);
+
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            IntStream.range(0, 8)
+                    .forEach(_ ->
+                            threads.execute(() -> client.batch(List.of(), KmipClient.item(Operation.IMPORT, export))));
+        }
+
+        assertThat(located(client)).containsExactly(key);
+    }
+
+    @Test
+    void rotatesNothingIfTheNewAttributesAreRefused() {
+        Ttlv key = client.createAes(Tag.EXTRACTABLE.of(false));
+
+        assertThat(List.of(Tag.EXTRACTABLE.of(true), Tag.COMMENT.of("x".repeat(ObjectMetadata.MAX_BYTES))))
+                .map(it -> client.refused(Operation.REKEY, key, client.attributes(it)))
+                .containsExactly(ResultReason.ATTRIBUTE_READ_ONLY, ResultReason.SERVER_LIMIT_EXCEEDED);
+        assertThat(located(client)).containsExactly(key);
     }
 
     private static KmipClient client(String application, String grant) {
