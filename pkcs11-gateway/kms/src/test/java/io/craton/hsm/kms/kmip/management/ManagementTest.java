@@ -21,6 +21,7 @@ import io.craton.hsm.kms.kmip.AttributeName;
 import io.craton.hsm.kms.kmip.KmipAttributes;
 import io.craton.hsm.kms.kmip.KmipClient;
 import io.craton.hsm.kms.kmip.object.KmipObject;
+import io.craton.hsm.kms.kmip.ttlv.MaskBit;
 import io.craton.hsm.kms.kmip.ttlv.ResultReason;
 import io.craton.hsm.kms.kmip.ttlv.Tag;
 import io.craton.hsm.kms.kmip.ttlv.Ttlv;
@@ -28,6 +29,8 @@ import io.craton.hsm.kms.kmip.ttlv.Version;
 import io.craton.hsm.kms.kmip.ttlv.value.AdjustmentType;
 import io.craton.hsm.kms.kmip.ttlv.value.CryptographicAlgorithm;
 import io.craton.hsm.kms.kmip.ttlv.value.CryptographicUsageMask;
+import io.craton.hsm.kms.kmip.ttlv.value.DerivationMethod;
+import io.craton.hsm.kms.kmip.ttlv.value.HashingAlgorithm;
 import io.craton.hsm.kms.kmip.ttlv.value.LinkType;
 import io.craton.hsm.kms.kmip.ttlv.value.ObjectType;
 import io.craton.hsm.kms.kmip.ttlv.value.Operation;
@@ -405,6 +408,31 @@ class ManagementTest {
                 .map(it -> client.refused(Operation.REKEY, key, client.attributes(it)))
                 .containsExactly(ResultReason.ATTRIBUTE_READ_ONLY, ResultReason.SERVER_LIMIT_EXCEEDED);
         assertThat(located(client)).containsExactly(key);
+    }
+
+    @Test
+    void derivesNoConfinedKeyThatAMacWouldReveal() {
+        Ttlv[] aes = {
+            CryptographicAlgorithm.AES.item(),
+            Tag.CRYPTOGRAPHIC_LENGTH.of(256),
+            ACTIVE,
+            Tag.EXTRACTABLE.of(false),
+            Tag.CRYPTOGRAPHIC_USAGE_MASK.of(
+                    MaskBit.mask(CryptographicUsageMask.DERIVE_KEY, CryptographicUsageMask.MAC_GENERATE))
+        };
+        Ttlv base = client.call(Operation.CREATE, ObjectType.SYMMETRIC_KEY.item(), client.attributes(aes))
+                .get(Tag.UNIQUE_IDENTIFIER);
+        Ttlv how = Tag.DERIVATION_PARAMETERS.of(
+                Tag.CRYPTOGRAPHIC_PARAMETERS.of(HashingAlgorithm.SHA_256.item()), Tag.DERIVATION_DATA.of(DATA));
+
+        assertThatThrownBy(() -> client.call(
+                        Operation.DERIVE_KEY,
+                        ObjectType.SYMMETRIC_KEY.item(),
+                        base,
+                        DerivationMethod.NIST800_108_C.item(),
+                        how,
+                        client.attributes(aes)))
+                .hasMessageContaining("could reveal");
     }
 
     private static KmipClient client(String application, String grant) {
