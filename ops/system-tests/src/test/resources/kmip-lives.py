@@ -1,5 +1,6 @@
 """Takes every type of object through its life with PyKMIP's client. Usage: kmip-lives.py CONFIGURATION CERTIFICATE"""
 import hmac
+import multiprocessing
 import os
 import ssl
 import sys
@@ -41,7 +42,7 @@ def locate(name):
 
 
 def state(uid):
-    return client.get_attributes(uid, ["State"])[1][0].attribute_value.value
+    return next(it.attribute_value.value for it in client.get_attributes(uid)[1] if it.attribute_name.value == "State")
 
 
 def begin(uid, name):
@@ -117,11 +118,19 @@ def all_types():
                lambda uid: client.mac(BLOCK, uid, Algorithm.HMAC_SHA256)[1] == hmac.digest(secret, BLOCK, "sha256"))
     registered(objects.SecretData(b"correct horse", enums.SecretDataType.PASSWORD))
     registered(objects.OpaqueObject(b"anything", enums.OpaqueDataType.NONE))
+    for unnamed in [client.register(objects.OpaqueObject(b"twice", enums.OpaqueDataType.NONE)) for _ in range(2)]:
+        client.destroy(unnamed)
     with open(sys.argv[2]) as pem:
         registered(objects.X509Certificate(ssl.PEM_cert_to_DER_cert(pem.read())))
 
 
-for version in enums.KMIPVersion.KMIP_1_2, enums.KMIPVersion.KMIP_1_4, enums.KMIPVersion.KMIP_2_0:
+def in_version(version):
+    global client
     with ProxyKmipClient(config_file=sys.argv[1], kmip_version=version) as client:
         all_types()
-    print(version.name, "passed")
+    print(f"{version.name} passed")
+
+
+if __name__ == "__main__":
+    for each in enums.KMIPVersion.KMIP_1_2, enums.KMIPVersion.KMIP_1_4, enums.KMIPVersion.KMIP_2_0:
+        multiprocessing.Process(target=in_version, args=[each]).start()

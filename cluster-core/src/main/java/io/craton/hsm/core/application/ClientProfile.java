@@ -14,7 +14,15 @@ import java.util.stream.Stream;
 public enum ClientProfile {
     /** The profile of applications that were given none. */
     NONE("no product", Access.USES_KEYS, ClientKey.EC, pem(), Text.FORM),
-    KMIP("PyKMIP and other KMIP clients", Access.EVERYTHING, ClientKey.RSA, pem(settings("pykmip.conf")), Text.PYKMIP),
+    KMIP("any KMIP client", Access.EVERYTHING, ClientKey.RSA, pem(), Text.FORM),
+    PYKMIP(
+            "PyKMIP",
+            Access.EVERYTHING,
+            ClientKey.EC,
+            pem(settings("pykmip.conf")),
+            Text.PYKMIP,
+            Quirk.READS_FEW_ATTRIBUTES,
+            Quirk.SENDS_DEFAULT_NAMES),
     VSPHERE("VMware vSphere", Access.FETCHES_KEYS, ClientKey.RSA, pem(), Text.FORM, Quirk.OMITS_ACTIVATE),
     SYNOLOGY("Synology DSM", Access.FETCHES_KEYS, ClientKey.RSA, pem(), Text.FORM),
     VEEAM(
@@ -54,7 +62,13 @@ public enum ClientProfile {
             ClientKey.EC,
             pem(combined()),
             Text.MONGODB),
-    EDB("EDB Postgres", Access.USES_KEYS, ClientKey.EC, pem(settings("pykmip.conf")), Text.PYKMIP),
+    EDB(
+            "EDB Postgres",
+            Access.USES_KEYS,
+            ClientKey.EC,
+            pem(settings("pykmip.conf")),
+            Text.PYKMIP,
+            Quirk.READS_FEW_ATTRIBUTES),
     OPENBAO("OpenBao", Access.ENCRYPTS, ClientKey.EC, pem(), """
             seal "kmip" {
               endpoint    = "{kmipHost}:{kmipPort}"
@@ -73,7 +87,11 @@ public enum ClientProfile {
         /** New objects without an activation date are active at once, and Activate of an active object succeeds. */
         OMITS_ACTIVATE,
         /** Destroy accepts an active object. */
-        OMITS_REVOKE
+        OMITS_REVOKE,
+        /** GetAttributes without names returns only the attributes that PyKMIP can decode. */
+        READS_FEW_ATTRIBUTES,
+        /** Register ignores the names that PyKMIP gives to all unnamed objects, such as "Secret Data". */
+        SENDS_DEFAULT_NAMES
     }
 
     /** The algorithm of the client certificate's key. Many appliances take only RSA. */

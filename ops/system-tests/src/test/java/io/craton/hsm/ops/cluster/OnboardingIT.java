@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.microsoft.playwright.Page;
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.kms.kmip.ttlv.Ttlv;
 import io.craton.hsm.kms.kmip.ttlv.value.Operation;
@@ -109,6 +110,19 @@ class OnboardingIT {
                     .doesNotContainPattern(" kept .* (plain|wrapped)");
         }
         assertThat(admin.done("key show fetched" + login)).contains(fetched.text(), "exported in plain text");
+        try (ConsoleBrowser browser = new ConsoleBrowser(cluster)) {
+            Page page = browser.signIn(browser.operator("n1"), "n1");
+            ConsoleBrowser.follow(page, "Keys");
+            ConsoleBrowser.button(page, "Open token " + cluster.token()).click();
+            ConsoleBrowser.field(page, "User PIN")
+                    .fill(Files.readString(cluster.pinFile()).strip());
+            ConsoleBrowser.submit(page);
+            assertThat(page.locator("tbody th:has(.pill:text-is('extractable')) a")
+                            .allInnerTexts())
+                    .contains("fetched")
+                    .doesNotContain("kept");
+            ConsoleBrowser.leave(page, ConsoleBrowser.button(page, "Close token"));
+        }
         // The profile has reached the listener: this key is active.
         client("fetching").call(Operation.DESTROY, fetched);
     }

@@ -19,7 +19,7 @@ class ClientSettingsTest {
     private static ClientSettings settings(List<Credential> credentials, Token... tokens) {
         return ClientSettings.of(
                 credentials,
-                ClientProfile.KMIP,
+                ClientProfile.PYKMIP,
                 List.of(tokens),
                 List.of("tls://a:1", "tls://b:1"),
                 List.of("https://a.example:2", "https://b.example:2"),

@@ -34,6 +34,7 @@ public final class AttributeOperations {
                         : it)
                 // Before 1.1, a digest must have a value.
                 .filter(it -> !it.is(Tag.DIGEST) || it.has(Tag.DIGEST_VALUE) || call.version() != Version.V1_0)
+                .filter(it -> !names.isEmpty() || PyKmipQuirks.isReadable(call, it))
                 .toList();
         return answer(id, KmipAttributes.write(call.version(), shown).stream());
     }

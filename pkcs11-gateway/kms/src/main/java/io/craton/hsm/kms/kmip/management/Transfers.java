@@ -26,7 +26,8 @@ public final class Transfers {
     private Transfers() {}
 
     public static List<Ttlv> register(KmipCall call, Ttlv payload) {
-        return List.of(Tag.UNIQUE_IDENTIFIER.of(store(call, payload, KmipAttributes.read(payload))));
+        return List.of(Tag.UNIQUE_IDENTIFIER.of(
+                store(call, payload, PyKmipQuirks.withoutDefaultName(call, KmipAttributes.read(payload)))));
     }
 
     private static String store(KmipCall call, Ttlv payload, List<Ttlv> attributes) {
