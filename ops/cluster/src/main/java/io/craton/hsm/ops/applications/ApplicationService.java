@@ -42,6 +42,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -195,10 +196,11 @@ public final class ApplicationService implements AutoCloseable {
         return source.read(TIMEOUT);
     }
 
-    /** The applications that may use a key with these attributes, if they know the PIN. Does not block. */
+    /** The applications that may use or export a key with these attributes, if they know the PIN. Does not block. */
     public List<RegisteredApplication> permitted(SlotId slot, Attributes key) {
         return current().applications().stream()
-                .filter(application -> application.policy().permitsOneOf(Right.USE, slot, key))
+                .filter(application -> application.policy().permitsOneOf(Right.USE, slot, key)
+                        || application.policy().permitsOneOf(Set.of(Right.EXPORT), slot, key))
                 .toList();
     }
 

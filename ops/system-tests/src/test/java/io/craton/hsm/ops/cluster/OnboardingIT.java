@@ -109,7 +109,9 @@ class OnboardingIT {
                     .contains(" kept ")
                     .doesNotContainPattern(" kept .* (plain|wrapped)");
         }
-        assertThat(admin.done("key show fetched" + login)).contains(fetched.text(), "exported in plain text");
+        assertThat(admin.done("key show fetched" + login))
+                .contains(fetched.text(), "exported in plain text")
+                .containsPattern("Permitted users .*" + PREFIX + "fetching");
         try (ConsoleBrowser browser = new ConsoleBrowser(cluster)) {
             Page page = browser.signIn(browser.operator("n1"), "n1");
             ConsoleBrowser.follow(page, "Keys");
