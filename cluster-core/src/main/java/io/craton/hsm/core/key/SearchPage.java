@@ -12,7 +12,7 @@ import java.util.List;
  */
 public record SearchPage(List<Hit> hits, ObjectHandle reached, boolean isLast) {
     /**
-     * @param key with the object selected
+     * @param key with the object selected; of the other versions, it has only the adjacent ones and the current one
      * @param attributes all public ones except CKA_VALUE
      * @param status of the object itself, which need not be the main part
      * @param createdMillis 0 if the token does not know

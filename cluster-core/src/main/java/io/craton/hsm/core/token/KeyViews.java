@@ -41,6 +41,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Shows the keys of a token to one requester. Every answer fits in one message between nodes. Pure. */
@@ -141,12 +142,20 @@ public final class KeyViews {
     }
 
     private Optional<Key> whole(ObjectHandle selected) {
+        return around(selected, VersionLedger.MAX_VERSIONS);
+    }
+
+    /** The key with its current version, and those within a distance of the selected one. */
+    private Optional<Key> around(ObjectHandle selected, int distance) {
         List<VersionRecord> series = keys.seriesOf(selected);
         ObjectHandle named = keys.mainOf(selected);
         ObjectHandle current = keys.inStage(selected, Key.Stage.CURRENT)
                 .orElseGet(series::getLast)
                 .key();
-        List<Key.Version> versions = series.stream()
+        int at = series.stream().map(VersionRecord::key).toList().indexOf(named);
+        List<Key.Version> versions = IntStream.range(0, series.size())
+                .filter(i -> Math.abs(i - at) <= distance || series.get(i).key().equals(current))
+                .mapToObj(series::get)
                 .flatMap(it -> version(it, it.key().equals(current) || it.key().equals(named)).stream())
                 .toList();
         ObjectHandle id = series.getFirst().series();
@@ -301,8 +310,10 @@ public final class KeyViews {
         long bytes = 0;
         for (int looked = 0; rest.hasNext() && looked < MAX_SCANNED; looked++) {
             ObjectHandle next = rest.next();
-            Optional<SearchPage.Hit> hit =
-                    key(next).flatMap(key -> keys.part(next).map(part -> hit(key, part)));
+            Optional<SearchPage.Hit> hit = Optional.of(next)
+                    .filter(access::sees)
+                    .flatMap(seen -> around(seen, 1))
+                    .flatMap(key -> keys.part(next).map(part -> hit(key, part)));
             bytes += hit.map(one -> bytesOf(one.key()) + bytesOf(one.attributes()))
                     .orElse(0L);
             if (bytes > MAX_PAGE_BYTES && !hits.isEmpty()) {
@@ -362,7 +373,10 @@ public final class KeyViews {
                         .flatMap(version -> keys.partsOf(version.key()).stream())
                         .filter(access::sees)
                         .flatMap(handle -> keys.part(handle).stream())
-                        .anyMatch(part -> part.bytes(AttributeType.ID).toHex().equals(text) || hasInLabel(part, text));
+                        .anyMatch(part -> part.bytes(AttributeType.ID).toHex().equals(text)
+                                || part.bytes(AttributeType.UNIQUE_ID)
+                                        .equals(Octets.wrap(text.getBytes(StandardCharsets.UTF_8)))
+                                || hasInLabel(part, text));
     }
 
     private static long bytesOf(Key key) {

@@ -1,13 +1,16 @@
 package io.craton.hsm.actors.usage;
 
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.ForwardingHsm;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.OperationSpec;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
+import java.util.List;
 
 /**
  * Counts every successful request that uses a key. A multi-part operation counts once, when it begins. A change that
@@ -26,8 +29,21 @@ public final class CountingHsm extends ForwardingHsm {
         Outcome<R> outcome = next.ask(call, request);
         if (outcome.isDone() && !call.retry().isSet()) {
             count(call, request);
+            if (request instanceof HsmRequest.GetAttributes read && isFetch(call, outcome)) {
+                count(call, read.session(), read.object());
+            }
         }
         return outcome;
+    }
+
+    /** Most KMIP products only fetch their keys, which must not look unused. */
+    private static boolean isFetch(Call call, Outcome<?> outcome) {
+        return call.principal() instanceof Principal.Application
+                && outcome instanceof Outcome.Done<?>(List<?> answers)
+                && answers.stream()
+                        .anyMatch(it -> it instanceof AttributeAnswer.Material
+                                || (it instanceof AttributeAnswer.Value
+                                        && call.access().readsSecret()));
     }
 
     private void count(Call call, HsmRequest<?> request) {

@@ -102,7 +102,8 @@ final class RotationResource {
                         + " label alone gets the new version, and cannot decrypt, unwrap or derive its existing data."
                         + " It must also give the ID of the old version, or use the label "
                         + Wording.quote(key.name() + ".v" + current.number())
-                        + ". Programs that use HTTPS or gRPC still decrypt their data.");
+                        + ". A KMIP product that locates the key by its name gets the new version too."
+                        + " Programs that use the other interfaces still decrypt their data.");
     }
 
     private static Plan<Rotations.Result> rotate(KeyCall<Rotations.Rotate> call) {

@@ -34,6 +34,7 @@ import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.VersionRecord;
+import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.KeyType;
@@ -42,6 +43,8 @@ import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.NamedCurve;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.ObjectMetadata;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
 import io.craton.hsm.core.secret.Secret;
@@ -227,6 +230,13 @@ class TokenBackupTest {
                     .handle();
         }
 
+        Attributes found(Octets term) {
+            return value(ask(new KeyRequest.Search(KeyScope.of(session), term, new ObjectHandle(0))))
+                    .hits()
+                    .getFirst()
+                    .attributes();
+        }
+
         Outcome<byte[]> sign(String label) {
             OperationSpec use = new OperationSpec(Mechanism.EDDSA, MechanismParameters.None.NONE, key(label));
             return ask(new HsmRequest.Sign(session, use, Input.of(new byte[32])));
@@ -269,6 +279,33 @@ class TokenBackupTest {
                         AttributeType.EXTRACTABLE))
                 .noneMatch(attributes::flag);
         assertThat(attributes.flag(AttributeType.SENSITIVE)).isTrue();
+    }
+
+    @Test
+    void aRestoredObjectKeepsItsIdentifierOwnerAndMetadata() {
+        Octets group = Octets.ofHex("01");
+        Attributes given = Attributes.builder()
+                .put(ObjectClass.DATA)
+                .put(AttributeType.TOKEN, true)
+                .put(AttributeType.PRIVATE, true)
+                .put(AttributeType.VENDOR_OWNER, Octets.ofHex("6e6173"))
+                .put(AttributeType.VENDOR_START_TIME, KeyDates.NEVER)
+                .put(
+                        AttributeType.VENDOR_METADATA,
+                        new ObjectMetadata(1, List.of(ObjectMetadata.term(group)), group, group).encoded())
+                .build();
+        User before = new User(DEMO);
+        value(before.ask(new HsmRequest.CreateObject(before.session, Template.of(given))));
+        Attributes stored = before.found(group);
+        byte[] file = file(done(backUp(WITH_PASSPHRASE)));
+
+        deleteToken();
+        done(restore(file, SECOND, WITH_PASSPHRASE));
+
+        assertThat(stored.matches(given)).isTrue();
+        assertThat(List.of(group, stored.bytes(AttributeType.UNIQUE_ID).orElseThrow()))
+                .map(new User(SECOND)::found)
+                .containsOnly(stored);
     }
 
     @Test

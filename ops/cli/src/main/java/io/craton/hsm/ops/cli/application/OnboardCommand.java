@@ -21,6 +21,7 @@ import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.TokenOption;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -182,6 +183,10 @@ final class OnboardCommand extends AdminCommand {
                 .map(it -> it.path("text").asText())
                 .collect(Collectors.joining())
                 .replace(ClientProfile.DIRECTORY_PLACEHOLDER, files.directory().toString());
+        Path key = files.directory().resolve("client.key");
+        if (Files.notExists(key)) {
+            settings = settings.replace(key.toString(), "<the key of the certificate request>");
+        }
         List<Path> all = new ArrayList<>(written.files());
         all.addAll(files.replace(profile, Content.AUTHORITIES, authorities()));
         all.addAll(files.replace(profile, Content.SETTINGS, settings));

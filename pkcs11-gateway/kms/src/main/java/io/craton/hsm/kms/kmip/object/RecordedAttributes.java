@@ -7,6 +7,7 @@ import io.craton.hsm.core.usage.UsageLimits;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ObjectSettings;
+import io.craton.hsm.kms.kmip.material.Material;
 import io.craton.hsm.kms.kmip.ttlv.KmipError;
 import io.craton.hsm.kms.kmip.ttlv.ResultReason;
 import io.craton.hsm.kms.kmip.ttlv.Tag;
@@ -56,13 +57,27 @@ public final class RecordedAttributes {
 
     private static List<Ttlv> decoded(Octets encoded) {
         try {
-            return encoded.isEmpty()
+            List<Ttlv> items = encoded.isEmpty()
                     ? List.of()
                     : TtlvCodec.decode(encoded.toByteArray()).items();
+            items.forEach(RecordedAttributes::check);
+            return items;
         } catch (KmipError _) {
             // PKCS#11 applications can store any bytes. One such object must not make every Locate fail.
             return List.of();
         }
+    }
+
+    private static void check(Ttlv item) {
+        Vocabulary.attributeType(item.tag()).ifPresent(item::checkType);
+        if (AttributeTable.isOfClients(item.tag())) {
+            AttributeTable.check(item);
+        }
+        var _ = switch (item.tag()) {
+            case LAST_CHANGE_DATE, ARCHIVE_DATE, COMPROMISE_OCCURRENCE_DATE -> item.time();
+            case USAGE_LIMITS_COUNT -> item.longInteger();
+            default -> isNote(item) && !item.is(IMPORTED_ID) ? Material.formOf(item) : AttributeTable.term(item);
+        };
     }
 
     static boolean isNote(Ttlv item) {
@@ -119,6 +134,8 @@ public final class RecordedAttributes {
 
     /** @param isCurrent whether the object's names pass to the next version */
     ObjectSettings settings(long revision, boolean isCurrent) {
+        // What is written must pass the check of every later read.
+        items.forEach(RecordedAttributes::check);
         Predicate<Ttlv> isInherited =
                 it -> AttributeTable.is(it.tag(), AttributeTable.Trait.INHERITED) && (isCurrent || !it.is(Tag.NAME));
         List<Long> terms = items.stream()

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
@@ -14,17 +15,22 @@ import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectMetadata;
 import io.craton.hsm.keys.KeyService;
+import io.craton.hsm.keys.managed.ManagedObjects;
+import io.craton.hsm.keys.managed.ObjectSettings;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.kmip.AttributeName;
 import io.craton.hsm.kms.kmip.KmipAttributes;
 import io.craton.hsm.kms.kmip.KmipClient;
 import io.craton.hsm.kms.kmip.object.KmipObject;
+import io.craton.hsm.kms.kmip.object.RecordedAttributes;
 import io.craton.hsm.kms.kmip.ttlv.MaskBit;
 import io.craton.hsm.kms.kmip.ttlv.ResultReason;
 import io.craton.hsm.kms.kmip.ttlv.Tag;
 import io.craton.hsm.kms.kmip.ttlv.Ttlv;
+import io.craton.hsm.kms.kmip.ttlv.TtlvCodec;
 import io.craton.hsm.kms.kmip.ttlv.Version;
 import io.craton.hsm.kms.kmip.ttlv.value.AdjustmentType;
 import io.craton.hsm.kms.kmip.ttlv.value.CryptographicAlgorithm;
@@ -45,6 +51,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -433,6 +440,32 @@ class ManagementTest {
                         how,
                         client.attributes(aes)))
                 .hasMessageContaining("could reveal");
+    }
+
+    @Test
+    void showsOperatorsAFetchedKeyAsUsedUnderItsIdentifier() {
+        Ttlv key = client.createAes(name(name));
+        value(key);
+
+        assertThat(keys.list(key.text()).keys()).map(Key::name).containsExactly(name);
+        FIXTURE.node().keyUses().report().orTimeout(1, TimeUnit.MINUTES).join();
+        assertThat(stored().current().totals().used()).isPresent();
+    }
+
+    @Test
+    void ignoresMetadataThatItDidNotWrite() {
+        Ttlv key = client.createAes();
+        ManagedObjects objects = new ManagedObjects(keys);
+        ObjectSettings forged = new ObjectSettings(ObjectClass.SECRET_KEY);
+        forged.metadata(new ObjectMetadata(
+                2,
+                List.of(),
+                Octets.EMPTY,
+                Octets.wrap(TtlvCodec.encode(Tag.ATTRIBUTES.of(RecordedAttributes.IMPORTED_ID.of(7))))));
+
+        assertThat(objects.change(objects.search(key.text()).findFirst().orElseThrow(), forged))
+                .isTrue();
+        assertThat(located(client)).containsExactly(key);
     }
 
     private static KmipClient client(String application, String grant) {
