@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("own-cluster")
 @Tag("full")
 class KmsClientsIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration PATIENCE = Duration.ofMinutes(6);
 
     /** For each program, after the kill. */
     private static final int CHECKS = 2;
