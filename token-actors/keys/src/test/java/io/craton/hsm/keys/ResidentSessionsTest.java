@@ -37,6 +37,7 @@ import io.craton.hsm.keys.KeyOperations.Result;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -178,6 +179,19 @@ class ResidentSessionsTest {
             assertThat(defaultToken(node)).contains("other");
             assertRefused(() -> sign(node), ProblemKind.NOT_FOUND, "no token \"demo\"");
         }
+    }
+
+    @Test
+    void acknowledgesARepeatedChangeOnlyWhenTheFirstHasTakenEffect() {
+        warmUp();
+        cluster.cut("n3");
+        CompletableFuture<Void> first = CompletableFuture.runAsync(() -> token.relabel("other"));
+        await().atMost(Duration.ofMinutes(1)).until(() -> defaultToken("n2").equals(Optional.of("other")));
+
+        token.relabel("other");
+
+        assertThat(cluster.service("n3").leasedStamp(token.slot)).isEmpty();
+        assertThat(first).succeedsWithin(Duration.ofMinutes(1));
     }
 
     @Test

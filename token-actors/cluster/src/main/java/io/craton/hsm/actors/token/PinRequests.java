@@ -137,11 +137,10 @@ final class PinRequests implements AutoCloseable {
         host.change(command, (state, decided) -> {
             end(turn);
             decided(command);
-            // A retry changes nothing, but the logins that its first attempt ended may still be under a lease.
-            boolean mayHaveEvicted = command instanceof TokenCommand.RestrictUnattended;
+
             host.whenSafe(
                     state,
-                    decided.revoked() || mayHaveEvicted,
+                    decided.mustSettle(RevokedAccess.mayRevoke(command)),
                     () -> answer(cause, TokenActor.replyOf(decided.decision())));
         });
     }

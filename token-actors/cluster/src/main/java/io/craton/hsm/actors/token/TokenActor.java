@@ -76,7 +76,18 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
      *
      * @param revoked whether it revoked access, so that its reply must wait for the lease holders
      */
-    record Decided(Decision<TokenEvent> decision, boolean revoked) {}
+    record Decided(Decision<TokenEvent> decision, boolean revoked) {
+        /**
+         * A change that is already made may be a retry, and what its first attempt revoked may still be under a lease.
+         *
+         * @param mayRevoke whether this kind of change can revoke access
+         */
+        boolean mustSettle(boolean mayRevoke) {
+            boolean isAlreadyMade =
+                    decision instanceof Decision.Repeated<TokenEvent> || decision.equals(Decision.unchanged());
+            return revoked || (mayRevoke && isAlreadyMade);
+        }
+    }
 
     private final TokenEnvironment environment;
     private final SlotId slot;
@@ -457,20 +468,12 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
         };
     }
 
-    /**
-     * Replies to a change. If it revoked access, waits until the revocation has taken effect.
-     *
-     * @param mayRevoke whether this kind of change can revoke access; used for retries, whose original effect is
-     *     unknown
-     */
+    /** Replies to a change. If it revoked access, waits until the revocation has taken effect. */
     private BiConsumer<TokenState, Decided> answering(boolean mayRevoke, ActorRef<TokenReply> replyTo) {
         return (state, decided) -> {
             TokenReply reply = replyOf(decided.decision());
-            boolean repeated = decided.decision() instanceof Decision.Repeated<TokenEvent>;
-            whenSafe(
-                    state,
-                    decided.revoked() || repeated && mayRevoke,
-                    () -> whenShowable(reply, () -> replyTo.tell(reply)));
+
+            whenSafe(state, decided.mustSettle(mayRevoke), () -> whenShowable(reply, () -> replyTo.tell(reply)));
         };
     }
 
