@@ -42,8 +42,7 @@ final class KmipGuides {
                 + " etc/kmip/pykmip.conf etc/kmip/client.pem";
         return reconnectingOnce(() -> {
             KmsGuides.check(guide, "key of 32 bytes").send();
-            assertThat(host.run(lives, ProgramHost.DEADLINE.multipliedBy(2)))
-                    .contains("KMIP_1_2 passed", "KMIP_1_4 passed", "KMIP_2_0 passed");
+            assertThat(host.run(lives)).contains("KMIP_1_2 passed", "KMIP_1_4 passed", "KMIP_2_0 passed");
         });
     }
 

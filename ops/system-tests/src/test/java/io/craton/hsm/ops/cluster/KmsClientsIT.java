@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("own-cluster")
 @Tag("full")
 class KmsClientsIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(6);
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     /** For each program, after the kill. */
     private static final int CHECKS = 2;
@@ -43,7 +43,6 @@ class KmsClientsIT {
     private static KmsGuides guides;
 
     private final Map<String, Request> checks = new LinkedHashMap<>();
-    private final FaultPhases phases = new FaultPhases(System::nanoTime);
 
     @BeforeAll
     static void start() throws IOException {
@@ -63,7 +62,7 @@ class KmsClientsIT {
         }
     }
 
-    /** The last test uses the programs that the others have set up. */
+    /** Each kill tests the programs that were set up since the previous one. */
     @TestFactory
     List<DynamicTest> programsFollowTheirGuidesAndContinueWhenANodeIsKilled() {
         AzureGuides azure = new AzureGuides(cluster, guides);
@@ -94,10 +93,17 @@ class KmsClientsIT {
                 follows("cosign with Azure", azure::cosign),
                 follows("Vault server with Azure", azure::vaultServer),
                 follows("Azure EKM", azure::ekm),
+                dynamicTest("no check fails while the token's leader is killed", () -> {
+                    checks.putAll(guides.streams().series());
+                    String killed = killTheLeader();
+                    cluster.start(killed, Map.of());
+                    cluster.awaitKmsHealth(killed, 200);
+                }),
+                // PyKMIP's check has hundreds of requests. Beside all other programs, it would hardly get a processor.
                 follows("PyKMIP", kmip::pyKmip),
                 follows("MongoDB with KMIP", () -> kmip.mongoDb(false)),
                 follows("MongoDB with delegated KMIP", () -> kmip.mongoDb(true)),
-                dynamicTest("no check fails while the token's leader is killed", this::killTheLeader));
+                dynamicTest("no check over KMIP fails while the token's leader is killed", this::killTheLeader));
     }
 
     private DynamicTest follows(String program, Callable<Request> setUp) {
@@ -109,18 +115,21 @@ class KmsClientsIT {
         });
     }
 
-    private void killTheLeader() throws IOException {
-        checks.putAll(guides.streams().series());
+    /** Returns the name of the node. */
+    private String killTheLeader() {
+        FaultPhases phases = new FaultPhases(System::nanoTime);
         phases.begin("all run");
         List<ProgramLoad> loads = checks.entrySet().stream()
                 .map(check -> new ProgramLoad(check.getKey(), 1, check.getValue()))
                 .toList();
+        checks.clear();
+        String leader;
         try {
-            awaitChecks(loads, 1);
-            String leader = cluster.leader();
+            awaitChecks(phases, loads, 1);
+            leader = cluster.leader();
             cluster.signal(leader, "KILL");
             phases.begin(leader + " killed");
-            awaitChecks(loads, CHECKS);
+            awaitChecks(phases, loads, CHECKS);
             assertThat(cluster.leader()).isNotEqualTo(leader);
         } finally {
             loads.forEach(ProgramLoad::close);
@@ -128,10 +137,11 @@ class KmsClientsIT {
         }
         assertThat(phases.problems(loads.stream().flatMap(load -> load.outcomes().stream()), PATIENCE))
                 .isEmpty();
+        return leader;
     }
 
     /** Waits until every program has completed checks that began in this phase, successfully or not. */
-    private void awaitChecks(List<ProgramLoad> loads, int count) {
+    private static void awaitChecks(FaultPhases phases, List<ProgramLoad> loads, int count) {
         Awaitility.await()
                 .atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(loads)
