@@ -128,7 +128,8 @@ final class KeyStateDecisions {
     /** The event that places or lifts a hold on the keys of these versions, if it matters. Copies follow them. */
     Stream<TokenEvent> hold(List<ObjectHandle> mains, KeyHold hold, boolean isPlaced) {
         List<ObjectHandle> changed = mains.stream()
-                .flatMap(keys::keysOf)
+                // A certificate can be archived.
+                .flatMap(main -> isPlaced ? keys.keysOf(main) : keys.partsOf(main).stream())
                 .filter(part ->
                         states().of(part).holds().contains(hold) != isPlaced || (isPlaced && hold == KeyHold.OPERATOR))
                 .toList();
