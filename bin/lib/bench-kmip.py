@@ -16,6 +16,7 @@ import struct
 import subprocess
 import sys
 import time
+import timeit
 from concurrent.futures import ThreadPoolExecutor
 from statistics import median
 
@@ -105,26 +106,26 @@ class Server:
             for number in numbers:
                 self.identifiers[number] = connection.create(number, *more)[0]
 
-    def request(self, connection, operation):
+    def request(self, connection, operation, in_use):
         if operation in (CREATE, FIRST_GET):
             identifier, millis = connection.create(next(self.unused_numbers))
             if operation == FIRST_GET:
                 _, millis = connection.call(GET, item("UniqueIdentifier", TEXT, identifier))
             connection.call(DESTROY, item("UniqueIdentifier", TEXT, identifier))
             return millis
-        number = random.randrange(len(self.identifiers))
+        number = random.randrange(in_use or len(self.identifiers))
         expected = self.identifiers[number]
         found, millis = connection.call(
             operation, name(number) if operation == LOCATE else item("UniqueIdentifier", TEXT, expected))
         return millis if found == expected else sys.exit(f"got {found} instead of {expected}")
 
-    def measure(self, operation, seconds):
-        """The median latency in milliseconds."""
+    def measure(self, operation, seconds, in_use=None):
+        """The median latency in milliseconds, for all keys or for the first few."""
         with Connection(self) as connection:
             end = time.monotonic() + seconds
-            latencies = [self.request(connection, operation)]
+            latencies = [self.request(connection, operation, in_use)]
             while time.monotonic() < end:
-                latencies.append(self.request(connection, operation))
+                latencies.append(self.request(connection, operation, in_use))
         return median(latencies)
 
 
@@ -173,9 +174,14 @@ def copy_first_key(path, count):
                                  (dict(n=number) for number in range(1, count)))
 
 
-def in_turns(servers, operation, rounds, seconds):
+def in_turns(servers, operation, rounds, seconds, in_use=None):
     """The latencies of each server's rounds."""
-    return list(zip(*([server.measure(operation, seconds) for server in servers] for _ in range(rounds))))
+    return list(zip(*([server.measure(operation, seconds, in_use) for server in servers] for _ in range(rounds))))
+
+
+def sync_millis(directory):
+    with open(f"{directory}/synced", "wb", buffering=0) as file:
+        return 1000 * median(timeit.repeat(lambda: (file.write(bytes(512)), os.fdatasync(file)), number=1, repeat=500))
 
 
 def report(results, sizes):
@@ -204,16 +210,22 @@ def main(work, small_port, large_port, keys, rounds, seconds, warm_up):
         in_turns([small, large], GET, 1, seconds)
         print("Measuring", file=sys.stderr)
         results = {"Get": in_turns(ours + [small, large], GET, rounds, seconds),
+                   f"Get, {FEW} keys in use": in_turns(ours + [small, large], GET, rounds, seconds, FEW),
+                   f"Locate, {FEW} keys in use": in_turns(ours + [small], LOCATE, rounds, seconds, FEW),
                    "Locate by name": in_turns(ours + [small], LOCATE, rounds, seconds),
                    "First Get": in_turns(ours + [small, large], FIRST_GET, rounds, seconds),
                    "Create": in_turns(ours + [small, large], CREATE, rounds, seconds)}
         # This comes last, because the server stays busy after a timeout.
         large.timeout = SLOW_LOCATE_SECONDS
         try:
-            results["Locate by name"].append([large.measure(LOCATE, seconds)])
+            slow = [large.measure(LOCATE, seconds)]
         except TimeoutError:
-            results["Locate by name"].append([])
+            slow = []
+        for title in results:
+            if title.startswith("Locate"):
+                results[title].append(slow)
     report(results, (FEW, keys))
+    print(f"Appending a record to a file and syncing it takes {sync_millis(work):.3f} ms here. Every Get does that once.")
 
 
 if __name__ == "__main__":

@@ -60,6 +60,12 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
      */
     record Search(KeyScope scope, Octets term, ObjectHandle after) implements KeyRequest<SearchPage> {}
 
+    /**
+     * The first page of a {@link Search} for an object that the caller is about to use. It is faster, but a page with results
+     * can lack objects that were created since the token's stamp last changed.
+     */
+    record LookUp(KeyScope scope, Octets term) implements KeyRequest<SearchPage> {}
+
     /** Also answered for a destroyed key. It contains nothing that the PIN protects. */
     record ReadState(KeyScope scope, ObjectHandle key) implements KeyRequest<KeyStatus> {}
 

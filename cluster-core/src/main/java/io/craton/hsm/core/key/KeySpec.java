@@ -272,7 +272,8 @@ public record KeySpec(Family family, String size, KeyType type, Attributes param
 
     /** As {@link #describe}, in the form of {@link #name}. */
     public static String nameOf(Attributes key) {
-        return describe(key).toLowerCase(Locale.ROOT).replace(' ', '-').replaceFirst("^secret", "generic-secret");
+        String name = describe(key).toLowerCase(Locale.ROOT).replace(' ', '-');
+        return name.startsWith("secret") ? "generic-" + name : name;
     }
 
     /** Lists show neither the modulus of a private key nor its size, but its public key. */

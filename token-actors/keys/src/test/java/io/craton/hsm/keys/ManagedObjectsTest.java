@@ -88,14 +88,12 @@ class ManagedObjectsTest {
     @Test
     void acceptsEachRevisionOnceAndShowsItOnEveryNode() {
         ManagedObjects elsewhere = new ManagedObjects(token.at("n2"));
-        assertThat(elsewhere.lookUp("tape", _ -> true))
-                .map(it -> it.metadata().revision())
+        assertThat(elsewhere.lookUp("tape", it -> it.metadata().revision(), _ -> true))
                 .containsExactly(1L);
 
         assertThat(objects.change(waiting, revision(2))).isTrue();
         assertThat(objects.change(waiting, revision(2))).isFalse();
-        assertThat(elsewhere.lookUp("tape", _ -> true))
-                .map(it -> it.metadata().revision())
+        assertThat(elsewhere.lookUp("tape", it -> it.metadata().revision(), _ -> true))
                 .containsExactly(2L);
     }
 

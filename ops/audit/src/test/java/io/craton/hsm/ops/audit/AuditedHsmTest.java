@@ -92,6 +92,7 @@ class AuditedHsmTest {
             KeyRequest.ListPage.class,
             KeyRequest.ListObjects.class,
             KeyRequest.Search.class,
+            KeyRequest.LookUp.class,
             KeyRequest.ReadState.class,
             KeyRequest.ReadLimits.class,
             KeyRequest.ListDue.class);

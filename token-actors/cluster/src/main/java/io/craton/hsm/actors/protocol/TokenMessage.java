@@ -3,6 +3,7 @@ package io.craton.hsm.actors.protocol;
 import io.craton.hsm.actors.message.ClusterMessage;
 import io.craton.hsm.actors.shard.Askable;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.OwnerId;
@@ -225,6 +226,13 @@ public sealed interface TokenMessage extends ClusterMessage {
 
     /** Answered with {@link TokenReply.KeysRead}. */
     record AskAboutKeys(Requester by, KeyQuestion query, ActorRef<TokenReply> replyTo) implements Question {}
+
+    /** Answered with {@link TokenReply.LookedUp} if a session finds one object, and otherwise like its {@link #search}. */
+    record LookUp(Requester by, Octets term, ActorRef<TokenReply> replyTo) implements Question {
+        public AskAboutKeys search() {
+            return new AskAboutKeys(by, new KeyQuestion.Search(term, FoundObjects.START), replyTo);
+        }
+    }
 
     /**
      * Requests a block of AES-GCM encryptions.

@@ -16,6 +16,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.limit.LimitStatus;
@@ -90,6 +91,9 @@ public sealed interface TokenReply extends ClusterMessage {
     record KeyDone(KeyChangeResult change) implements TokenReply {}
 
     record KeysRead(KeyQuestion.Answer answer) implements TokenReply {}
+
+    /** Sent without a leadership check, so the page is valid only under a lease that covers the object. */
+    record LookedUp(SearchPage page, LeasedObject object) implements TokenReply {}
 
     record Inspected(TokenDetails token) implements TokenReply {}
 

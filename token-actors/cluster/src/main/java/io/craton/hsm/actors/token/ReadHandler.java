@@ -75,6 +75,8 @@ final class ReadHandler {
             case TokenMessage.LeaseObject it -> lease(state, it);
             case TokenMessage.LeaseKeyState it -> lease(it);
             case TokenMessage.AskAboutKeys it -> keys(it);
+            case TokenMessage.LookUp it ->
+                it.by().session().ifPresentOrElse(session -> lookUp(state, it, session), () -> keys(it.search()));
             case TokenMessage.LendKey it ->
                 whenGone(
                         taken -> taken.isShownTo(it.application(), it.key()),
@@ -106,6 +108,19 @@ final class ReadHandler {
                     it.replyTo().tell(reader.lease(now, it));
                 }
             });
+        }
+    }
+
+    /** What exists is sent immediately, for the same reason. */
+    private void lookUp(TokenState state, TokenMessage.LookUp it, Requester.InSession session) {
+        if (!revocations.defers(
+                taken -> taken.isShownBySearch(session.application()),
+                () -> context.getSelf().tell(it))) {
+            withinPace(
+                    session.application(),
+                    it.replyTo(),
+                    () -> reader.lookUp(state, it, session)
+                            .ifPresentOrElse(it.replyTo()::tell, () -> keys(it.search())));
         }
     }
 
@@ -144,14 +159,17 @@ final class ReadHandler {
     }
 
     private void paced(ApplicationId application, ActorRef<TokenReply> replyTo, Supplier<TokenReply> search) {
+        withinPace(application, replyTo, () -> replyTo.tell(search.get()));
+    }
+
+    private void withinPace(ApplicationId application, ActorRef<TokenReply> replyTo, Runnable search) {
         long startNanos = System.nanoTime();
         if (!pace.admits(application.owner(), startNanos)) {
             askAgain(replyTo);
             return;
         }
-        TokenReply reply = search.get();
+        search.run();
         pace.searched(application.owner(), startNanos, System.nanoTime());
-        replyTo.tell(reply);
     }
 
     private TokenReply searched(TokenState state, TokenMessage.LeaseSearch it, boolean isConfirmed) {

@@ -17,6 +17,8 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.key.KeyQuestion;
+import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.object.AttributeType;
@@ -272,6 +274,23 @@ final class TokenReader {
         return new TokenReply.KeysRead(new KeyViews(vault.keys(state), it.by(), clock()).answer(it.query()));
     }
 
+    /** Empty unless exactly one object is found. */
+    Optional<TokenReply> lookUp(TokenState state, TokenMessage.LookUp it, Requester.InSession by) {
+        return keys(state, it.search()) instanceof TokenReply.KeysRead(KeyQuestion.Searched(SearchPage page))
+                        && page.isLast()
+                        && page.hits().size() == 1
+                        && object(
+                                        state,
+                                        by.application(),
+                                        by.handle(),
+                                        page.hits().getFirst().key().selected(),
+                                        false,
+                                        TokenReader::isLeasable)
+                                instanceof TokenReply.LeasedObject object
+                ? Optional.of(new TokenReply.LookedUp(page, object))
+                : Optional.empty();
+    }
+
     /** @param state includes the change */
     TokenReply keyChanged(TokenState state, KeyCommand command, Decision<TokenEvent> decision) {
         TokenReply plain = TokenActor.replyOf(decision);
@@ -310,14 +329,12 @@ final class TokenReader {
     }
 
     /** A CKA_ALWAYS_AUTHENTICATE key is returned without its material; see {@link #lend}. */
+    private static boolean isLeasable(Attributes key) {
+        return !key.flag(AttributeType.ALWAYS_AUTHENTICATE);
+    }
+
     private TokenReply object(TokenState state, TokenMessage.LeaseObject it, boolean granted) {
-        return object(
-                state,
-                it.application(),
-                it.session(),
-                it.object(),
-                granted,
-                attributes -> !attributes.flag(AttributeType.ALWAYS_AUTHENTICATE));
+        return object(state, it.application(), it.session(), it.object(), granted, TokenReader::isLeasable);
     }
 
     /** The key with its material, if the PIN was given for this use. */

@@ -383,6 +383,8 @@ public final class MessageRegistry {
             new Entry(765, KeyQuestion.Searched.class),
             new Entry(766, SearchPage.class),
             new Entry(767, SearchPage.Hit.class),
+            new Entry(768, TokenMessage.LookUp.class),
+            new Entry(769, TokenReply.LookedUp.class),
             new Entry(705, KeyChangeResult.class),
             new Entry(706, KeyRefusal.class),
             new Entry(707, DueKeys.class),

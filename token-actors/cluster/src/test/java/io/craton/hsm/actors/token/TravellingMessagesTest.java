@@ -336,6 +336,7 @@ class TravellingMessagesTest {
                 new TokenMessage.TakeIndex(OBJECT, replyTo),
                 new TokenMessage.StatefulSigning(Optional.of(true), replyTo),
                 new TokenMessage.ReadLimits(OBJECT, replyTo),
+                new TokenMessage.LookUp(REQUESTER, BLOB, replyTo),
                 new TokenMessage.RenewLease("n2", "n2/0011", 9, replyTo),
                 new TokenMessage.DescribeToken(replyTo),
                 new TokenMessage.ChangeKey(
@@ -383,6 +384,10 @@ class TravellingMessagesTest {
                 new TokenReply.KeysRead(new KeyQuestion.Found(KEY)),
                 new TokenReply.LeasedKeyState(OBJECT, KeyValidity.UNRESTRICTED, true, 3, 4),
                 new TokenReply.SealedAgain(3),
+                new TokenReply.LookedUp(
+                        new SearchPage(List.of(), OBJECT, true),
+                        new TokenReply.LeasedObject(
+                                OBJECT, false, BLOB, ATTRIBUTES, Optional.empty(), List.of(), Optional.empty(), 4, 21)),
                 new TokenReply.Statistics(List.of(new KeyStatistics(
                         OBJECT,
                         new KeyTotals(Optional.of(BY), Optional.of(USES)),

@@ -38,6 +38,7 @@ import io.craton.hsm.keys.exchange.ReadableKey;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -64,12 +65,16 @@ public record ManagedObjects(KeyService keys) {
      * The results of a {@link #search} that have a unique property. A repetition sends no request until the token changes an
      * object, so it does not find a second object that was created with the same property.
      */
-    public List<ManagedObject> lookUp(String term, Predicate<ManagedObject> isWanted) {
-        SearchPage first = token().found(term, () -> page(term, FoundObjects.START));
-        List<ManagedObject> known =
-                from(term, first).filter(isWanted).limit(MAX_NAMESAKES).toList();
+    public <T> List<T> lookUp(String term, Function<ManagedObject, T> view, Predicate<T> isWanted) {
+        SearchPage first =
+                token().found(term, () -> token().ask(new KeyRequest.LookUp(token().scope(), KeyWords.utf8(term))));
+        List<T> known = from(term, first)
+                .map(view)
+                .filter(isWanted)
+                .limit(MAX_NAMESAKES)
+                .toList();
         return known.isEmpty() && !first.hits().isEmpty()
-                ? search(term).filter(isWanted).limit(MAX_NAMESAKES).toList()
+                ? search(term).map(view).filter(isWanted).limit(MAX_NAMESAKES).toList()
                 : known;
     }
 

@@ -83,9 +83,7 @@ public final class KmipObject {
 
     /** See {@link ManagedObjects#lookUp}. */
     public static Stream<KmipObject> lookUp(KmipCall call, String term, Predicate<KmipObject> isWanted) {
-        return new ManagedObjects(call.keys())
-                .lookUp(term, it -> isWanted.test(new KmipObject(call, it))).stream()
-                        .map(it -> new KmipObject(call, it));
+        return new ManagedObjects(call.keys()).lookUp(term, it -> new KmipObject(call, it), isWanted).stream();
     }
 
     /** See {@link ManagedObjects#search}. */
@@ -199,9 +197,8 @@ public final class KmipObject {
     }
 
     public boolean isExtractable() {
-        return stored.object().holdsKeyMaterial()
-                ? stored.object().isExtractable()
-                : recorded(Tag.EXTRACTABLE).map(Ttlv::bool).orElse(true);
+        return (!stored.object().holdsKeyMaterial() || stored.object().isExtractable())
+                && recorded(Tag.EXTRACTABLE).map(Ttlv::bool).orElse(true);
     }
 
     public Optional<KeySpec> spec() {

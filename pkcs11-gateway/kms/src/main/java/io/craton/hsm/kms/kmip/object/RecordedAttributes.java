@@ -15,6 +15,7 @@ import io.craton.hsm.kms.kmip.ttlv.Ttlv;
 import io.craton.hsm.kms.kmip.ttlv.TtlvCodec;
 import io.craton.hsm.kms.kmip.ttlv.Vocabulary;
 import io.craton.hsm.kms.kmip.ttlv.value.NameType;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -64,7 +65,8 @@ public final class RecordedAttributes {
             return items;
         } catch (KmipError _) {
             // PKCS#11 applications can store any bytes. One such object must not make every Locate fail.
-            return List.of();
+            // Its restrictions are unknown, so it gets the strictest.
+            return List.of(Tag.EXTRACTABLE.of(false), Tag.PROTECT_STOP_DATE.of(Instant.EPOCH));
         }
     }
 
@@ -86,7 +88,7 @@ public final class RecordedAttributes {
 
     /** Adds an instance, or replaces the only one. */
     public void put(Ttlv attribute) {
-        if (!isEnforced(attribute)) {
+        if (!passToToken(attribute)) {
             items.removeIf(it -> it.is(attribute.tag()) && !AttributeTable.is(it.tag(), AttributeTable.Trait.MULTIPLE));
             items.add(attribute);
         }
@@ -116,8 +118,8 @@ public final class RecordedAttributes {
         return items.indexOf(attribute);
     }
 
-    /** Passes the attribute to the token if that enforces it. */
-    private boolean isEnforced(Ttlv attribute) {
+    /** Returns false if the token does not enforce the attribute. */
+    private boolean passToToken(Ttlv attribute) {
         if (attribute.is(Tag.ACTIVATION_DATE)) {
             settings.start(millis(attribute));
         } else if (attribute.is(Tag.DEACTIVATION_DATE)) {

@@ -453,7 +453,7 @@ class ManagementTest {
     }
 
     @Test
-    void ignoresMetadataThatItDidNotWrite() {
+    void listsButWithholdsAnObjectWithMetadataThatItCannotRead() {
         Ttlv key = client.createAes();
         ManagedObjects objects = new ManagedObjects(keys);
         ObjectSettings forged = new ObjectSettings(ObjectClass.SECRET_KEY);
@@ -465,6 +465,7 @@ class ManagementTest {
 
         assertThat(objects.change(objects.search(key.text()).findFirst().orElseThrow(), forged))
                 .isTrue();
+        assertThat(client.refused(Operation.GET, key)).isEqualTo(ResultReason.NOT_EXTRACTABLE);
         assertThat(located(client)).containsExactly(key);
     }
 

@@ -1,6 +1,7 @@
 package io.craton.hsm.actors.edge.object;
 
 import io.craton.hsm.actors.edge.object.ObjectPlacement.Draft;
+import io.craton.hsm.actors.edge.session.EdgeToken;
 import io.craton.hsm.actors.edge.session.SessionRegistry;
 import io.craton.hsm.actors.edge.session.SessionService;
 import io.craton.hsm.actors.protocol.TokenMessage;
@@ -12,6 +13,7 @@ import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.Principal;
@@ -24,6 +26,7 @@ import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
+import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.key.VersionTerms;
 import io.craton.hsm.core.lifecycle.KeyHold;
@@ -120,11 +123,8 @@ public final class KeyRequestHandler {
                                         KeyQuestion.Listed.class)
                                 .map(KeyQuestion.Listed::page);
             case KeyRequest.ListObjects it -> objects(call, scope, it.query());
-            case KeyRequest.Search it ->
-                it.term().length() > MAX_TEXT
-                        ? Outcome.refused(Fault.ARGUMENTS_BAD)
-                        : ask(call, scope, new KeyQuestion.Search(it.term(), it.after()), KeyQuestion.Searched.class)
-                                .map(KeyQuestion.Searched::page);
+            case KeyRequest.Search it -> search(call, scope, it.term(), it.after());
+            case KeyRequest.LookUp it -> lookUp(call, scope, it.term());
             case KeyRequest.ReadState it -> state(call, scope, it.key());
             case KeyRequest.ReadLimits it ->
                 state(call, scope, it.part())
@@ -175,6 +175,27 @@ public final class KeyRequestHandler {
                     .forEach(part -> call.names().note(part.handle(), ObjectName.of(part.attributes())));
         }
         return key;
+    }
+
+    private Outcome<SearchPage> search(Call call, KeyScope scope, Octets term, ObjectHandle after) {
+        return term.length() > MAX_TEXT
+                ? Outcome.refused(Fault.ARGUMENTS_BAD)
+                : ask(call, scope, new KeyQuestion.Search(term, after), KeyQuestion.Searched.class)
+                        .map(KeyQuestion.Searched::page);
+    }
+
+    private Outcome<SearchPage> lookUp(Call call, KeyScope scope, Octets term) {
+        EdgeToken token = registry.token(scope.slot());
+        if (term.length() > MAX_TEXT || !token.isLeased()) {
+            return search(call, scope, term, FoundObjects.START);
+        }
+        Requester by = requester(call, scope);
+        return send(call, scope, to -> new TokenMessage.LookUp(by, term, to), TokenReply.class)
+                .flatMap(reply -> switch (reply) {
+                    case TokenReply.LookedUp it when token.accepts(call.application(), it) -> Outcome.done(it.page());
+                    case TokenReply.KeysRead(KeyQuestion.Searched(SearchPage page)) -> Outcome.done(page);
+                    case TokenReply _ -> search(call, scope, term, FoundObjects.START);
+                });
     }
 
     private Outcome<ObjectPage> objects(Call call, KeyScope scope, ObjectQuery query) {

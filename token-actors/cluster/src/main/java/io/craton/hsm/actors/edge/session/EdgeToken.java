@@ -169,6 +169,12 @@ public final class EdgeToken {
         objects.put(application.owner(), reply.object(), object);
     }
 
+    /** Caches the object. Returns false unless a valid lease covers the reply, which may then be a deposed leader's. */
+    public synchronized boolean accepts(ApplicationId application, TokenReply.LookedUp reply) {
+        store(application, reply.object(), System.nanoTime());
+        return isLeased() && lease.covers(reply.object().term(), reply.object().stamp());
+    }
+
     /** The recorded state of a key, if this node knows it for certain. */
     KeyStateGate.@Nullable Original original(ObjectHandle key) {
         // The lease is checked first: a new lease is set only after the entries that it does not cover are dropped.

@@ -385,6 +385,7 @@ public final class SessionService {
                     TokenReply.KeyRefused _,
                     TokenReply.KeyDone _,
                     TokenReply.KeysRead _,
+                    TokenReply.LookedUp _,
                     TokenReply.Inspected _,
                     TokenReply.Applications _,
                     TokenReply.Sessions _ -> throw unexpected(reply);

@@ -9,8 +9,11 @@ import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.SearchPage;
+import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
 import java.util.List;
@@ -18,7 +21,7 @@ import java.util.Optional;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
 import org.junit.jupiter.api.Test;
 
-/** What a node may report about logins without asking the token's leader. */
+/** What a node may report without a leadership check. */
 class EdgeTokenTest {
     private static final SlotId SLOT = new SlotId(0);
     private static final ApplicationId APPLICATION = new ApplicationId(Octets.wrap(new byte[ApplicationId.BYTES]));
@@ -63,5 +66,34 @@ class EdgeTokenTest {
 
         assertThat(token.isLeased()).isTrue();
         assertThat(token.login(APPLICATION)).isEmpty();
+    }
+
+    @Test
+    void acceptsALookUpOnlyUnderAValidLeaseOfItsTermAndStamp() {
+        learns(Optional.of(Role.USER), 5);
+
+        assertThat(accepts(TERM, 5)).isTrue();
+        assertThat(accepts(TERM, 4)).isFalse();
+        assertThat(accepts(TERM - 1, 5)).isFalse();
+        token.giveBack();
+        assertThat(accepts(TERM, 5)).isFalse();
+    }
+
+    private boolean accepts(long term, long stamp) {
+        ObjectHandle object = ObjectHandle.ofToken(9);
+        return token.accepts(
+                APPLICATION,
+                new TokenReply.LookedUp(
+                        new SearchPage(List.of(), object, true),
+                        new TokenReply.LeasedObject(
+                                object,
+                                false,
+                                Octets.ofHex("01"),
+                                Attributes.NONE,
+                                Optional.empty(),
+                                List.of(),
+                                Optional.empty(),
+                                term,
+                                stamp)));
     }
 }
