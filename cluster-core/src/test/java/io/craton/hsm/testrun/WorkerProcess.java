@@ -160,6 +160,8 @@ final class WorkerProcess implements AutoCloseable {
                         StandardOpenOption.APPEND);
             }
         }
+        // Otherwise it could still look alive, and get the next class.
+        close();
         return Result.none("the JVM ended before the tests did; see " + reports);
     }
 

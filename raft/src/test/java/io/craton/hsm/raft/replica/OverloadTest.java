@@ -37,6 +37,11 @@ class OverloadTest {
         private Nodes() {}
 
         public static void main(String[] arguments) throws IOException {
+            // The threads of a cluster that failed to start would keep the process, and so the test, waiting.
+            Thread.currentThread().setUncaughtExceptionHandler((_, failure) -> {
+                System.out.println(failure);
+                System.exit(1);
+            });
             try (TestCluster cluster = TestCluster.of(Path.of(arguments[0]), 3).startAll();
                     BufferedReader in =
                             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII))) {

@@ -1,84 +1,19 @@
 package io.craton.hsm.ops.packaging;
 
-import static io.craton.hsm.ops.cluster.DocumentedPage.approving;
 import static io.craton.hsm.ops.cluster.DocumentedPage.blocks;
 import static io.craton.hsm.ops.cluster.DocumentedPage.commands;
 import static io.craton.hsm.ops.cluster.DocumentedPage.examples;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.Timeout;
 
-/**
- * Runs the commands of the operators' pages with the installed packages, on a system without Java. The tests of the
- * source tree check what the commands do; this one finds what the packages lack. Where a page has {@code bin/craton},
- * it runs {@code craton-hsm demo}.
- */
+/** The pages about daily tasks. */
 @Tag("full")
 @Tag("own-cluster")
-@Timeout(1_200)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class OperatorPagesIT {
-    /** For pages that change the cluster in a way that others would notice. */
-    private static final int LATE = Order.DEFAULT + 1;
-
-    private static final String SOURCE_TREE = """
-            mkdir -p /root/bin
-            ln -s /usr/bin/craton-admin /root/bin/
-            printf '#!/bin/sh\\nexec craton-hsm demo "$@"\\n' >/root/bin/craton
-            chmod +x /root/bin/craton
-            """;
-
-    private static final String PROLOGUE = """
-            export HOME=$(mktemp -d) CRATON_HOME=/root/demo
-            cd $HOME
-            ln -s /root/bin bin
-            eval "$(bin/craton env)"
-            trap 'echo "Failed: $BASH_COMMAND"' ERR
-            exec 2>&1
-            """;
-
-    private static RootFileSystem system;
-
-    @BeforeAll
-    static void install() {
-        system = RootFileSystem.named("operator").with("openssl").start();
-        system.install(Packages.deb("node-deb"), Packages.deb("admin-deb"));
-        system.run("/usr/lib/craton-hsm-admin/bin/create-cache").succeeds();
-        system.shell(SOURCE_TREE).succeeds();
-        run("craton-hsm demo --nodes 1");
-        await().atMost(Result.DEADLINE)
-                .until(() -> run("craton-admin application list -o json").matches("(?s).*\"replicated\" ?: ?true.*"));
-    }
-
-    @AfterAll
-    static void remove() {
-        if (system != null) {
-            system.close();
-        }
-    }
-
-    /** Runs a script in a new directory until a command fails, and returns the output. */
-    private static String run(String script) {
-        Result result = system.run("bash", "-ec", PROLOGUE + script);
-        System.out.println(result.out());
-        return result.succeeds().out();
-    }
-
-    private static String page(String name) {
-        return "docs/operate/" + name + ".md";
-    }
-
+class OperatorPagesIT extends PackagedPages {
     /** Leaves out the commands that match, because they need something that only the reader has. */
     private static String without(String pattern, String script) {
         return script.replace("\\\n", " ")
@@ -152,24 +87,5 @@ class OperatorPagesIT {
 
         assertThat(run(backups + blocks(page("logs"), "sh") + "craton-admin support-bundle support.zip; ls"))
                 .contains("demo.backup", "support.zip");
-    }
-
-    @Test
-    @Order(LATE)
-    void theClusterKeyIsProtectedAndUnsealed() throws IOException {
-        run("bin/craton operator-certificate --group security-officers --group approvers second-officer");
-        String approver = approving(Path.of("/root/demo/operators/second-officer"));
-
-        assertThat(run(approver + commands(page("cluster-key-protection"))))
-                .contains("Unsealed: n1", "Protection: file");
-    }
-
-    @Test
-    @Order(LATE + 1)
-    void aCeremonyIsHeld() throws IOException {
-        // Another page may have created an attestation key.
-        String script = commands(page("key-ceremonies")).replace("--self-signed", "--self-signed --yes");
-
-        assertThat(run(script)).contains("carol has confirmed share 3");
     }
 }
