@@ -17,7 +17,7 @@ final class ApprovedMode {
     private static final KeySizes EC_SIZES = KeySizes.bits(256, 384);
 
     /** SP 800-131A, section 10: 112 bits. */
-    private static final int MIN_SECRET_BYTES = 14;
+    static final int MIN_SECRET_BYTES = 14;
 
     /** SP 800-107, section 5.3.3. */
     private static final int MIN_HMAC_BYTES = 4;
@@ -131,10 +131,10 @@ final class ApprovedMode {
         return oaep.hash() != Hash.SHA_1 && oaep.mask() != Hash.SHA_1;
     }
 
-    static boolean takes(MechanismParameters.Password parameters, int passwordBytes, int keyBytes) {
+    static boolean isFastEnough(MechanismParameters.Password parameters, int keyBytes) {
         long blocks = Math.ceilDiv(keyBytes, parameters.hash().bytes());
         int maxSteps = SHA_3.contains(parameters.hash()) ? MAX_PBKDF2_STEPS_WITH_SHA3 : MAX_PBKDF2_STEPS;
-        return passwordBytes >= MIN_SECRET_BYTES && blocks * parameters.iterations() <= maxSteps;
+        return blocks * parameters.iterations() <= maxSteps;
     }
 
     /** The indicator of a served operation, as far as it depends on the parameters. */

@@ -91,8 +91,14 @@ public record MechanismPolicy(
 
     /** Whether PBKDF2 may run with these parameters and lengths. */
     public boolean takes(MechanismParameters.Password parameters, int passwordBytes, int keyBytes) {
+        return isStrongEnough(parameters, passwordBytes)
+                && (!approvedOnly || ApprovedMode.isFastEnough(parameters, keyBytes));
+    }
+
+    /** Whether the inputs of PBKDF2 are allowed, for callers that limit the work themselves. */
+    public boolean isStrongEnough(MechanismParameters.Password parameters, int passwordBytes) {
         return takes(Mechanism.PKCS5_PBKD2, parameters)
-                && (!approvedOnly || ApprovedMode.takes(parameters, passwordBytes, keyBytes));
+                && (!approvedOnly || passwordBytes >= ApprovedMode.MIN_SECRET_BYTES);
     }
 
     /** The mechanisms that this policy serves, in the order of the catalogue. */

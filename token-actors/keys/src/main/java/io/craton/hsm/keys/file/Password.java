@@ -91,10 +91,9 @@ final class Password {
         // A file with weaker parameters is imported as if it were in plain text.
         if (StorageCrypto.isValidated()
                 && hmac.equals("HmacSHA256")
-                && MechanismPolicy.APPROVED.takes(
+                && MechanismPolicy.APPROVED.isStrongEnough(
                         new MechanismParameters.Password(Hash.SHA_256, Octets.copyOf(salt), iterations),
-                        characters.length,
-                        bytes)) {
+                        characters.length)) {
             return scratch.secret(StorageCrypto.pbkdf2(utf8(), salt, iterations, bytes));
         }
         PBEKeySpec spec = new PBEKeySpec(characters, salt, iterations, 8 * bytes);

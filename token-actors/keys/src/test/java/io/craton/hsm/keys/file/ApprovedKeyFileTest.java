@@ -1,6 +1,7 @@
 package io.craton.hsm.keys.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.crypto.ValidatedStorage;
 import io.craton.hsm.crypto.memory.SecretMemory;
@@ -41,6 +42,17 @@ class ApprovedKeyFileTest {
             try (KeyFile again = read(file)) {
                 assertThat(Pkcs8.encode(again.entries().getFirst().template())).isEqualTo(Pkcs8.encode(key.template()));
             }
+        }
+    }
+
+    @Test
+    void theValidatedModuleDerivesTheKeyWithTheMostIterationsThatAFileMayHave() {
+        try (ValidatedStorage module = new ValidatedStorage();
+                Scratch scratch = new Scratch()) {
+            module.breakMethod("derive");
+            Password password = new Password(PASSWORD, Password.Empty.TERMINATOR, scratch);
+            assertThatThrownBy(() -> password.pbkdf2("HmacSHA256", new byte[16], KeyFile.MAX_ITERATIONS, 32))
+                    .hasMessageEndingWith("derive is broken");
         }
     }
 }
