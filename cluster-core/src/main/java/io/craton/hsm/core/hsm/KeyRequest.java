@@ -141,7 +141,7 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
      * first. The key in the device is never changed, and stays there when these objects are destroyed.
      *
      * @param label of the key in the device; empty for any
-     * @param id likewise
+     * @param id its CKA_ID in the device; empty for any
      * @param changes of the key's attributes in the token, as C_SetAttributeValue allows them
      */
     record Adopt(SessionHandle session, Octets label, Octets id, Attributes changes)

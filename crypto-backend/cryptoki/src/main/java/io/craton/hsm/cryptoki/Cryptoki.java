@@ -37,12 +37,12 @@ public final class Cryptoki {
     public static final long CKM_AES_KEY_WRAP_KWP = 0x210b;
 
     public static final long CKR_OK = 0;
-    public static final long CKR_ATTRIBUTE_SENSITIVE = 0x11;
-    public static final long CKR_ATTRIBUTE_TYPE_INVALID = 0x12;
-    public static final long CKR_MECHANISM_INVALID = 0x70;
-    public static final long CKR_PIN_INCORRECT = 0xa0;
-    public static final long CKR_USER_ALREADY_LOGGED_IN = 0x100;
-    public static final long CKR_CRYPTOKI_ALREADY_INITIALIZED = 0x191;
+    public static final long CKR_ATTRIBUTE_SENSITIVE = Pkcs11Names.returnValue("ATTRIBUTE_SENSITIVE");
+    public static final long CKR_ATTRIBUTE_TYPE_INVALID = Pkcs11Names.returnValue("ATTRIBUTE_TYPE_INVALID");
+    public static final long CKR_MECHANISM_INVALID = Pkcs11Names.returnValue("MECHANISM_INVALID");
+    public static final long CKR_PIN_INCORRECT = Pkcs11Names.returnValue("PIN_INCORRECT");
+    public static final long CKR_USER_ALREADY_LOGGED_IN = Pkcs11Names.returnValue("USER_ALREADY_LOGGED_IN");
+    public static final long CKR_CRYPTOKI_ALREADY_INITIALIZED = Pkcs11Names.returnValue("CRYPTOKI_ALREADY_INITIALIZED");
 
     private Cryptoki() {}
 }

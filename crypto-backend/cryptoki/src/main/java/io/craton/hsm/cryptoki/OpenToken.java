@@ -21,8 +21,8 @@ final class OpenToken implements AutoCloseable {
     /** CKF_ENCRYPT, CKF_DECRYPT, CKF_SIGN and CKF_VERIFY, of which the client knows the ones that apply. */
     private static final MechanismInfo UNKNOWN = new MechanismInfo(0, 0, 0x2b00);
 
-    private static final long CKR_USER_NOT_LOGGED_IN = 0x101;
-    private static final long CKR_SESSION_COUNT = 0xb1;
+    private static final long CKR_USER_NOT_LOGGED_IN = Pkcs11Names.returnValue("USER_NOT_LOGGED_IN");
+    private static final long CKR_SESSION_COUNT = Pkcs11Names.returnValue("SESSION_COUNT");
 
     private final Pkcs11Module module;
     private final DeviceToken token;

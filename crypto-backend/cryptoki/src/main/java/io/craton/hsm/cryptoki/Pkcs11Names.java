@@ -42,6 +42,11 @@ public final class Pkcs11Names {
         return Optional.ofNullable(NUMBERS.get(name));
     }
 
+    /** The {@code CK_RV} with a standard name, which is given without its prefix. */
+    public static long returnValue(String name) {
+        return number("CKR_" + name).orElseThrow();
+    }
+
     public static Optional<AttributeType> attribute(long number) {
         return constant(AttributeType.values(), "CKA_", number);
     }

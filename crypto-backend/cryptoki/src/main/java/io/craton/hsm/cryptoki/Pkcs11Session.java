@@ -29,8 +29,8 @@ public final class Pkcs11Session implements AutoCloseable {
     private static final int MAX_NESTED_VALUE_BYTES = 16 * 1024;
     private static final long USER = 1;
     private static final long UNAVAILABLE_INFORMATION = -1;
-    private static final long CKR_SIGNATURE_INVALID = 0xc0;
-    private static final long CKR_SIGNATURE_LEN_RANGE = 0xc1;
+    private static final long CKR_SIGNATURE_INVALID = Pkcs11Names.returnValue("SIGNATURE_INVALID");
+    private static final long CKR_SIGNATURE_LEN_RANGE = Pkcs11Names.returnValue("SIGNATURE_LEN_RANGE");
     private static final long CKS_RO_USER_FUNCTIONS = 1;
     private static final long CKS_RW_USER_FUNCTIONS = 3;
     private static final int PING_BYTES = 32;

@@ -25,8 +25,8 @@ final class TokenObjects {
     private static final long PAGE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final int LABEL_LOCKS = 1024;
     private static final long CKA_VALUE_BITS = 0x160;
-    private static final long CKR_DEVICE_MEMORY = 0x31;
-    private static final long CKR_BUFFER_TOO_SMALL = 0x150;
+    private static final long CKR_DEVICE_MEMORY = Pkcs11Names.returnValue("DEVICE_MEMORY");
+    private static final long CKR_BUFFER_TOO_SMALL = Pkcs11Names.returnValue("BUFFER_TOO_SMALL");
 
     interface Creation {
         long create(Pkcs11Template template) throws Pkcs11Exception;

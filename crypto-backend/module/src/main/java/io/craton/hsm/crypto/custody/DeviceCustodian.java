@@ -145,7 +145,7 @@ public final class DeviceCustodian implements KeyCustodian {
      * KEY_UNEXTRACTABLE if a replicated device lacks the key and cannot be given a copy.
      */
     public KeyMaterial adoption(FoundKey key) {
-        return new KeyMaterial(new KeyRecipe.Adopt(key.attributes));
+        return new KeyMaterial.Planned(new KeyRecipe.Adopt(key.attributes));
     }
 
     @Override
@@ -240,21 +240,21 @@ public final class DeviceCustodian implements KeyCustodian {
 
     @Override
     public Outcome<CheckedKey> accept(Attributes key, KeyMaterial material) {
-        KeyRecipe recipe = material.recipe();
-        if (material.entry().isPresent()) {
-            return Outcome.refused(Fault.ACTION_PROHIBITED);
-        }
-        if (!staysInNode(key)) {
-            return create(
-                    it -> recipe == null ? it.importKey(orFail(software.accept(key, material))) : it.follow(recipe));
-        }
-        return recipe == null
-                ? software.accept(key, material)
-                : DeviceFaults.outcome(() -> {
-                    try (KeyMaterial value = new KeyMaterial(reveal(key, recipe))) {
+        return switch (material) {
+            case KeyMaterial.Referenced _ -> Outcome.refused(Fault.ACTION_PROHIBITED);
+            case KeyMaterial.InMemory _ ->
+                staysInNode(key)
+                        ? software.accept(key, material)
+                        : create(it -> it.importKey(orFail(software.accept(key, material))));
+            case KeyMaterial.Planned planned
+            when staysInNode(key) ->
+                DeviceFaults.outcome(() -> {
+                    try (KeyMaterial value = new KeyMaterial.InMemory(reveal(key, planned.recipe))) {
                         return orFail(software.accept(key, value));
                     }
                 });
+            case KeyMaterial.Planned planned -> create(it -> it.follow(planned.recipe));
+        };
     }
 
     private Secret reveal(Attributes key, KeyRecipe recipe) {
@@ -334,7 +334,7 @@ public final class DeviceCustodian implements KeyCustodian {
         return Outcome.refused(Fault.ATTRIBUTE_TYPE_INVALID);
     }
 
-    /** Whoever can write a file with references can name any key of the device. */
+    /** A forged backup with references could name any key of the device. */
     @Override
     public SealedMaterial backUp(KeyMaterial material, Sealer file, byte[] context) {
         throw new UnsupportedOperationException("a token backup cannot hold the keys of a device");

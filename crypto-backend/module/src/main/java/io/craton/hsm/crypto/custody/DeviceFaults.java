@@ -34,11 +34,9 @@ final class DeviceFaults {
                     Fault.MECHANISM_PARAM_INVALID,
                     Fault.TEMPLATE_INCOMPLETE,
                     Fault.TEMPLATE_INCONSISTENT)
-            .collect(Collectors.toUnmodifiableMap(
-                    it -> Pkcs11Names.number("CKR_" + it).orElseThrow(), it -> it));
+            .collect(Collectors.toUnmodifiableMap(it -> Pkcs11Names.returnValue(it.name()), it -> it));
 
-    private static final long BAD_ARGUMENTS =
-            Pkcs11Names.number("CKR_ARGUMENTS_BAD").orElseThrow();
+    private static final long BAD_ARGUMENTS = Pkcs11Names.returnValue("ARGUMENTS_BAD");
 
     private DeviceFaults() {}
 

@@ -203,7 +203,7 @@ final class DeviceOpenKey extends SoftwareKey {
                             fits && rest <= DeviceEntry.MAX_DESCRIPTION_BYTES,
                             Fault.ENCRYPTED_DATA_LEN_RANGE,
                             "no wrapped key has this length");
-                    return new KeyMaterial(new KeyRecipe.Unwrap(
+                    return new KeyMaterial.Planned(new KeyRecipe.Unwrap(
                             reference.orElseThrow(), mechanism, parameters, Octets.copyOf(wrapped)));
                 });
     }
@@ -218,7 +218,7 @@ final class DeviceOpenKey extends SoftwareKey {
                     .point(given.peer())
                     .orElseThrow(() -> new Failure(Fault.MECHANISM_PARAM_INVALID, "the point is not on the curve"));
             require(given.kdf() != null || bytes <= key.bytes(), Fault.KEY_SIZE_RANGE, "the shared secret is shorter");
-            return new KeyMaterial(new KeyRecipe.Derive(
+            return new KeyMaterial.Planned(new KeyRecipe.Derive(
                     reference.orElseThrow(),
                     mechanism,
                     new MechanismParameters.Ecdh(given.kdf(), given.oneStep(), given.sharedData(), Octets.wrap(peer)),

@@ -27,6 +27,7 @@ import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.engine.ExternalKey.Failure;
 import io.craton.hsm.crypto.memory.SecretMemory;
+import io.craton.hsm.crypto.memory.Secrets;
 import io.craton.hsm.cryptoki.DeviceClient;
 import io.craton.hsm.cryptoki.DeviceKey;
 import io.craton.hsm.cryptoki.Pkcs11Exception;
@@ -228,7 +229,7 @@ final class DeviceVisit implements AutoCloseable {
         }
         Attributes aes = temporary(TRANSPORT_KEY);
         generate(aes, bits / Byte.SIZE);
-        return Subkeys.concatenation(
+        return Secrets.concatenation(
                 wrap(Mechanism.RSA_PKCS_OAEP, oaep, wrappingKey, DeviceAttributes.name(aes)),
                 client.wrap(KEY_WRAP, DeviceAttributes.name(aes), key));
     }

@@ -3,49 +3,53 @@ package io.craton.hsm.crypto.custody;
 import io.craton.hsm.core.device.DeviceEntry;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.crypto.memory.Secrets;
 import io.craton.hsm.crypto.seal.Sealer;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The unsealed material of a key, which only a {@link KeyCustodian} can read. Everyone else can seal it, pass it to the
  * custodian and close it. It is kept in secret memory. Thread-safe; any use after {@link #close} throws {@link
  * IllegalStateException}.
  */
-public final class KeyMaterial implements AutoCloseable {
-    /** The value of a key; null if the key is in a device. */
-    private final @Nullable Secret content;
+public abstract sealed class KeyMaterial implements AutoCloseable {
 
-    private final @Nullable DeviceEntry entry;
-    private final @Nullable KeyRecipe recipe;
+    /** The value of a key. Owns its content. */
+    static final class InMemory extends KeyMaterial {
+        private final Secret content;
 
-    /** Takes ownership of {@code content}. */
-    KeyMaterial(Secret content) {
-        this.content = content;
-        this.entry = null;
-        this.recipe = null;
+        InMemory(Secret content) {
+            this.content = content;
+        }
     }
 
-    KeyMaterial(KeyRecipe recipe) {
-        this.content = null;
-        this.entry = null;
-        this.recipe = recipe;
+    /** A key in a device. */
+    static final class Referenced extends KeyMaterial {
+        private final DeviceEntry entry;
+
+        Referenced(DeviceEntry entry) {
+            this.entry = entry;
+        }
     }
 
-    KeyMaterial(DeviceEntry entry) {
-        this.content = null;
-        this.entry = entry;
-        this.recipe = null;
+    /** A key that a device has yet to make. */
+    static final class Planned extends KeyMaterial {
+        final KeyRecipe recipe;
+
+        Planned(KeyRecipe recipe) {
+            this.recipe = recipe;
+        }
     }
+
+    private KeyMaterial() {}
 
     /** Reverses {@link #seal}. Empty if it was modified, or sealed with another key or context. The caller closes it. */
     public static Optional<KeyMaterial> unseal(SealedMaterial sealed, Sealer sealer, byte[] context) {
         DeviceEntry entry = sealed.entry().orElse(null);
         return entry == null
-                ? sealer.openSecret(sealed.blob(), context).map(KeyMaterial::new)
-                : sealer.open(sealed.blob(), ofEntry(entry, context)).map(_ -> new KeyMaterial(entry));
+                ? sealer.openSecret(sealed.blob(), context).map(InMemory::new)
+                : sealer.open(sealed.blob(), ofEntry(entry, context)).map(_ -> new Referenced(entry));
     }
 
     /** A reference is only authenticated, as part of the context, so that no value that a caller chooses is ever taken for one. */
@@ -53,10 +57,7 @@ public final class KeyMaterial implements AutoCloseable {
         byte[] prefix = ("key in a device " + entry.label() + " "
                         + entry.description().toHex() + " ")
                 .getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.allocate(prefix.length + context.length)
-                .put(prefix)
-                .put(context)
-                .array();
+        return Secrets.concatenation(prefix, context);
     }
 
     /**
@@ -79,34 +80,30 @@ public final class KeyMaterial implements AutoCloseable {
     /** The form for storage and for messages between nodes. */
     public SealedMaterial seal(Sealer sealer, byte[] context) {
         return new SealedMaterial(
-                entry == null ? sealer.seal(content(), context) : sealer.seal(new byte[1], ofEntry(entry, context)),
+                this instanceof Referenced it
+                        ? sealer.seal(new byte[1], ofEntry(it.entry, context))
+                        : sealer.seal(content(), context),
                 entry());
     }
 
     /** Empty unless the key is in a device. */
     public Optional<DeviceEntry> entry() {
-        return Optional.ofNullable(entry);
-    }
-
-    /** Null unless a device has yet to make the key. */
-    @Nullable
-    KeyRecipe recipe() {
-        return recipe;
+        return this instanceof Referenced it ? Optional.of(it.entry) : Optional.empty();
     }
 
     /** This object keeps ownership. */
     Secret content() {
-        if (content == null) {
+        if (!(this instanceof InMemory it)) {
             throw new IllegalStateException("the key is in a device");
         }
-        return content;
+        return it.content;
     }
 
     /** Wipes this copy. Idempotent. */
     @Override
     public void close() {
-        if (content != null) {
-            content.close();
+        if (this instanceof InMemory it) {
+            it.content.close();
         }
     }
 }

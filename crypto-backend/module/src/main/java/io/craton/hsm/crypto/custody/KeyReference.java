@@ -38,7 +38,7 @@ record KeyReference(String label, Attributes key) {
     }
 
     KeyMaterial material() {
-        return new KeyMaterial(new DeviceEntry(label, Octets.wrap(AttributesCodec.encode(key))));
+        return new KeyMaterial.Referenced(new DeviceEntry(label, Octets.wrap(AttributesCodec.encode(key))));
     }
 
     DeviceKey name() {

@@ -64,7 +64,8 @@ public final class SoftwareCustodian implements KeyCustodian {
     @Override
     public Outcome<CheckedKey> generateKeyPair(Mechanism mechanism, KeyPairAttributes.Wanted wanted) {
         return module.generateKeyPair(mechanism, parameters(wanted))
-                .map(pair -> new CheckedKey(pair.publicFacts(), Optional.of(new KeyMaterial(pair.privateMaterial()))));
+                .map(pair -> new CheckedKey(
+                        pair.publicFacts(), Optional.of(new KeyMaterial.InMemory(pair.privateMaterial()))));
     }
 
     static KeyPairParameters parameters(KeyPairAttributes.Wanted wanted) {
@@ -78,13 +79,13 @@ public final class SoftwareCustodian implements KeyCustodian {
 
     @Override
     public Outcome<KeyMaterial> generateSecretKey(KeyType type, int bytes) {
-        return module.generateSecretKey(type, bytes).map(KeyMaterial::new);
+        return module.generateSecretKey(type, bytes).map(KeyMaterial.InMemory::new);
     }
 
     @Override
     public Outcome<KeyMaterial> deriveFromPassword(
             Secret password, MechanismParameters.Password parameters, int bytes, BooleanSupplier keepRunning) {
-        return module.derive(password, parameters, bytes, keepRunning).map(KeyMaterial::new);
+        return module.derive(password, parameters, bytes, keepRunning).map(KeyMaterial.InMemory::new);
     }
 
     @Override
@@ -103,7 +104,7 @@ public final class SoftwareCustodian implements KeyCustodian {
     }
 
     private static CheckedKey checked(KeyImport imported) {
-        return new CheckedKey(imported.facts(), imported.material().map(KeyMaterial::new));
+        return new CheckedKey(imported.facts(), imported.material().map(KeyMaterial.InMemory::new));
     }
 
     @Override

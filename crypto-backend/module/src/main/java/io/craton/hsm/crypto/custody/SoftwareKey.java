@@ -83,14 +83,14 @@ class SoftwareKey implements OpenKey {
 
     @Override
     public Outcome<KeyMaterial> unwrap(Mechanism mechanism, MechanismParameters parameters, byte[] wrapped) {
-        return module.unwrap(key, mechanism, parameters, wrapped).map(KeyMaterial::new);
+        return module.unwrap(key, mechanism, parameters, wrapped).map(KeyMaterial.InMemory::new);
     }
 
     @Override
     public Outcome<KeyMaterial> derive(
             Mechanism mechanism, MechanismParameters parameters, List<KeyMaterial> others, int bytes) {
         List<Secret> values = others.stream().map(KeyMaterial::content).toList();
-        return module.derive(key, mechanism, parameters, values, bytes).map(KeyMaterial::new);
+        return module.derive(key, mechanism, parameters, values, bytes).map(KeyMaterial.InMemory::new);
     }
 
     @Override
@@ -108,7 +108,8 @@ class SoftwareKey implements OpenKey {
         int from = 0;
         try {
             for (int bytes : keyBytes) {
-                keys.add(new KeyMaterial(module.secrets().take(Arrays.copyOfRange(block, from, from + bytes))));
+                keys.add(
+                        new KeyMaterial.InMemory(module.secrets().take(Arrays.copyOfRange(block, from, from + bytes))));
                 from += bytes;
             }
         } catch (SecretMemoryException e) {
@@ -121,13 +122,13 @@ class SoftwareKey implements OpenKey {
     @Override
     public Outcome<Encapsulated> encapsulate(Mechanism mechanism, MechanismParameters parameters, int bytes) {
         return module.encapsulate(key, mechanism, parameters, bytes)
-                .map(made -> new Encapsulated(new KeyMaterial(made.secret()), made.ciphertext()));
+                .map(made -> new Encapsulated(new KeyMaterial.InMemory(made.secret()), made.ciphertext()));
     }
 
     @Override
     public Outcome<KeyMaterial> decapsulate(
             Mechanism mechanism, MechanismParameters parameters, byte[] ciphertext, int bytes) {
-        return module.decapsulate(key, mechanism, parameters, ciphertext, bytes).map(KeyMaterial::new);
+        return module.decapsulate(key, mechanism, parameters, ciphertext, bytes).map(KeyMaterial.InMemory::new);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.craton.hsm.crypto.custody;
 
+import static io.craton.hsm.crypto.memory.Secrets.concatenation;
+
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -258,11 +260,5 @@ final class Subkeys {
             target[i] ^= other[i];
         }
         return target;
-    }
-
-    static byte[] concatenation(byte[] first, byte[] second) {
-        byte[] both = Arrays.copyOf(first, first.length + second.length);
-        System.arraycopy(second, 0, both, first.length, second.length);
-        return both;
     }
 }

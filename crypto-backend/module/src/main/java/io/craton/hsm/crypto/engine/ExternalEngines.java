@@ -9,7 +9,6 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.mechanism.Output;
 import io.craton.hsm.crypto.memory.Secrets;
 import io.craton.hsm.crypto.random.ModuleRandom;
-import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +61,7 @@ record ExternalEngines(Backends backends, UsableKey key, ExternalKey device, Mec
             byte[] iv = new byte[MechanismParameters.GcmNewIv.IV_BYTES];
             ModuleRandom.fill(iv);
             return apply(operation, new MechanismParameters.Gcm(Octets.wrap(iv), aad, tagBits), data, offset, length)
-                    .map(ciphertext -> joined(iv, ciphertext));
+                    .map(ciphertext -> Secrets.concatenation(iv, ciphertext));
         };
     }
 
@@ -111,12 +110,5 @@ record ExternalEngines(Backends backends, UsableKey key, ExternalKey device, Mec
                 AesBlocks.refusal(primitive.algorithm(), isPlain, parameters, length, true);
             default -> null;
         };
-    }
-
-    static byte[] joined(byte[] first, byte[] second) {
-        return ByteBuffer.allocate(first.length + second.length)
-                .put(first)
-                .put(second)
-                .array();
     }
 }

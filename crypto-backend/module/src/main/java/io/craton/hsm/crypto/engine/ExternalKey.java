@@ -4,6 +4,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.crypto.memory.Secrets;
 import java.security.Key;
 import java.security.ProviderException;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +53,7 @@ public abstract class ExternalKey implements Key {
 
     /** What the primitive of a signature mechanism takes for a digest. */
     public static byte[] signatureInput(Mechanism mechanism, byte[] digest) {
-        return ExternalEngines.joined(Hashed.prefix(mechanism), digest);
+        return Secrets.concatenation(Hashed.prefix(mechanism), digest);
     }
 
     @Override

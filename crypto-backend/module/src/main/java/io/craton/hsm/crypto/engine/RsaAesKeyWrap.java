@@ -11,7 +11,6 @@ import io.craton.hsm.crypto.memory.SecretMemory;
 import io.craton.hsm.crypto.memory.Secrets;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import java.security.GeneralSecurityException;
-import java.util.Arrays;
 import javax.crypto.BadPaddingException;
 import javax.crypto.Cipher;
 import javax.crypto.IllegalBlockSizeException;
@@ -64,9 +63,7 @@ final class RsaAesKeyWrap {
                 return Outcome.refused(Fault.MECHANISM_PARAM_INVALID);
             }
             byte[] wrapped = wrapping(backend, Cipher.ENCRYPT_MODE, aesKey, data, offset, length);
-            byte[] joined = Arrays.copyOf(keyPart, keyPart.length + wrapped.length);
-            System.arraycopy(wrapped, 0, joined, keyPart.length, wrapped.length);
-            return Outcome.done(joined);
+            return Outcome.done(Secrets.concatenation(keyPart, wrapped));
         }
     }
 

@@ -4,7 +4,7 @@ import io.craton.hsm.core.secret.Secret;
 import java.security.MessageDigest;
 import java.util.Arrays;
 
-/** Comparison and wiping of secrets. */
+/** Comparison, concatenation and wiping of secrets. */
 public final class Secrets {
     private Secrets() {}
 
@@ -16,5 +16,12 @@ public final class Secrets {
     /** Fills with zeros; for heap copies of secrets. */
     public static void wipe(byte[] bytes) {
         Arrays.fill(bytes, (byte) 0);
+    }
+
+    /** Joins two arrays, and leaves no other copy to wipe. */
+    public static byte[] concatenation(byte[] first, byte[] second) {
+        byte[] both = Arrays.copyOf(first, first.length + second.length);
+        System.arraycopy(second, 0, both, first.length, second.length);
+        return both;
     }
 }

@@ -37,6 +37,7 @@ import io.craton.hsm.crypto.Modules;
 import io.craton.hsm.crypto.custody.TestDevices.Held;
 import io.craton.hsm.crypto.engine.ExternalKey;
 import io.craton.hsm.crypto.engine.PartialOperation;
+import io.craton.hsm.crypto.memory.Secrets;
 import io.craton.hsm.cryptoki.DeviceProfile;
 import io.craton.hsm.cryptoki.DeviceTransport;
 import java.nio.file.Path;
@@ -174,7 +175,7 @@ class DeviceCustodianTest {
         return begun.flatMap(parts -> parts.update(data, 0, length / 2)
                 .flatMap(first -> parts.update(data, length / 2, length - length / 2)
                         .flatMap(second -> parts.finish()
-                                .map(last -> Subkeys.concatenation(Subkeys.concatenation(first, second), last)))));
+                                .map(last -> Secrets.concatenation(Secrets.concatenation(first, second), last)))));
     }
 
     @Test

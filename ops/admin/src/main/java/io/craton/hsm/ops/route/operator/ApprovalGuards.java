@@ -117,7 +117,7 @@ final class ApprovalGuards {
             neverAlone(TOKEN_FORCE_INIT),
             neverAlone(TOKEN_DESTROY),
             neverAlone(TOKEN_BACKUP),
-            // Whoever creates a token on a device knows its PIN, and could adopt a key that another token uses.
+            // The creator of a token on a device knows its PIN, and could adopt a key that another token uses.
             neverAlone(DEVICE_ADOPT),
             neverAlone(CLUSTER_KEY_PROTECT).when(Proposal::replacesKeyProtection));
 
@@ -174,7 +174,7 @@ final class ApprovalGuards {
                     .when(Proposal::addsCredential),
             like(API_TOKEN_CREATE, APPLICATION_SET, APPLICATION_GRANT, APPLICATION_CREATE, ACCESS_KEY_CREATE),
             like(ACCESS_KEY_CREATE, APPLICATION_SET, APPLICATION_GRANT, APPLICATION_CREATE, API_TOKEN_CREATE),
-            // Whoever chooses the keys of an issuer can act as its applications, or lock them out.
+            // An operator who chooses the keys of an issuer can act as its applications, or lock them out.
             like(
                     JWT_ISSUER_SET,
                     APPLICATION_SET,
