@@ -29,6 +29,7 @@ typedef struct { word type; void *value; word length; } attribute;
 enum { FUNCTIONS(POSITION) };
 
 enum { OK, ARGUMENTS_BAD = 7, TYPE_INVALID = 0x12, DEVICE_REMOVED = 0x32, MECHANISM_INVALID = 0x70, SESSION_COUNT = 0xb1 };
+enum { DEVICE_ERROR = 0x30 };
 enum { CLASS, LABEL = 3, KEY_TYPE = 0x100, ID = 0x102, MODULUS_BITS = 0x121, VALUE_BITS = 0x160, VALUE_LEN, EXTRACTABLE, EC_POINT = 0x181 };
 enum { PUBLIC_KEY = 2, RSA = 0, EC = 3, AES = 0x1f, AES_GCM = 0x1087 };
 enum { ID_BYTES = 3, MAX_LABEL_BYTES = 32, MAX_SESSIONS = 15, MAX_ATTRIBUTES = 64, DESCRIBED_MECHANISMS = 4 };
@@ -205,6 +206,7 @@ static word intercept(const char *name, int position, word *arguments) {
                   : IS_NXP                          ? imitate_nxp(position, arguments)
                                                     : pass(position, arguments);
     close(store);
+    if (take_fault(name, "DEVICE_ERROR")) result = DEVICE_ERROR;
     if (take_fault(name, "CRASH_AFTER")) crash();
     pthread_mutex_unlock(&device);
     return result;

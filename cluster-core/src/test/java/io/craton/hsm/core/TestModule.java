@@ -17,6 +17,8 @@ public record TestModule(SoftHsm store, Path module) {
         CRASH,
         /** Crashes when SoftHSM2 has executed the call. */
         CRASH_AFTER,
+        /** Returns CKR_DEVICE_ERROR when SoftHSM2 has executed the call. */
+        DEVICE_ERROR,
         /** Overrides the template of C_GenerateKey. */
         MAKE_EXTRACTABLE,
         /** Blocks this call and all others until {@link TestModule#release}. */

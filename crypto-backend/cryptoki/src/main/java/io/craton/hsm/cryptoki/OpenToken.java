@@ -22,6 +22,7 @@ final class OpenToken implements AutoCloseable {
     private static final MechanismInfo UNKNOWN = new MechanismInfo(0, 0, 0x2b00);
 
     private static final long CKR_USER_NOT_LOGGED_IN = Pkcs11Names.returnValue("USER_NOT_LOGGED_IN");
+    private static final long CKR_DEVICE_ERROR = Pkcs11Names.returnValue("DEVICE_ERROR");
     private static final long CKR_SESSION_COUNT = Pkcs11Names.returnValue("SESSION_COUNT");
 
     private final Pkcs11Module module;
@@ -90,12 +91,15 @@ final class OpenToken implements AutoCloseable {
                 hasLoadedKeys = true;
             }
         } catch (Pkcs11Exception e) {
-            if (e.isLostDevice()
+            // Some modules answer a bad ciphertext with CKR_DEVICE_ERROR. The probe follows every
+            // refusal of a ciphertext, so that the delay does not reveal the module's code.
+            boolean hasCiphertext = kind == DeviceRequest.DECRYPT || kind == DeviceRequest.UNWRAP;
+            if ((e.isLostDevice() && !(hasCiphertext && e.is(CKR_DEVICE_ERROR)))
                     || (hasLoadedKeys && e.isUnspecific())
                     || (e.is(CKR_USER_NOT_LOGGED_IN) && !session.isLoggedIn())) {
                 throw lose(String.valueOf(e.getMessage()));
             }
-            if (e.isUnspecific() || e.isMissingKey()) {
+            if (hasCiphertext || e.isUnspecific() || e.isMissingKey()) {
                 probe(session);
             }
             throw e;

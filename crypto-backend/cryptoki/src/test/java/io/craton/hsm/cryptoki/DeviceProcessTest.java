@@ -201,6 +201,29 @@ class DeviceProcessTest {
         assertThat(transport.restarts()).isZero();
     }
 
+    @Test
+    void reconnectsAfterABadCiphertextOnlyIfTheDeviceHasFailed() throws Exception {
+        open(DeviceProfile.SOFTHSM, PATIENT);
+        // A handle is valid until the module is initialised again.
+        DeviceKey handle = device.generate(AES_KEY_GEN, aes("key")).key();
+        Pkcs11Mechanism gcm = Pkcs11Mechanism.aesGcm(new byte[12], new byte[1]);
+        Pkcs11Mechanism kwp = Pkcs11Mechanism.of(CKM_AES_KEY_WRAP_KWP);
+        Pkcs11Template copy = key(CKO_SECRET_KEY, CKK_AES, "copy");
+
+        module.once("C_Decrypt", Fault.DEVICE_ERROR);
+        assertThatThrownBy(() -> device.decrypt(gcm, handle, new byte[32]))
+                .hasMessageContaining("C_Decrypt returned CKR_DEVICE_ERROR");
+        module.once("C_UnwrapKey", Fault.DEVICE_ERROR);
+        assertThatThrownBy(() -> device.unwrap(kwp, handle, new byte[40], copy))
+                .hasMessageContaining("C_UnwrapKey returned CKR_DEVICE_ERROR");
+        assertThat(device.encrypt(gcm, handle, new byte[16])).hasSize(32);
+
+        // A code that clearly blames the input is followed by the same probe.
+        assertThatThrownBy(() -> device.unwrap(kwp, handle, new byte[3], copy)).hasMessageContaining("LEN_RANGE");
+        module.once("C_GenerateRandom", Fault.DEVICE_ERROR);
+        assertUnavailable(() -> device.unwrap(kwp, handle, new byte[3], copy), "reconnected");
+    }
+
     private void awaitSignature() {
         await().atMost(PATIENT).ignoreExceptions().until(() -> sign(device, "pair").length == 64);
     }
