@@ -104,11 +104,14 @@ final class DeviceOpenKey extends SoftwareKey {
         private final CryptoModule module;
         private final DeviceRouter router;
         private final KeyReference reference;
+        private final BigInteger modulus;
 
         InDevice(CryptoModule module, DeviceRouter router, KeyReference reference) {
             this.module = module;
             this.router = router;
             this.reference = reference;
+            this.modulus =
+                    reference.type() == KeyType.RSA ? KeyIdentity.modulus(reference.publicKey()) : BigInteger.ZERO;
         }
 
         @Override
@@ -120,7 +123,7 @@ final class DeviceOpenKey extends SoftwareKey {
         protected byte[] run(Operation operation, Mechanism primitive, MechanismParameters parameters, byte[] input) {
             if (primitive == Mechanism.RSA_X_509 || primitive == Mechanism.RSA_PKCS_OAEP) {
                 require(
-                        new BigInteger(1, input).compareTo(KeyIdentity.modulus(reference.publicKey())) < 0,
+                        new BigInteger(1, input).compareTo(modulus) < 0,
                         operation == Operation.SIGN ? Fault.DATA_INVALID : Fault.ENCRYPTED_DATA_INVALID,
                         "the input exceeds the modulus");
             }

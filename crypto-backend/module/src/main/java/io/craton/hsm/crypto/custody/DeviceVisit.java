@@ -14,7 +14,6 @@ import static io.craton.hsm.core.object.AttributeType.VALUE_LEN;
 import static io.craton.hsm.crypto.custody.DeviceFaults.orFail;
 import static io.craton.hsm.crypto.custody.DeviceFaults.require;
 
-import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -37,7 +36,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -124,13 +122,31 @@ final class DeviceVisit implements AutoCloseable {
     private void verify(KeyReference reference) throws Pkcs11Exception {
         try {
             requireMatch(reference);
-        } catch (Pkcs11Exception e) {
-            if (!e.isMissingKey() || !reference.key().has(CIPHERTEXT)) {
+        } catch (Pkcs11Exception | Failure e) {
+            if (!reference.key().has(CIPHERTEXT) || (e instanceof Pkcs11Exception it && it.isUnavailable())) {
                 throw e;
+            }
+            if (!(e instanceof Pkcs11Exception it && it.isMissingKey())) {
+                discardDamaged(reference);
             }
             var _ = store(reference);
             router.refills.increment();
         }
+    }
+
+    /** Destroys a replica only after the device has shown that it can make a working one. */
+    private void discardDamaged(KeyReference reference) throws Pkcs11Exception {
+        Attributes trial = temporary(reference.key());
+        unwrapCopy(reference, trial);
+        require(
+                identity()
+                        .matches(reference.key().toBuilder()
+                                .putAll(DeviceAttributes.only(trial, LABEL).build())
+                                .build()),
+                Fault.DEVICE_ERROR,
+                "the device cannot restore " + reference.label());
+        LOG.warn("replacing the damaged key {} in {}", reference.label(), instance);
+        client.destroy(reference.name());
     }
 
     private void requireMatch(KeyReference reference) throws Pkcs11Exception {
@@ -142,16 +158,16 @@ final class DeviceVisit implements AutoCloseable {
 
     /** Unwraps the copy in the reference, if it has one, and verifies the key. */
     KeyReference store(KeyReference reference) throws Pkcs11Exception {
-        Optional<Octets> copy = reference.key().bytes(CIPHERTEXT);
-        if (copy.isPresent()) {
-            var _ = client.unwrap(
-                    KEY_WRAP,
-                    router.setup.sharedKey(),
-                    copy.get().toByteArray(),
-                    DeviceAttributes.template(object(reference.key(), reference.label())));
+        if (reference.key().has(CIPHERTEXT)) {
+            unwrapCopy(reference, object(reference.key(), reference.label()));
         }
         requireMatch(reference);
         return reference;
+    }
+
+    private void unwrapCopy(KeyReference reference, Attributes object) throws Pkcs11Exception {
+        byte[] copy = reference.key().bytes(CIPHERTEXT).orElseThrow().toByteArray();
+        var _ = client.unwrap(KEY_WRAP, router.setup.sharedKey(), copy, DeviceAttributes.template(object));
     }
 
     /** The attributes of a key's object in the device. It gets every use, because those that the token allows can change. */

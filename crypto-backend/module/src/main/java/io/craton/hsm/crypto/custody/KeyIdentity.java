@@ -166,7 +166,9 @@ record KeyIdentity(CryptoModule module, DeviceMechanisms mechanisms, DeviceClien
                 ? Mechanism.SHA256_RSA_PKCS
                 : type == KeyType.EC ? Mechanism.ECDSA_SHA256 : Mechanism.EDDSA;
         Mechanism primitive = mechanisms.primitive(mechanism, Operation.SIGN);
-        byte[] message = CHALLENGE.toByteArray();
+        // For a signature that is known in advance, a caller could construct a second public key.
+        byte[] message = Secrets.concatenation(
+                CHALLENGE.toByteArray(), KeyReference.random(BLOCK_BYTES).toByteArray());
         byte[] signature = client.sign(
                 DeviceMechanisms.encode(primitive),
                 name,

@@ -127,6 +127,26 @@ class DeviceArrangementsTest {
         refused(adopt(both, "fixed"), Fault.KEY_UNEXTRACTABLE);
     }
 
+    @ParameterizedTest
+    @CsvSource({"AES,--keygen --key-type AES:32 --usage-decrypt", "EC,--keypairgen --key-type RSA:1024 --usage-sign"})
+    void replacesADamagedReplicaOnlyIfItCanRestoreTheKey(KeyType type, String generation) throws Exception {
+        TestModule module = withWrappingKey("a", "wrap");
+        DeviceTransport helper = helper(module);
+        DeviceCustodian custodian = custodian(Arrangement.REPLICATED, helper);
+        Held key = done(generate(custodian, kind(type)));
+        assertThat(custodian.destroy(key.entry().label())).isTrue();
+        module.store().run("p11 " + generation + " --label " + key.entry().label());
+        List<String> before = labels(helper);
+
+        module.once("C_UnwrapKey", TestModule.Fault.DEVICE_ERROR);
+        refused(signs(custodian, key), Fault.DEVICE_ERROR);
+        assertThat(labels(helper)).isEqualTo(before);
+
+        assertThat(signs(custodian, key)).isEqualTo(Outcome.OK);
+        assertThat(custodian.status().refills()).isOne();
+        assertThat(labels(helper)).isEqualTo(before);
+    }
+
     @Test
     void refusesAKeyThatTheDeviceProtectsLessThanAsked() throws Exception {
         TestModule module = module("a");

@@ -38,9 +38,11 @@ import io.craton.hsm.crypto.custody.TestDevices.Held;
 import io.craton.hsm.crypto.engine.ExternalKey;
 import io.craton.hsm.crypto.engine.PartialOperation;
 import io.craton.hsm.crypto.memory.Secrets;
+import io.craton.hsm.cryptoki.DeviceClient;
 import io.craton.hsm.cryptoki.DeviceProfile;
 import io.craton.hsm.cryptoki.DeviceTransport;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -366,6 +368,21 @@ class DeviceCustodianTest {
         long before = device.status().wrongKeys();
         refused(signs(device, key), Fault.DEVICE_ERROR);
         assertThat(device.status().wrongKeys()).isEqualTo(before + 1);
+    }
+
+    @Test
+    void acceptsNoEarlierSignatureAsProofOfAPublicKey() throws Exception {
+        List<byte[]> replies = new ArrayList<>();
+        DeviceTransport replaying = (request, timeout) -> {
+            replies.add(helper.exchange(request, timeout));
+            return replies.getFirst().clone();
+        };
+        KeyIdentity identity = new KeyIdentity(
+                Modules.all(), new DeviceMechanisms(List.of()), new DeviceClient(replaying, TestDevices.TIMEOUT));
+        Attributes key = KeyReference.of(hard(KeyType.RSA).entry()).key();
+
+        assertThat(identity.matches(key)).isTrue();
+        assertThat(identity.matches(key)).isFalse();
     }
 
     @Test

@@ -46,7 +46,7 @@ final class TestDevices {
     static final Octets DATA = Octets.ofHex("5a".repeat(32));
 
     /** No test waits for it, so it suits the slowest machine. */
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     record Held(Attributes attributes, KeyMaterial material) {
         static Held of(Attributes wanted, CheckedKey made) {
