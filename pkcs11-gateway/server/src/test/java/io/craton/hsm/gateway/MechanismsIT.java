@@ -78,6 +78,8 @@ class MechanismsIT {
         gateway = RunningGateway.start();
         gateway.hsm.node.allowStatefulSigning();
         client = gateway.client();
+        // The smallest XMSS key takes 2.5 million hashes. The client library waits minutes for a new key, too.
+        client.setDeadlineMillis(120_000);
         session = client.get(new Request.OpenSession(0, true), Reply.OpenSession.class)
                 .session();
         client.get(
