@@ -195,6 +195,7 @@ public final class Edge implements AutoCloseable {
         HsmService service = new EdgeService(
                 crypto,
                 custodians,
+                replica,
                 maker,
                 clusterKey,
                 registry,

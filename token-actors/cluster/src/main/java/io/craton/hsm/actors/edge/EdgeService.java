@@ -13,6 +13,7 @@ import io.craton.hsm.actors.edge.operation.DataPlane;
 import io.craton.hsm.actors.edge.operation.KeyLoans;
 import io.craton.hsm.actors.edge.operation.MultiPartOperations;
 import io.craton.hsm.actors.edge.session.Custodians;
+import io.craton.hsm.actors.edge.session.ReplicaObjects;
 import io.craton.hsm.actors.edge.session.SessionParking;
 import io.craton.hsm.actors.edge.session.SessionRegistry;
 import io.craton.hsm.actors.edge.session.SessionService;
@@ -53,6 +54,7 @@ import java.util.function.BooleanSupplier;
 final class EdgeService implements HsmService {
     private final CryptoModule crypto;
     private final Custodians custodians;
+    private final ReplicaObjects replica;
     private final KeyMaker maker;
     private final ClusterKey clusterKey;
     private final SessionRegistry registry;
@@ -76,6 +78,7 @@ final class EdgeService implements HsmService {
     EdgeService(
             CryptoModule crypto,
             Custodians custodians,
+            ReplicaObjects replica,
             KeyMaker maker,
             ClusterKey clusterKey,
             SessionRegistry registry,
@@ -97,6 +100,7 @@ final class EdgeService implements HsmService {
             BooleanSupplier isOperational) {
         this.crypto = crypto;
         this.custodians = custodians;
+        this.replica = replica;
         this.maker = maker;
         this.clusterKey = clusterKey;
         this.registry = registry;
@@ -139,8 +143,16 @@ final class EdgeService implements HsmService {
                 registry.residencies().sessionsOf(call.application(), slot).isEmpty()
                         ? sessions.view(call, slot).map(TokenView::device)
                         : Outcome.done(registry.token(slot).device());
-        return device.map(custodians::mechanisms)
-                .flatMap(known -> known.isEmpty() ? Outcome.refused(Fault.DEVICE_ERROR) : Outcome.done(known));
+        if (device.equals(Outcome.refused(Fault.NO_MAJORITY))) {
+            // If this node does not know the device, the refusal sends the client to another node.
+            return replica.deviceOf(call, slot).flatMap(it -> mechanisms(it, Fault.NO_MAJORITY));
+        }
+        return device.flatMap(it -> mechanisms(it, Fault.DEVICE_ERROR));
+    }
+
+    private Outcome<List<ServedMechanism>> mechanisms(Optional<DeviceBinding> device, Fault ifUnknown) {
+        List<ServedMechanism> known = custodians.mechanisms(device);
+        return known.isEmpty() ? Outcome.refused(ifUnknown) : Outcome.done(known);
     }
 
     @Override

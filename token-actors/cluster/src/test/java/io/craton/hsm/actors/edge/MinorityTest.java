@@ -64,6 +64,10 @@ class MinorityTest {
         byte[] signature = done(here.sign(session, Mechanism.ECDSA, pair.privateKey(), new byte[32]));
         cutOff("n2", here, session, pair.privateKey());
 
+        TestApplication withoutSession = new TestApplication(cluster, "n2");
+        assertThat(done(here.at().mechanisms(withoutSession.call(), slot)))
+                .isEqualTo(done(here.at().mechanisms(here.call(), slot)));
+
         Waiting.assertDoesNotWaitFor(AT_ONCE, () -> () -> {
             assertRefused(here.at().ask(here.call(), new HsmRequest.OpenSession(slot, false)), Fault.NO_MAJORITY);
             assertRefused(here.at().ask(here.call(), new HsmRequest.GetToken(slot)), Fault.NO_MAJORITY);

@@ -5,6 +5,7 @@ import io.craton.hsm.actors.message.Consensus;
 import io.craton.hsm.actors.message.MinorityPolicy;
 import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.core.codec.AttributesCodec;
+import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
@@ -19,11 +20,13 @@ import io.craton.hsm.crypto.seal.Sealer;
 import java.util.Collections;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +43,8 @@ public final class ReplicaObjects implements AutoCloseable {
     private final Sealer sealer;
     private final Map<SlotId, CompletableFuture<NavigableMap<ObjectHandle, EdgeObject>>> tokens =
             new ConcurrentHashMap<>();
+
+    private final Map<SlotId, CompletableFuture<Outcome<Optional<DeviceBinding>>>> devices = new ConcurrentHashMap<>();
 
     /** @param sealer opens the key material of public objects */
     public ReplicaObjects(Consensus consensus, MinorityPolicy policy, Sealer sealer) {
@@ -61,13 +66,28 @@ public final class ReplicaObjects implements AutoCloseable {
      * time.
      */
     public Outcome<NavigableMap<ObjectHandle, EdgeObject>> of(Call call, SlotId slot) {
-        if (!mayAnswer(slot)) {
-            return Outcome.refused(Fault.NO_MAJORITY);
-        }
-        var reading = tokens.computeIfAbsent(
+        return mayAnswer(slot) ? readOnce(call, slot, tokens, () -> read(slot)) : Outcome.refused(Fault.NO_MAJORITY);
+    }
+
+    /**
+     * The device of a token, under any policy, because it never changes. Returns {@code NO_MAJORITY} for an empty slot,
+     * which may have a token by now.
+     */
+    public Outcome<Optional<DeviceBinding>> deviceOf(Call call, SlotId slot) {
+        return readOnce(call, slot, devices, () -> readDevice(slot)).flatMap(it -> it);
+    }
+
+    private Outcome<Optional<DeviceBinding>> readDevice(SlotId slot) {
+        TokenState state = TokenJournal.inReplica(consensus, slot);
+        return state.identity().isPresent() ? Outcome.done(state.device()) : Outcome.refused(Fault.NO_MAJORITY);
+    }
+
+    private static <T> Outcome<T> readOnce(
+            Call call, SlotId slot, Map<SlotId, CompletableFuture<T>> cache, Supplier<T> read) {
+        var reading = cache.computeIfAbsent(
                 slot,
                 _ -> CompletableFuture.supplyAsync(
-                        () -> read(slot),
+                        read,
                         task -> Thread.ofPlatform()
                                 .daemon()
                                 .name("craton-replica-" + slot.value())
@@ -78,7 +98,7 @@ public final class ReplicaObjects implements AutoCloseable {
             return Outcome.refused(Fault.NO_MAJORITY);
         } catch (ExecutionException e) {
             LOG.error("slot {} cannot be read from this node's replica", slot.value(), e.getCause());
-            tokens.remove(slot, reading);
+            cache.remove(slot, reading);
             return Outcome.refused(Fault.NO_MAJORITY);
         }
     }
@@ -122,6 +142,7 @@ public final class ReplicaObjects implements AutoCloseable {
      * that, so nothing is left when the next outage begins.
      */
     public void dropStale() {
+        devices.keySet().removeIf(slot -> !isWithoutMajority(slot));
         tokens.keySet().stream().filter(slot -> !isWithoutMajority(slot)).forEach(this::drop);
     }
 
