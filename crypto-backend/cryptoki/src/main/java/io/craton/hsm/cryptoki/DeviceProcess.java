@@ -70,6 +70,9 @@ public final class DeviceProcess implements DeviceTransport {
 
     private volatile long slowEnded = System.nanoTime();
 
+    /** The last reply to DESCRIBE. It is repeated during an RSA generation, so that a busy device does not count as down. */
+    private volatile Octets description = Octets.EMPTY;
+
     private DeviceProcess(Process process, Duration timeout) {
         this.process = process;
         this.timeout = timeout;
@@ -149,6 +152,10 @@ public final class DeviceProcess implements DeviceTransport {
         if (request.length > MAX_MESSAGE_BYTES) {
             throw new IOException("the request is too large for a device");
         }
+        boolean describes = DeviceRequest.DESCRIBE.matches(request);
+        if (describes && !slowSince.isEmpty() && !description.isEmpty() && isAlive()) {
+            return description.toByteArray();
+        }
         long deadline = System.nanoTime() + wait.toNanos();
         LocalConnection connection = take(Math.min(wait.toNanos(), timeout.toNanos()));
         long began = System.nanoTime();
@@ -167,6 +174,9 @@ public final class DeviceProcess implements DeviceTransport {
         if (reply.isEmpty()) {
             Background.NOW.execute(() -> awaitAbandoned(connection, began, limit));
             throw new IOException("the device did not answer in time");
+        }
+        if (describes) {
+            description = Octets.copyOf(reply.get());
         }
         return reply.get();
     }
@@ -227,7 +237,7 @@ public final class DeviceProcess implements DeviceTransport {
 
     /** The closed connection is released, so that the callers who wait for one fail at once. */
     private String fail(LocalConnection connection) {
-        String reason = kill("ended unexpectedly");
+        String reason = kill(Pkcs11Exception.CRASHED);
         idle.addFirst(connection);
         return reason;
     }

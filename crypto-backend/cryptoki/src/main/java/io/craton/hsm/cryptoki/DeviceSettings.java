@@ -9,6 +9,7 @@ import java.util.Map;
 /** How a process reaches a device. */
 public sealed interface DeviceSettings {
     Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
+    int MAX_TIMEOUT_SECONDS = 600;
     int MAX_SESSIONS = 64;
 
     /** The number of requests that can run at the same time. */

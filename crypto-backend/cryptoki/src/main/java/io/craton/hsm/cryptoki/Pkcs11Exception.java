@@ -5,6 +5,9 @@ import java.util.Set;
 /** A module could not be loaded or has refused a call. The message contains no secrets. */
 public final class Pkcs11Exception extends Exception {
     private static final long serialVersionUID = 1;
+    /** Ends the message about a crash. Only the message passes through every transport. */
+    static final String CRASHED = "ended unexpectedly";
+
     private static final long NO_CODE = -1;
     private static final long UNAVAILABLE = -2;
     private static final long MISSING_KEY = -3;
@@ -57,6 +60,11 @@ public final class Pkcs11Exception extends Exception {
     /** Whether the helper or the device has failed. The request may have been executed. */
     public boolean isUnavailable() {
         return code == UNAVAILABLE;
+    }
+
+    /** Whether the helper ended during the request, which may have caused it. */
+    public boolean isCrash() {
+        return isUnavailable() && String.valueOf(getMessage()).endsWith(CRASHED);
     }
 
     /** Whether the device works, but lacks a key that the request names. */

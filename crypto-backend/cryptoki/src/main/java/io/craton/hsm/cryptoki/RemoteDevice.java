@@ -30,8 +30,10 @@ final class RemoteDevice implements DeviceTransport {
     @Override
     public byte[] exchange(byte[] request, Duration timeout) throws IOException {
         long deadline = System.nanoTime() + timeout.toNanos();
+        // The server answers a health check even while every session generates an RSA key.
+        boolean needsSession = !DeviceRequest.DESCRIBE.matches(request);
         try {
-            if (!sessions.tryAcquire(setUpNanos(deadline), TimeUnit.NANOSECONDS)) {
+            if (needsSession && !sessions.tryAcquire(setUpNanos(deadline), TimeUnit.NANOSECONDS)) {
                 throw new IOException("all sessions of the device are busy");
             }
         } catch (InterruptedException e) {
@@ -46,7 +48,7 @@ final class RemoteDevice implements DeviceTransport {
                             + Objects.requireNonNullElse(e.getMessage(), "the connection was closed"),
                     e);
         } finally {
-            sessions.release();
+            sessions.release(needsSession ? 1 : 0);
             if (closed) {
                 suspend();
             }

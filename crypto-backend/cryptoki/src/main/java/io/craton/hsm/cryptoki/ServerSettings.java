@@ -22,7 +22,6 @@ import java.util.stream.Stream;
  */
 record ServerSettings(InetSocketAddress address, TlsFiles tls, List<String> clients, DeviceSettings.Local device) {
     private static final String ENVIRONMENT = "environment.";
-    private static final int MAX_TIMEOUT_SECONDS = 300;
 
     /** @throws IllegalArgumentException with a message for operators, if a setting is wrong */
     static ServerSettings read(Path file) throws IOException {
@@ -68,7 +67,9 @@ record ServerSettings(InetSocketAddress address, TlsFiles tls, List<String> clie
                 slots,
                 values.number("sessions", DeviceSettings.MAX_SESSIONS, profile.sessions()),
                 Duration.ofSeconds(values.number(
-                        "timeout-seconds", MAX_TIMEOUT_SECONDS, DeviceSettings.DEFAULT_TIMEOUT.toSeconds())));
+                        "timeout-seconds",
+                        DeviceSettings.MAX_TIMEOUT_SECONDS,
+                        DeviceSettings.DEFAULT_TIMEOUT.toSeconds())));
     }
 
     private static List<String> words(String text) {

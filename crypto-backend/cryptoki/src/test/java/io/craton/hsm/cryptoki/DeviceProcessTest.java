@@ -293,6 +293,7 @@ class DeviceProcessTest {
     void waitsForASlowRsaGenerationAndTheRequestsBehindIt() throws Exception {
         open(DeviceProfile.GENERIC, SHORT);
         module.once("C_GenerateKeyPair", Fault.HANG);
+        DeviceDescription idle = device.describe();
         long modulusBits = 0x121;
         FutureTask<DeviceObject> generation = new FutureTask<>(() -> device.generatePair(
                 Pkcs11Mechanism.of(0),
@@ -302,7 +303,9 @@ class DeviceProcessTest {
         Thread.startVirtualThread(generation);
         await().atMost(PATIENT).until(() -> !module.isPending("C_GenerateKeyPair"));
 
-        assertUnavailable(new DeviceClient(transport, SHORT.plusSeconds(1))::describe, "did not answer in time");
+        DeviceClient impatient = new DeviceClient(transport, SHORT.plusSeconds(1));
+        assertThat(impatient.describe()).as("the health check").isEqualTo(idle);
+        assertUnavailable(() -> impatient.find(new Pkcs11Template()), "did not answer in time");
         module.release();
 
         assertThat(generation.get().attributes().bytes(CKA_MODULUS)).isPresent();

@@ -78,11 +78,8 @@ final class DeviceInstance {
         if (!seen.equals(Optional.of(now))) {
             verified = new Verified();
         }
-        if (outage.isPresent()) {
-            LOG.info("{} is available again", this);
-        }
         seen = Optional.of(now);
-        outage = Optional.empty();
+        markUp();
         isSuspect = false;
         return now;
     }
@@ -102,6 +99,14 @@ final class DeviceInstance {
                 throw e;
             }
             return Optional.empty();
+        }
+    }
+
+    /** Any answer ends an outage, so that the requests after it get their full time. */
+    void markUp() {
+        if (outage.isPresent()) {
+            outage = Optional.empty();
+            LOG.info("{} is available again", this);
         }
     }
 

@@ -33,6 +33,9 @@ final class DeviceRouter {
     /** How long a request waits for an instance that is known to be down, in case it has just come back. */
     private static final long DOWN_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    /** One crash can be chance. After the second, the request is the likely cause, and must spare the other helpers. */
+    private static final int MAX_CRASHES = 2;
+
     private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** Can be repeated, on any instance. A {@link Failure} with DEVICE_ERROR passes it on to the next one. */
@@ -80,7 +83,8 @@ final class DeviceRouter {
         }
         int firstAttempts = order.size();
         String reason = "no node has the device";
-        for (int i = 0; i < order.size() && remainingNanos() > 0; i++) {
+        int crashes = 0;
+        for (int i = 0; i < order.size() && crashes < MAX_CRASHES && remainingNanos() > 0; i++) {
             DeviceInstance instance = order.get(i);
             retries.add(i == 0 ? 0 : 1);
             Failure failure;
@@ -90,6 +94,7 @@ final class DeviceRouter {
                 if (e.isUnavailable() && i < firstAttempts && instance.outage.isEmpty()) {
                     order.add(instance);
                 }
+                crashes += e.isCrash() ? 1 : 0;
                 failure = DeviceFaults.of(e);
             } catch (Failure e) {
                 failure = e;
@@ -135,7 +140,9 @@ final class DeviceRouter {
                         throw new IOException("the deadline of the request has passed");
                     }
                     try {
-                        return instance.transport.exchange(request, Duration.ofNanos(nanos));
+                        byte[] reply = instance.transport.exchange(request, Duration.ofNanos(nanos));
+                        instance.markUp();
+                        return reply;
                     } catch (IOException e) {
                         instance.markFailed();
                         throw e;

@@ -236,6 +236,20 @@ class DeviceArrangementsTest {
     }
 
     @Test
+    void sparesTheOtherHelpersWhenARequestHasCrashedTwo() throws Exception {
+        TestModule first = withWrappingKey("a", "wrap");
+        TestModule second = withWrappingKey("b", "wrap");
+        TestModule third = withWrappingKey("c", "wrap");
+        DeviceCustodian all = custodian(Arrangement.REPLICATED, helper(first), helper(second), helper(third));
+        Held key = done(generate(all, kind(KeyType.EC)));
+        List.of(first, second, third).forEach(it -> it.once("C_Sign", TestModule.Fault.CRASH));
+
+        refused(signs(all, key), Fault.DEVICE_ERROR);
+
+        assertThat(third.isPending("C_Sign")).isTrue();
+    }
+
+    @Test
     void worksWithinTheLimitsOfNxp() throws Exception {
         TestModule module = TestModule.nxp(SoftHsm.create(directory));
         try (DeviceTransport helper = TestDevices.open(module.store(), module.module(), DeviceProfile.NXP_HSE)) {

@@ -65,7 +65,7 @@ class DeviceForwardingTest {
                     .isInstanceOf(IOException.class)
                     .hasMessage("node n2 does not answer");
         } finally {
-            hang.release(DeviceForwarding.MAX_WAITING + 1);
+            hang.release(DeviceForwarding.MAX_WAITING + 2);
         }
     }
 

@@ -25,8 +25,6 @@ public record ConfiguredDevice(DeviceBinding binding, Optional<String> wrappingK
     /** Each device has a process and threads of its own. */
     static final int MAX_DEVICES = 16;
 
-    private static final int MAX_TIMEOUT_SECONDS = 600;
-
     private static final List<String> OF_MODULE =
             List.of("module", "token", "pin-file", "profile", "environment", "key-slots");
 
@@ -66,8 +64,9 @@ public record ConfiguredDevice(DeviceBinding binding, Optional<String> wrappingK
 
     /** Reads how a device is reached. The device of the cluster key has the same settings. */
     static DeviceSettings settings(Section section, Duration defaultTimeout) {
-        Duration timeout = Duration.ofSeconds(Math.max(
-                1, section.integer("timeout-seconds", 1, MAX_TIMEOUT_SECONDS, (int) defaultTimeout.toSeconds())));
+        Duration timeout = Duration.ofSeconds(
+                Math.max(1, section.integer("timeout-seconds", 1, DeviceSettings.MAX_TIMEOUT_SECONDS, (int)
+                        defaultTimeout.toSeconds())));
         if (section.has("helper")) {
             OF_MODULE.stream()
                     .filter(section::has)

@@ -51,9 +51,10 @@ final class DeviceForwarding implements AutoCloseable {
 
     /** Lets other nodes use a device. It gets its own threads, so that it cannot hold up anything else. */
     void offer(DeviceBinding device, DeviceTransport transport, int sessions) {
+        // The extra thread lets a health check pass while every session generates an RSA key.
         ThreadPoolExecutor threads = new ThreadPoolExecutor(
-                sessions,
-                sessions,
+                sessions + 1,
+                sessions + 1,
                 1,
                 TimeUnit.MINUTES,
                 new ArrayBlockingQueue<>(MAX_WAITING * sessions),

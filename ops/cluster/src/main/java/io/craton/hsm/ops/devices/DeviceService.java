@@ -215,14 +215,14 @@ public final class DeviceService implements Devices, AutoCloseable {
                 .toList();
     }
 
-    /** Tests the device of one node, without failing over. Can block for minutes. */
+    /** Tests the device of one node without failing over, and one of its keys on the others. Can block for minutes. */
     public List<DeviceCheck.Result> check(Instance instance) {
         DeviceBinding binding = instance.device().binding();
-        return custodian(
-                        instance.device().definition(),
-                        instance.node().equals(self) ? own.get(binding) : forwarding.to(instance.node(), binding),
-                        Map::of)
-                .check();
+        Map<String, DeviceTransport> nodes = others(binding);
+        Optional.ofNullable(own.get(binding)).ifPresent(it -> nodes.put(self, it));
+        DeviceTransport tested =
+                Objects.requireNonNullElse(nodes.remove(instance.node()), forwarding.to(instance.node(), binding));
+        return custodian(instance.device().definition(), tested, () -> nodes).check();
     }
 
     @Override

@@ -41,7 +41,7 @@ public final class QuestionActor implements NodeQuestions {
     /** While an urgent question is open, the node is probed this often, and must answer each probe in time. */
     private static final Duration URGENT_PROBE_INTERVAL = Duration.ofMillis(250);
 
-    private static final Duration URGENT_PROBE_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration URGENT_PROBE_TIMEOUT = Duration.ofSeconds(2);
 
     /** @param content empty for a probe */
     public record Question(Octets content, ActorRef<Answer> replyTo) implements ClusterMessage {}
@@ -114,7 +114,7 @@ public final class QuestionActor implements NodeQuestions {
     }
 
     /**
-     * Asks in one round trip, and blocks. However long the timeout is, a node that is down is noticed in about a second.
+     * Asks in one round trip, and blocks. However long the timeout is, a node that is down is noticed in about two seconds.
      *
      * @throws IOException with a reason for operators
      */

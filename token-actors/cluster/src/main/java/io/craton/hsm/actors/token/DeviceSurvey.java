@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Compares a device with the ledgers of all slots, and refills it. It destroys nothing. */
+/** Compares a device with the ledgers of all slots, and refills it. The only keys that it destroys are expired temporary ones. */
 public final class DeviceSurvey {
     /** Well below {@link DeviceLedger#MAX_WORK}. The next survey continues an unfinished refill. */
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

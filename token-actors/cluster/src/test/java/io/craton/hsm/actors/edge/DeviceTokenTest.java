@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.craton.hsm.actors.admin.NewToken;
 import io.craton.hsm.actors.device.DeviceReport;
 import io.craton.hsm.actors.device.Devices;
+import io.craton.hsm.actors.journal.TokenJournal;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.Background;
@@ -370,6 +371,65 @@ final class DeviceTokenTest {
             killed.forEach(it -> it.resumed().complete(true));
         }
         assertThat(killed).hasSizeGreaterThan(3);
+    }
+
+    @Test
+    @Tag("full")
+    void removesAGeneratedKeyWhoseCommitFails() {
+        String journal = TokenJournal.persistenceId(cluster.consensus().viewOf("n1"), slot, 1);
+        stop = new Stop(0, Victim.ONE_CALL);
+        CompletableFuture<Outcome<KeyPairHandles>> generation =
+                inBackground(() -> user.ecPair(user.call(Duration.ofSeconds(15)), session, true));
+        assertThat(stops(generation)).isTrue();
+
+        cluster.log().hold(journal);
+        try {
+            resume();
+            assertRefused(generation.join(), Fault.DEVICE_ERROR);
+            assertThat(labels()).hasSizeGreaterThan(foreign.size());
+        } finally {
+            cluster.log().lose(journal);
+        }
+
+        eventually(() -> assertThat(labels()).hasSameSizeAs(foreign));
+        assertThat(user.find(session)).isEmpty();
+    }
+
+    @Test
+    @Tag("full")
+    void usesAndDestroysAKeyAfterTheClusterKeyWasReplaced() throws IOException {
+        try (FakeCluster own = FakeCluster.ofOneNode()) {
+            own.attach(setup);
+            TestApplication owner = new TestApplication(own, "n1");
+            SessionHandle there = owner.openLoggedIn(newToken(own));
+            // Only a public object is sealed under the cluster key itself.
+            ObjectHandle key = owner.create(there, withValue(aes(true).put(AttributeType.PRIVATE, false)));
+
+            own.replaceKey();
+            eventually(() -> assertThat(own.sealing("n1").tokens(1, List.of())).hasValue(0));
+            own.deleteFormerKeys();
+
+            done(owner.encrypt(there, Mechanism.AES_ECB, MechanismParameters.None.NONE, key, DIGEST));
+            assertThat(own.survey(DEVICE))
+                    .extracting(DeviceReport::keys, DeviceReport::undestroyed)
+                    .containsExactly(1, 0);
+            done(owner.at().ask(owner.call(), new HsmRequest.DestroyObject(there, key)));
+            awaitKeys(0);
+        }
+    }
+
+    @Test
+    void countsADeviceAsUpAsSoonAsItAnswersARequest() {
+        ObjectHandle key = user.ecPair(session, true).privateKey();
+        isDown = true;
+        custodian.refresh();
+        isDown = false;
+
+        eventually(() -> assertThat(
+                        user.sign(session, Mechanism.ECDSA, key, DIGEST).isDone())
+                .isTrue());
+
+        assertThat(custodian.status().own().orElseThrow().isUp()).isTrue();
     }
 
     @Test

@@ -343,6 +343,13 @@ public final class FakeCluster implements AutoCloseable {
         }
     }
 
+    /** The journal is not sealed again, so no actor can recover after this. */
+    void deleteFormerKeys() throws IOException {
+        for (ClusterKey key : keys.values()) {
+            var _ = key.keepOnly(List.of(key.active()));
+        }
+    }
+
     void setStatefulSigning(SlotId slot, boolean isOn) {
         long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
         TestApplication.done(service("n1")
