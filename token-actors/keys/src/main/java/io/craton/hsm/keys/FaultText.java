@@ -28,7 +28,7 @@ public record FaultText(String cause, String nextStep) {
             case DEVICE_ERROR ->
                 new FaultText(
                         "The token did not answer in time, or its node has a fault",
-                        "A change may still take effect, so check before you repeat it. If this continues, look at the alerts and the node's log.");
+                        "A change may still take effect. If this continues, look at the alerts, the node's log, and for a token with a device at 'craton-admin device list'.");
             case NO_MAJORITY ->
                 new FaultText(
                         "This node cannot reach a majority of the nodes",
@@ -84,7 +84,11 @@ public record FaultText(String cause, String nextStep) {
                 new FaultText(
                         "The object's attributes or the key policy do not allow this",
                         "Check them with 'craton-admin key show --attributes', and see docs/concepts/key-policy.md.");
-            case ATTRIBUTE_SENSITIVE, KEY_UNEXTRACTABLE, KEY_NOT_WRAPPABLE ->
+            case KEY_NOT_WRAPPABLE ->
+                new FaultText(
+                        "The key cannot be wrapped",
+                        "See docs/concepts/key-policy.md. A replicated device must wrap each new key; 'craton-admin device check' shows which types work.");
+            case ATTRIBUTE_SENSITIVE, KEY_UNEXTRACTABLE ->
                 new FaultText(
                         "The key may not leave the token in this way",
                         "Check its state and attributes with 'craton-admin key show', and see docs/concepts/key-policy.md.");
