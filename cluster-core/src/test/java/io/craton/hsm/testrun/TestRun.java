@@ -59,6 +59,9 @@ public final class TestRun {
     /** Time limit for one class. */
     private static final Duration DEADLINE = Duration.ofMinutes(10);
 
+    /** A class that restarts the nodes of its own cluster several times can work for ten minutes on a slow machine. */
+    private static final Duration FULL_DEADLINE = Duration.ofMinutes(20);
+
     private static final Duration LONG_DEADLINE = Duration.ofMinutes(60);
 
     /** Fuzzers and fault runs last as long as the user asks for. */
@@ -264,7 +267,11 @@ public final class TestRun {
         if (watched) {
             return WATCHED_DEADLINE;
         }
-        return selection.tier() == Tier.LONG ? LONG_DEADLINE : DEADLINE;
+        return switch (selection.tier()) {
+            case DEFAULT -> DEADLINE;
+            case FULL -> FULL_DEADLINE;
+            case LONG -> LONG_DEADLINE;
+        };
     }
 
     /** Idle JVMs take memory, and what their tests share takes processor time. */
