@@ -37,7 +37,11 @@ class KmipContractTest {
     static final Ttlv GCM = Tag.CRYPTOGRAPHIC_PARAMETERS.of(BlockCipherMode.GCM.item(), Tag.TAG_LENGTH.of(16));
     static final Ttlv NONCE = Tag.IV_COUNTER_NONCE.of(new byte[12]);
     private static final Ttlv REASON = Tag.REVOCATION_REASON.of(RevocationReasonCode.UNSPECIFIED.item());
-    private static final KmsFixture FIXTURE = new KmsFixture();
+
+    /** Initialised on first use. A subclass that runs earlier in the same JVM replaces the token of the shared node. */
+    private static final class Software {
+        static final KmsFixture FIXTURE = new KmsFixture();
+    }
 
     private final KmsFixture fixture = fixture();
     final KmipClient owner = KmipClient.of(fixture);
@@ -46,7 +50,7 @@ class KmipContractTest {
             owner.createAes(name(label), Tag.ACTIVATION_DATE.of(Instant.now().minusSeconds(60)));
 
     KmsFixture fixture() {
-        return FIXTURE;
+        return Software.FIXTURE;
     }
 
     private Key key() {
