@@ -1,0 +1,217 @@
+package io.craton.hsm.core.table;
+
+import io.craton.hsm.core.Octets;
+import java.util.AbstractMap;
+import java.util.AbstractSet;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.Spliterators;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
+
+/**
+ * An immutable map in the unsigned order of its encoded keys. Only the changes since the last snapshot are on the heap;
+ * the rest is read from a {@link RecordSource} on demand. Iteration needs bounded memory. {@code equals} and {@code
+ * hashCode} read everything.
+ */
+public final class Table<K, V> extends AbstractMap<K, V> {
+    /** The largest id of a table. The next number is the upper bound of all keys. */
+    public static final int MAX_ID = 254;
+
+    /**
+     * How a table is stored. Values are encrypted, but keys are not: they must reveal nothing.
+     *
+     * @param id unique among the tables of an actor; the first byte of each stored key
+     */
+    public record Layout<K, V>(
+            int id,
+            Function<K, byte[]> writeKey,
+            Function<byte[], K> readKey,
+            Function<V, byte[]> writeValue,
+            Function<byte[], V> readValue) {
+        public Layout {
+            if (id < 0 || id > MAX_ID) {
+                throw new IllegalArgumentException("table id " + id);
+            }
+        }
+    }
+
+    private final Layout<K, V> layout;
+
+    /** Null if no stored record belongs to this table. */
+    private final @Nullable RecordSource source;
+
+    /** By stored key. An empty value hides the stored record. */
+    private final PSortedMap<Octets, Optional<V>> changes;
+
+    private final int size;
+
+    private Table(
+            Layout<K, V> layout, @Nullable RecordSource source, PSortedMap<Octets, Optional<V>> changes, int size) {
+        this.layout = layout;
+        this.source = source;
+        this.changes = changes;
+        this.size = size;
+    }
+
+    /** An empty table. The next snapshot deletes whatever is stored under its id. */
+    public static <K, V> Table<K, V> empty(Layout<K, V> layout) {
+        return new Table<>(layout, null, TreePMap.empty(), 0);
+    }
+
+    /** The table of which {@code source} has {@code size} records. */
+    public static <K, V> Table<K, V> stored(Layout<K, V> layout, RecordSource source, int size) {
+        return new Table<>(layout, source, TreePMap.empty(), size);
+    }
+
+    /** The same content, after a snapshot of exactly this table has produced {@code saved}. */
+    public Table<K, V> rebased(RecordSource saved) {
+        return stored(layout, saved, size);
+    }
+
+    @Override
+    public int size() {
+        return size;
+    }
+
+    /** The number of records that the next snapshot writes or deletes. */
+    public int changeCount() {
+        return changes.size();
+    }
+
+    public Optional<V> find(K key) {
+        Octets stored = storedKey(key);
+        Optional<V> changed = changes.get(stored);
+        return changed != null ? changed : read(stored).map(this::value);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // Map allows a ClassCastException
+    public @Nullable V get(Object key) {
+        return find((K) key).orElse(null);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // as above
+    public boolean containsKey(Object key) {
+        return has(storedKey((K) key));
+    }
+
+    public Table<K, V> plus(K key, V value) {
+        Octets stored = storedKey(key);
+        return new Table<>(layout, source, changes.plus(stored, Optional.of(value)), has(stored) ? size : size + 1);
+    }
+
+    public Table<K, V> minus(K key) {
+        Octets stored = storedKey(key);
+        if (!has(stored)) {
+            return this;
+        }
+        return new Table<>(
+                layout,
+                source,
+                source == null ? changes.minus(stored) : changes.plus(stored, Optional.empty()),
+                size - 1);
+    }
+
+    /** All entries, in order. Like the other streams, it reads only as far as it is consumed. */
+    public Stream<Map.Entry<K, V>> stream() {
+        return between(start(layout.id()), end());
+    }
+
+    /** The entries from {@code first} (inclusive). */
+    public Stream<Map.Entry<K, V>> from(K first) {
+        return between(storedKey(first), end());
+    }
+
+    /** The entries after {@code last}. */
+    public Stream<Map.Entry<K, V>> after(K last) {
+        return between(successor(storedKey(last)), end());
+    }
+
+    /** The entries from {@code from} (inclusive) to {@code to} (exclusive). */
+    public Stream<Map.Entry<K, V>> range(K from, K to) {
+        return between(storedKey(from), storedKey(to));
+    }
+
+    @Override
+    public Set<Map.Entry<K, V>> entrySet() {
+        return new AbstractSet<>() {
+            @Override
+            public Iterator<Map.Entry<K, V>> iterator() {
+                return Spliterators.iterator(Table.this.stream().spliterator());
+            }
+
+            @Override
+            public int size() {
+                return size;
+            }
+        };
+    }
+
+    @Override
+    public String toString() {
+        return "Table[" + size + "]";
+    }
+
+    /** The lower bound of the stored keys of a table. */
+    public static Octets start(int id) {
+        return Octets.wrap(new byte[] {(byte) id});
+    }
+
+    /** The lowest key after {@code key}. */
+    public static Octets successor(Octets key) {
+        return Octets.wrap(Arrays.copyOf(key.toByteArray(), key.length() + 1));
+    }
+
+    void addTo(RecordChanges all) {
+        if (source == null) {
+            all.cleared().add(layout.id());
+        }
+        changes.forEach((key, value) ->
+                all.records().put(key, value.map(layout.writeValue()).map(Octets::wrap)));
+    }
+
+    private Stream<Map.Entry<K, V>> between(Octets from, Octets to) {
+        if (size == 0 || from.compareTo(to) >= 0) {
+            return Stream.empty();
+        }
+        return StreamSupport.stream(new TableScan<>(source, changes, from, to, this::key, this::value), false);
+    }
+
+    private boolean has(Octets stored) {
+        Optional<V> changed = changes.get(stored);
+        return changed != null ? changed.isPresent() : read(stored).isPresent();
+    }
+
+    private Optional<Octets> read(Octets stored) {
+        return source == null || size == 0 ? Optional.empty() : source.get(stored);
+    }
+
+    private Octets end() {
+        return start(layout.id() + 1);
+    }
+
+    private Octets storedKey(K key) {
+        byte[] encoded = layout.writeKey().apply(key);
+        byte[] stored = new byte[1 + encoded.length];
+        stored[0] = (byte) layout.id();
+        System.arraycopy(encoded, 0, stored, 1, encoded.length);
+        return Octets.wrap(stored);
+    }
+
+    private K key(Octets stored) {
+        return layout.readKey().apply(Arrays.copyOfRange(stored.toByteArray(), 1, stored.length()));
+    }
+
+    private V value(Octets stored) {
+        return layout.readValue().apply(stored.toByteArray());
+    }
+}
