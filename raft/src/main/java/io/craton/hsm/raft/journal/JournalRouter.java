@@ -1,6 +1,8 @@
 package io.craton.hsm.raft.journal;
 
 import com.typesafe.config.Config;
+import io.craton.hsm.core.table.PinnedHistory;
+import io.craton.hsm.core.table.RecordSource;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.JournalException;
 import io.craton.hsm.raft.NotLeaderException;
@@ -13,6 +15,7 @@ import io.craton.hsm.raft.storage.JournalCodec;
 import io.craton.hsm.raft.storage.JournalOp;
 import io.craton.hsm.raft.storage.JournalResult;
 import io.craton.hsm.raft.storage.JournalStore;
+import io.craton.hsm.raft.storage.StoredRecords;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -156,12 +159,31 @@ public final class JournalRouter implements Extension {
      * order. The result may be stale, because the leader is not contacted. Blocks on disk I/O.
      */
     public List<Object> history(String persistenceId) {
+        try (PinnedHistory pinned = pin(persistenceId)) {
+            return pinned.history();
+        }
+    }
+
+    /** As {@link #history}, with the records of the snapshot. The caller closes it. */
+    public PinnedHistory pin(String persistenceId) {
+        StoredRecords.Pinned pinned = replica(persistenceId).store().pin(persistenceId);
+        try {
+            return new PinnedHistory(history(persistenceId, pinned), pinned, pinned::close);
+        } catch (RuntimeException e) {
+            pinned.close();
+            throw e;
+        }
+    }
+
+    /** The records in the local replica, for an actor that has loaded or saved the snapshot of this generation. */
+    public RecordSource records(String persistenceId, long generation) {
+        return replica(persistenceId).store().records(persistenceId, generation);
+    }
+
+    private List<Object> history(String persistenceId, StoredRecords.Pinned pinned) {
         SnapshotCodec snapshots = new SnapshotCodec(system);
-        JournalStore.History<Object> found = replica(persistenceId)
-                .store()
-                .history(
-                        persistenceId,
-                        stored -> snapshots.decode(persistenceId, stored).snapshot());
+        JournalStore.History<Object> found =
+                pinned.history(stored -> snapshots.decode(persistenceId, stored).snapshot());
         Serialization serialization = SerializationExtension.get(system);
         List<Object> history = new ArrayList<>();
         found.snapshot().ifPresent(history::add);

@@ -1,13 +1,9 @@
 package io.craton.hsm.raft.journal;
 
-import io.craton.hsm.raft.JournalException;
 import io.craton.hsm.raft.replica.Failures;
 import io.craton.hsm.raft.storage.JournalOp;
-import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
@@ -35,29 +31,11 @@ public final class RaftSnapshotStore extends SnapshotStore {
 
     @Override
     public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object snapshot) {
-        UUID upload = UUID.randomUUID();
-        List<Supplier<byte[]>> pieces = codec.encode(metadata, snapshot, upload);
-        if (pieces.size() > JournalOp.SnapshotChunk.MAX_COUNT) {
-            return ScalaFutures.of(CompletableFuture.failedFuture(new JournalException.Invalid(
-                    "a snapshot has " + pieces.size() + " pieces; at most " + JournalOp.SnapshotChunk.MAX_COUNT)));
-        }
         CompletableFuture<Void> saved = CompletableFuture.completedFuture(null);
-        for (int i = 0; i < pieces.size(); i++) {
-            int index = i;
-            // Each piece is built only after the previous one is committed.
+        for (JournalOp piece : codec.encode(metadata, snapshot)) {
+            // One piece at a time, so that other writes get their turn.
             saved = saved.thenComposeAsync(
-                    previous -> done(
-                            metadata.persistenceId(),
-                            new JournalOp.SnapshotChunk(
-                                    metadata.persistenceId(),
-                                    JournalOp.ANY_TERM,
-                                    upload,
-                                    metadata.sequenceNr(),
-                                    metadata.timestamp(),
-                                    index,
-                                    pieces.size(),
-                                    pieces.get(index).get())),
-                    router.node().readers());
+                    _ -> done(metadata.persistenceId(), piece), router.node().readers());
         }
         return ScalaFutures.of(saved);
     }

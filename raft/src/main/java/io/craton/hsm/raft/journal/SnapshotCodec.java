@@ -1,30 +1,31 @@
 package io.craton.hsm.raft.journal;
 
-import io.craton.hsm.core.codec.SerializerInParts;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.table.RecordChanges;
+import io.craton.hsm.core.table.RecordSnapshot;
+import io.craton.hsm.raft.JournalException;
 import io.craton.hsm.raft.PersistenceIds;
 import io.craton.hsm.raft.storage.Bytes;
+import io.craton.hsm.raft.storage.JournalOp;
+import io.craton.hsm.raft.storage.RecordBatch;
 import io.craton.hsm.raft.storage.StoredSnapshot;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.serialization.Snapshot;
 import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.SerializationExtension;
-import org.apache.pekko.serialization.Serializer;
 import org.apache.pekko.serialization.Serializers;
-import scala.Option;
 
 /**
  * Splits a snapshot into pieces and reassembles it. A snapshot that is serialized as a whole consists of Pekko's
- * envelope of the state and the optional metadata object, split at arbitrary offsets. With a {@link SerializerInParts},
- * each piece holds one part, and the first is prefixed with the serializer's identifier and manifest.
+ * envelope of the state and the optional metadata object, split at arbitrary offsets. Of a {@link RecordSnapshot},
+ * the generation and the head are split in the same way.
  */
 final class SnapshotCodec {
     /** Piece size for snapshots written on the leader's node. */
@@ -36,7 +37,7 @@ final class SnapshotCodec {
     /** The first byte of a snapshot gives its format. */
     private static final byte WHOLE = 1;
 
-    private static final byte IN_PARTS = 2;
+    private static final byte WITH_RECORDS = 3;
     private static final int MAX_MANIFEST_BYTES = 4096;
 
     private final Serialization serialization;
@@ -45,43 +46,47 @@ final class SnapshotCodec {
         this.serialization = SerializationExtension.get(system);
     }
 
-    /** Returns the pieces in order. If the state is written in parts, each piece is serialized on demand. */
-    List<Supplier<byte[]>> encode(SnapshotMetadata metadata, Object state, UUID upload) {
-        boolean resident = PersistenceIds.isResident(metadata.persistenceId());
-        Serializer serializer = serialization.findSerializerFor(state);
-        if (resident && metadata.metadata().isEmpty() && serializer instanceof SerializerInParts inParts) {
-            List<Supplier<byte[]>> parts = inParts.toParts(state, upload);
-            if (!parts.isEmpty()) {
-                String manifest = Serializers.manifestFor(serializer, state);
-                return withFirst(
-                        parts,
-                        () -> headed(
-                                serializer.identifier(),
-                                manifest,
-                                parts.getFirst().get()));
-            }
+    /**
+     * Returns the pieces in order.
+     *
+     * @throws JournalException.Invalid if there are too many
+     */
+    List<JournalOp> encode(SnapshotMetadata metadata, Object state) {
+        if (state instanceof RecordSnapshot(long generation, Octets head, RecordChanges changes)) {
+            ByteBuffer out = ByteBuffer.allocate(9 + head.length())
+                    .put(WITH_RECORDS)
+                    .putLong(generation)
+                    .put(head.toByteArray());
+            return cut(metadata, out.array(), generation, RecordBatch.encode(changes));
         }
-        return cut(whole(metadata, state), resident ? RESIDENT_PIECE_BYTES : ROAMING_PIECE_BYTES);
+        return cut(metadata, whole(metadata, state), 0, List.of());
     }
 
-    private static List<Supplier<byte[]>> withFirst(List<Supplier<byte[]>> pieces, Supplier<byte[]> first) {
-        List<Supplier<byte[]>> changed = new ArrayList<>(pieces);
-        changed.set(0, first);
-        return changed;
-    }
-
-    private static byte[] headed(int serializer, String manifest, byte[] part) {
-        ByteBuffer out = ByteBuffer.allocate(7 + 3 * manifest.length() + part.length);
-        out.put(IN_PARTS).putInt(serializer);
-        Bytes.putText(out, manifest);
-        return Bytes.written(out.put(part));
-    }
-
-    private static List<Supplier<byte[]>> cut(byte[] whole, int pieceBytes) {
-        List<Supplier<byte[]>> pieces = new ArrayList<>();
-        for (int from = 0; from < whole.length; from += pieceBytes) {
-            int begin = from;
-            pieces.add(() -> Arrays.copyOfRange(whole, begin, Math.min(whole.length - begin, pieceBytes) + begin));
+    private static List<JournalOp> cut(SnapshotMetadata metadata, byte[] whole, long generation, List<byte[]> records) {
+        String id = metadata.persistenceId();
+        int pieceBytes = PersistenceIds.isResident(id) ? RESIDENT_PIECE_BYTES : ROAMING_PIECE_BYTES;
+        int count = Math.max(Math.ceilDiv(whole.length, pieceBytes), records.size());
+        if (count > JournalOp.SnapshotChunk.MAX_COUNT) {
+            throw new JournalException.Invalid(
+                    "a snapshot has " + count + " pieces; at most " + JournalOp.SnapshotChunk.MAX_COUNT);
+        }
+        UUID upload = UUID.randomUUID();
+        ByteBuffer rest = ByteBuffer.wrap(whole);
+        List<JournalOp> pieces = new ArrayList<>();
+        for (int index = 0; index < count; index++) {
+            byte[] bytes = new byte[Math.min(pieceBytes, rest.remaining())];
+            rest.get(bytes);
+            pieces.add(new JournalOp.SnapshotChunk(
+                    id,
+                    JournalOp.ANY_TERM,
+                    upload,
+                    metadata.sequenceNr(),
+                    metadata.timestamp(),
+                    index,
+                    count,
+                    bytes,
+                    generation,
+                    index < records.size() ? records.get(index) : new byte[0]));
         }
         return pieces;
     }
@@ -105,31 +110,20 @@ final class SnapshotCodec {
 
     SelectedSnapshot decode(String persistenceId, StoredSnapshot stored) {
         SnapshotMetadata metadata = new SnapshotMetadata(persistenceId, stored.sequenceNr(), stored.timestamp());
-        byte[] first = stored.pieces().getFirst().get();
-        List<Supplier<byte[]>> pieces = withFirst(stored.pieces(), () -> first);
-        return switch (first[0]) {
-            case WHOLE -> decodeWhole(metadata, pieces);
-            case IN_PARTS -> new SelectedSnapshot(metadata, decodeParts(stored.upload(), first, pieces));
+        ByteArrayOutputStream whole = new ByteArrayOutputStream();
+        stored.pieces().forEach(piece -> whole.writeBytes(piece.get()));
+        ByteBuffer in = ByteBuffer.wrap(whole.toByteArray());
+        return switch (in.get()) {
+            case WHOLE -> decodeWhole(metadata, in);
+            case WITH_RECORDS ->
+                new SelectedSnapshot(
+                        metadata,
+                        RecordSnapshot.loaded(in.getLong(), Octets.copyOf(in.array(), in.position(), in.remaining())));
             default -> throw new IllegalStateException("the snapshot was written by a newer version of Craton HSM");
         };
     }
 
-    private Object decodeParts(UUID upload, byte[] first, List<Supplier<byte[]>> pieces) {
-        ByteBuffer in = ByteBuffer.wrap(first, 1, first.length - 1);
-        int identifier = in.getInt();
-        String manifest = Bytes.getText(in, MAX_MANIFEST_BYTES);
-        Option<Serializer> known = serialization.serializerByIdentity().get(identifier);
-        if (known.isDefined() && known.get() instanceof SerializerInParts serializer) {
-            return serializer.fromParts(
-                    withFirst(pieces, () -> Arrays.copyOfRange(first, in.position(), first.length)), manifest, upload);
-        }
-        throw new IllegalStateException("no serializer " + identifier + " reads a snapshot in parts");
-    }
-
-    private SelectedSnapshot decodeWhole(SnapshotMetadata metadata, List<Supplier<byte[]>> pieces) {
-        ByteArrayOutputStream whole = new ByteArrayOutputStream();
-        pieces.forEach(piece -> whole.writeBytes(piece.get()));
-        ByteBuffer in = ByteBuffer.wrap(whole.toByteArray()).position(1);
+    private SelectedSnapshot decodeWhole(SnapshotMetadata metadata, ByteBuffer in) {
         Object state = serialization
                 .deserialize(Bytes.getBlock(in), Snapshot.class)
                 .get()

@@ -5,9 +5,11 @@ import io.craton.hsm.raft.storage.JournalOp;
 import io.craton.hsm.raft.storage.JournalStateMachine;
 import io.craton.hsm.raft.storage.OutdatedLogScanner;
 import io.craton.hsm.raft.storage.OutdatedRecords;
+import io.craton.hsm.raft.storage.StoredRecords;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -15,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Removes outdated records, as defined by a predicate, from the disk of one replica. First the actors must replace the
@@ -38,6 +41,9 @@ public final class RecordPurge {
 
     /** The replacement count of the database that {@link #cleanSince} refers to. */
     private int replacements;
+
+    /** Readers that may still see outdated records, and count as a snapshot. Null while the journal has any. */
+    private @Nullable Set<StoredRecords.Pinned> earlierPins;
 
     RecordPurge(GroupReplica replica, Predicate<byte[]> outdated) {
         this.replica = replica;
@@ -69,6 +75,7 @@ public final class RecordPurge {
         SortedMap<String, OutdatedRecords> journal = machine.store().outdated(outdated);
         if (!journal.isEmpty() || replacementsBefore != replacements) {
             cleanSince = NEVER;
+            earlierPins = null;
             replacements = replacementsBefore;
         }
         long entries = log.entries();
@@ -76,6 +83,12 @@ public final class RecordPurge {
             return new Remaining(journal, machine.snapshots(), entries);
         }
         if (cleanSince == NEVER) {
+            if (earlierPins == null) {
+                earlierPins = machine.store().pins();
+            }
+            if (!Collections.disjoint(earlierPins, machine.store().pins())) {
+                return new Remaining(journal, machine.snapshots() + 1, entries);
+            }
             long at = machine.mark().index();
             machine.store().compact();
             cleanSince = at;

@@ -34,7 +34,7 @@ public record DataDirectory(Path root) {
     private static final String CLUSTER = "cluster=";
 
     /** The first line of {@code identity}. Raise it when a build can no longer read the data of earlier ones. */
-    private static final String FORMAT = "format=5\n";
+    private static final String FORMAT = "format=6\n";
 
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
 

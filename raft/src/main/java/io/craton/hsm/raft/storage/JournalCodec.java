@@ -42,6 +42,7 @@ public final class JournalCodec {
     private static final byte DELETE_SNAPSHOTS = 4;
     private static final byte BARRIER = 5;
     private static final byte FORGET = 6;
+    private static final byte RECORD_CHUNK = 7;
 
     private JournalCodec() {}
 
@@ -76,11 +77,14 @@ public final class JournalCodec {
                 out.putLong(d.upTo());
             }
             case SnapshotChunk c -> {
-                header(out, SNAPSHOT_CHUNK, id, c.term());
+                header(out, c.generation() > 0 ? RECORD_CHUNK : SNAPSHOT_CHUNK, id, c.term());
                 Bytes.putUuid(out, c.upload());
                 out.putLong(c.sequenceNr()).putLong(c.timestamp());
                 out.putInt(c.index()).putInt(c.count());
                 Bytes.putBlock(out, c.bytes());
+                if (c.generation() > 0) {
+                    Bytes.putBlock(out.putLong(c.generation()), c.records());
+                }
             }
             case DeleteSnapshots d -> {
                 header(out, DELETE_SNAPSHOTS, id, d.term());
@@ -104,7 +108,7 @@ public final class JournalCodec {
                 size += 5 + event.map(e -> e.length).orElse(0);
             }
         } else if (op instanceof SnapshotChunk c) {
-            size += c.bytes().length;
+            size += c.bytes().length + (c.generation() > 0 ? 12L + c.records().length : 0);
         }
         if (size > MAX_OP_BYTES) {
             throw new JournalException.Invalid("a change of " + size + " bytes exceeds " + MAX_OP_BYTES);
@@ -191,7 +195,7 @@ public final class JournalCodec {
         return switch (kind) {
             case WRITE -> new Write(id, term, Bytes.getUuid(in), in.getLong(), events(in));
             case DELETE_EVENTS -> new DeleteEvents(id, term, in.getLong());
-            case SNAPSHOT_CHUNK ->
+            case SNAPSHOT_CHUNK, RECORD_CHUNK ->
                 new SnapshotChunk(
                         id,
                         term,
@@ -200,13 +204,21 @@ public final class JournalCodec {
                         in.getLong(),
                         in.getInt(),
                         in.getInt(),
-                        Bytes.getBlock(in));
+                        Bytes.getBlock(in),
+                        kind == RECORD_CHUNK ? in.getLong() : 0,
+                        kind == RECORD_CHUNK ? records(in) : new byte[0]);
             case DELETE_SNAPSHOTS ->
                 new DeleteSnapshots(id, term, in.getLong(), in.getLong(), in.getLong(), in.getLong());
             case BARRIER -> new Barrier(term);
             case FORGET -> new Forget(id, term);
             default -> throw new IllegalArgumentException("operation kind " + kind);
         };
+    }
+
+    private static byte[] records(ByteBuffer in) {
+        byte[] batch = Bytes.getBlock(in);
+        var _ = RecordBatch.decode(batch);
+        return batch;
     }
 
     private static List<Optional<byte[]>> events(ByteBuffer in) {

@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /**
@@ -103,9 +104,12 @@ final class JournalMachine {
             return new JournalResult(JournalResult.Verdict.REPEATED, head.last());
         }
         deleteEvents(id, head.deletedTo() + 1, head.last(), state);
-        deleteMatching(
-                new DeleteSnapshots(id, JournalOp.ANY_TERM, 0, Long.MAX_VALUE, Long.MIN_VALUE, Long.MAX_VALUE), state);
+        deleteMatching(DeleteSnapshots.all(id), state);
         deleteUpload(id, state);
+        if (state.generation(id) > 0) {
+            state.delete(Keys.generation(id));
+            state.deleteRange(Keys.records(id), Keys.endOf(Keys.records(id)));
+        }
         if (!head.equals(Head.EMPTY)) {
             state.put(headKey, head.deletedTo(Head.FORGOTTEN).encode());
             state.put(Keys.forgotten(index, id), new byte[0]);
@@ -140,6 +144,9 @@ final class JournalMachine {
         if (Head.decode(state.get(Keys.head(chunk.id()))).forgotten()) {
             return new JournalResult(JournalResult.Verdict.STALE_SEQUENCE, 0);
         }
+        if (chunk.generation() > 0 && chunk.generation() != state.generation(chunk.id()) + 1) {
+            return new JournalResult(JournalResult.Verdict.STALE_SEQUENCE, 0);
+        }
         byte[] uploadKey = Keys.upload(chunk.id());
         byte[] stored = state.get(uploadKey);
         SnapshotRecord upload = stored == null ? null : SnapshotRecord.decode(stored);
@@ -147,9 +154,7 @@ final class JournalMachine {
             if (chunk.index() != 0) {
                 return JournalResult.MALFORMED;
             }
-            if (upload != null) {
-                deleteChunks(chunk.id(), upload.upload(), upload.present(), state);
-            }
+            deleteUpload(chunk.id(), state);
             upload = SnapshotRecord.begin(chunk);
         }
         if (chunk.index() < upload.present()) {
@@ -161,9 +166,15 @@ final class JournalMachine {
         state.put(Keys.chunk(chunk.id(), chunk.upload(), chunk.index()), chunk.bytes());
         upload = upload.withNext();
         if (upload.complete()) {
+            if (chunk.generation() > 0) {
+                publishRecords(chunk, state);
+            }
             publish(chunk.id(), upload, state);
         } else {
             state.put(uploadKey, upload.encode());
+            if (chunk.records().length > 0) {
+                state.put(Keys.pending(chunk.id(), chunk.index()), chunk.records());
+            }
         }
         return JournalResult.done(chunk.sequenceNr());
     }
@@ -171,6 +182,28 @@ final class JournalMachine {
     private static boolean isVisible(SnapshotChunk chunk, Mutations state) {
         byte[] stored = state.get(Keys.snapshot(chunk.id(), chunk.sequenceNr(), chunk.timestamp()));
         return stored != null && SnapshotRecord.decode(stored).isOf(chunk);
+    }
+
+    /** Earlier snapshots do not fit the new records, so they are deleted, and the events that only they needed. */
+    private static void publishRecords(SnapshotChunk last, Mutations state) {
+        String id = last.id();
+        takePending(id, last.index(), state, batch -> RecordBatch.apply(id, batch, state));
+        RecordBatch.apply(id, last.records(), state);
+        state.put(
+                Keys.generation(id),
+                ByteBuffer.allocate(8).putLong(last.generation()).array());
+        deleteMatching(DeleteSnapshots.all(id), state);
+        var _ = deleteEvents(new DeleteEvents(id, last.term(), last.sequenceNr()), state);
+    }
+
+    private static void takePending(String id, int pieces, Mutations state, Consumer<byte[]> taker) {
+        for (int index = 0; index < pieces; index++) {
+            byte[] batch = state.get(Keys.pending(id, index));
+            if (batch != null) {
+                state.delete(Keys.pending(id, index));
+                taker.accept(batch);
+            }
+        }
     }
 
     /** Makes an upload visible in place of any earlier snapshot at the same sequence number. */
@@ -209,6 +242,7 @@ final class JournalMachine {
         if (stored != null) {
             SnapshotRecord upload = SnapshotRecord.decode(stored);
             deleteChunks(id, upload.upload(), upload.present(), state);
+            takePending(id, upload.present(), state, _ -> {});
             state.delete(Keys.upload(id));
         }
     }

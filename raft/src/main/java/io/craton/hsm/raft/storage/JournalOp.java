@@ -69,9 +69,21 @@ public sealed interface JournalOp {
     /**
      * One piece of a snapshot. The pieces of an upload arrive in order, and the last one makes the snapshot visible. A
      * new upload for the same id discards an unfinished one.
+     *
+     * @param generation of a {@code RecordSnapshot}; 0 for any other snapshot
+     * @param records a {@link RecordBatch}, which takes effect with the last piece
      */
     record SnapshotChunk(
-            String id, long term, UUID upload, long sequenceNr, long timestamp, int index, int count, byte[] bytes)
+            String id,
+            long term,
+            UUID upload,
+            long sequenceNr,
+            long timestamp,
+            int index,
+            int count,
+            byte[] bytes,
+            long generation,
+            byte[] records)
             implements JournalOp {
         /** Maximum number of pieces in one snapshot. */
         public static final int MAX_COUNT = 4096;
@@ -80,11 +92,28 @@ public sealed interface JournalOp {
             if (count < 1 || count > MAX_COUNT || index < 0 || index >= count || sequenceNr < 0) {
                 throw new IllegalArgumentException("snapshot piece " + index + " of " + count + " at " + sequenceNr);
             }
+            if (generation < 0 || (generation == 0 && records.length > 0)) {
+                throw new IllegalArgumentException("records of generation " + generation);
+            }
+        }
+
+        /** A piece of a snapshot without records. */
+        public SnapshotChunk(
+                String id,
+                long term,
+                UUID upload,
+                long sequenceNr,
+                long timestamp,
+                int index,
+                int count,
+                byte[] bytes) {
+            this(id, term, upload, sequenceNr, timestamp, index, count, bytes, 0, new byte[0]);
         }
 
         @Override
         public JournalOp inTerm(long newTerm) {
-            return new SnapshotChunk(id, newTerm, upload, sequenceNr, timestamp, index, count, bytes);
+            return new SnapshotChunk(
+                    id, newTerm, upload, sequenceNr, timestamp, index, count, bytes, generation, records);
         }
 
         @Override
@@ -97,6 +126,10 @@ public sealed interface JournalOp {
     record DeleteSnapshots(
             String id, long term, long minSequenceNr, long maxSequenceNr, long minTimestamp, long maxTimestamp)
             implements JournalOp {
+        static DeleteSnapshots all(String id) {
+            return new DeleteSnapshots(id, ANY_TERM, 0, Long.MAX_VALUE, Long.MIN_VALUE, Long.MAX_VALUE);
+        }
+
         boolean covers(long sequenceNr, long timestamp) {
             return sequenceNr >= minSequenceNr
                     && sequenceNr <= maxSequenceNr

@@ -1,19 +1,21 @@
 package io.craton.hsm.raft.storage;
 
+import io.craton.hsm.core.table.RecordSource;
+import io.craton.hsm.core.table.StaleRecordsException;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.JournalException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
@@ -23,14 +25,9 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
-import org.rocksdb.CompressionType;
-import org.rocksdb.InfoLogLevel;
 import org.rocksdb.Options;
-import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
-import org.rocksdb.Snapshot;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
@@ -42,9 +39,6 @@ import org.rocksdb.WriteOptions;
  * <p>Any thread may read. Only the thread that applies entries may write, create checkpoints or replace the database.
  */
 public final class JournalStore implements StoredBytes, AutoCloseable {
-    /** Size of the write buffer of each group. It also bounds what the database (not the log) loses in a crash. */
-    private static final long WRITE_BUFFER_BYTES = 16L << 20;
-
     private static final String INCOMING = ".new";
     private static final String OUTGOING = ".old";
 
@@ -52,14 +46,8 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
     private final byte[] owner;
     private final Disk disk;
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
-    private final Options options = new Options()
-            .setCreateIfMissing(true)
-            .setWriteBufferSize(WRITE_BUFFER_BYTES)
-            .setMaxTotalWalSize(4 * WRITE_BUFFER_BYTES)
-            .setCompressionType(CompressionType.NO_COMPRESSION) // encrypted payloads do not compress
-            .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
-            .setAllowFAllocate(false) // or closing a database would make a full disk look usable
-            .setKeepLogFileNum(2);
+    private final Options options = DatabaseOptions.create();
+    private final Set<StoredRecords.Pinned> pins = ConcurrentHashMap.newKeySet();
     private final WriteOptions notSynced = new WriteOptions().setSync(false);
     private @Nullable RocksDB db;
 
@@ -175,28 +163,12 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
 
     @Override
     public SortedMap<byte[], byte[]> scan(byte[] prefix) {
-        return entries(prefix, key -> Mutations.startsWith(key, prefix));
+        return range(prefix, Keys.endOf(prefix));
     }
 
     @Override
     public SortedMap<byte[], byte[]> range(byte[] from, byte[] to) {
-        return entries(from, key -> Arrays.compareUnsigned(key, to) < 0);
-    }
-
-    private SortedMap<byte[], byte[]> entries(byte[] from, Predicate<byte[]> belongs) {
-        SortedMap<byte[], byte[]> found = new TreeMap<>(Arrays::compareUnsigned);
-        lock.readLock().lock();
-        try (RocksIterator entries = database().newIterator()) {
-            for (entries.seek(from); entries.isValid() && belongs.test(entries.key()); entries.next()) {
-                found.put(entries.key(), entries.value());
-            }
-            entries.status();
-        } catch (RocksDBException e) {
-            throw unreadable(e);
-        } finally {
-            lock.readLock().unlock();
-        }
-        return found;
+        return read(view -> view.range(from, to));
     }
 
     /** Receives one event at a time. */
@@ -207,31 +179,17 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
     /**
      * Visits at most {@code max} events with sequence numbers {@code from} to {@code to}, in order, from a consistent
      * view.
+     *
+     * @throws StaleRecordsException if a snapshot with records has replaced some of them
      */
     public void events(String id, long from, long to, long max, EventVisitor visitor) {
-        lock.readLock().lock();
-        try (RocksIterator entries = database().newIterator()) {
-            visit(entries, id, from, to, max, visitor);
-        } catch (RocksDBException e) {
-            throw unreadable(e);
-        } finally {
-            lock.readLock().unlock();
+        boolean areReplaced = read(view -> {
+            view.events(id, from, to, max, visitor);
+            return generation(id) > 0 && head(id).deletedTo() >= from;
+        });
+        if (areReplaced) {
+            throw new StaleRecordsException(id);
         }
-    }
-
-    private static void visit(RocksIterator entries, String id, long from, long to, long max, EventVisitor visitor)
-            throws RocksDBException {
-        byte[] prefix = Keys.events(id);
-        long left = max;
-        for (entries.seek(Keys.event(id, from)); left > 0 && entries.isValid(); entries.next()) {
-            byte[] key = entries.key();
-            if (!Mutations.startsWith(key, prefix) || Keys.sequenceNr(key, prefix.length) > to) {
-                break;
-            }
-            visitor.visit(Keys.sequenceNr(key, prefix.length), entries.value());
-            left--;
-        }
-        entries.status();
     }
 
     /** The latest snapshot of an id, decoded, and the later events in order. */
@@ -242,38 +200,47 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
      * must not keep it.
      */
     public <T> History<T> history(String id, Function<StoredSnapshot, T> reader) {
-        JournalOp.DeleteSnapshots any = new JournalOp.DeleteSnapshots(
-                id, JournalOp.ANY_TERM, 0, Long.MAX_VALUE, Long.MIN_VALUE, Long.MAX_VALUE);
-        return readConsistently((database, at) -> {
-            Optional<StoredSnapshot> snapshot = StoredSnapshot.latest(database, at, any);
-            long from = snapshot.map(StoredSnapshot::sequenceNr).orElse(0L) + 1;
-            List<byte[]> events = new ArrayList<>();
-            try (RocksIterator entries = database.newIterator(at)) {
-                visit(entries, id, from, Long.MAX_VALUE, Long.MAX_VALUE, (_, event) -> events.add(event));
-            }
-            return new History<>(snapshot.map(reader), events);
+        try (StoredRecords.Pinned pinned = pin(id)) {
+            return pinned.history(reader);
+        }
+    }
+
+    /** The records of an id, for as long as {@code generation}, which this replica has reached, is the latest. */
+    public RecordSource records(String id, long generation) {
+        return new StoredRecords.Latest(this, id, generation);
+    }
+
+    /** What is stored for an id now. The caller closes it. */
+    public StoredRecords.Pinned pin(String id) {
+        return read(view -> {
+            StoredRecords.Pinned pinned = new StoredRecords.Pinned(this, id, view.database());
+            pins.add(pinned);
+            return pinned;
         });
     }
 
-    /** A read from a consistent view of the database. */
-    private interface Reading<T> {
-        T read(RocksDB database, ReadOptions at) throws RocksDBException;
+    void released(StoredRecords.Pinned pinned) {
+        pins.remove(pinned);
     }
 
-    private <T> T readConsistently(Reading<T> reading) {
+    /** The open pins. A compaction cannot remove what they see. */
+    public Set<StoredRecords.Pinned> pins() {
+        return Set.copyOf(pins);
+    }
+
+    /** A read during which the database stays open. */
+    interface Reading<T> {
+        T read(DatabaseView view) throws RocksDBException;
+    }
+
+    <T> T read(Reading<T> reading) {
         lock.readLock().lock();
         try {
-            RocksDB database = database();
-            Snapshot instant = database.getSnapshot();
-            try (ReadOptions at = new ReadOptions().setSnapshot(instant)) {
-                return reading.read(database, at);
-            } catch (RocksDBException e) {
-                throw unreadable(e);
-            } catch (IllegalStateException e) {
-                throw e.getCause() instanceof RocksDBException piece ? unreadable(piece) : e;
-            } finally {
-                database.releaseSnapshot(instant);
-            }
+            return reading.read(new DatabaseView(database(), null));
+        } catch (RocksDBException e) {
+            throw unreadable(e);
+        } catch (IllegalStateException e) {
+            throw e.getCause() instanceof RocksDBException piece ? unreadable(piece) : e;
         } finally {
             lock.readLock().unlock();
         }
@@ -281,23 +248,22 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
 
     /** Visits the records of a database, in the order of these methods. */
     interface RecordVisitor {
-        void firstPiece(String id, UUID upload, byte[] piece);
+        default void firstPiece(String id, UUID upload, byte[] piece) {}
 
-        void event(String id, long sequenceNr, byte[] event);
+        default void event(String id, long sequenceNr, byte[] event) {}
+
+        default void pending(String id, byte[] batch) {}
 
         void snapshot(String id, SnapshotRecord snapshot);
+
+        default void record(String id, byte[] value) {}
     }
 
     /** Counts the outdated records of each persistence id, in a consistent view. */
     public SortedMap<String, OutdatedRecords> outdated(Predicate<byte[]> outdated) {
-        return readConsistently((database, at) -> {
+        return read(view -> {
             OutdatedRecordCounter counter = new OutdatedRecordCounter(outdated);
-            try (RocksIterator entries = database.newIterator(at)) {
-                for (entries.seekToFirst(); entries.isValid(); entries.next()) {
-                    Keys.visit(entries.key(), entries::value, counter);
-                }
-                entries.status();
-            }
+            view.visitAll(counter);
             return counter.result();
         });
     }
@@ -344,8 +310,9 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
      * must not keep it.
      */
     public <T> Optional<T> latestSnapshot(JournalOp.DeleteSnapshots criteria, Function<StoredSnapshot, T> reader) {
-        return readConsistently(
-                (database, at) -> StoredSnapshot.latest(database, at, criteria).map(reader));
+        try (StoredRecords.Pinned pinned = pin(criteria.id())) {
+            return pinned.read(view -> StoredSnapshot.latest(view, criteria).map(reader));
+        }
     }
 
     /**
@@ -420,6 +387,7 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
 
     private void closeDatabase() {
         if (db != null) {
+            pins.forEach(StoredRecords.Pinned::close);
             db.close();
             db = null;
         }

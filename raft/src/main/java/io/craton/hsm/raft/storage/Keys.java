@@ -2,6 +2,7 @@ package io.craton.hsm.raft.storage;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.UUID;
 import java.util.function.Supplier;
 
@@ -16,6 +17,11 @@ final class Keys {
     private static final byte CHUNK = 'c';
     private static final byte UPLOAD = 'u';
     private static final byte FORGOTTEN = 'x';
+    private static final byte GENERATION = 'g';
+    private static final byte PENDING = 'p';
+
+    /** After all other kinds, so that the files with the bulk of the data overlap as few others as possible. */
+    private static final byte RECORD = 'z';
 
     /** Term, index and digest of the last entry in the database. */
     static final byte[] APPLIED = {'a'};
@@ -55,6 +61,34 @@ final class Keys {
         return Bytes.putUuid(prefix(CHUNK, id, 20), upload).putInt(index).array();
     }
 
+    /** The changes to records in a piece of an unfinished upload. */
+    static byte[] pending(String id, int index) {
+        return prefix(PENDING, id, 4).putInt(index).array();
+    }
+
+    static byte[] generation(String id) {
+        return prefix(GENERATION, id, 0).array();
+    }
+
+    static byte[] records(String id) {
+        return prefix(RECORD, id, 0).array();
+    }
+
+    static byte[] record(String id, byte[] key) {
+        return prefix(RECORD, id, key.length).put(key).array();
+    }
+
+    /** The lowest key after all that begin with {@code prefix}. */
+    static byte[] endOf(byte[] prefix) {
+        int length = prefix.length;
+        while (prefix[length - 1] == (byte) 0xff) {
+            length--;
+        }
+        byte[] end = Arrays.copyOf(prefix, length);
+        end[length - 1]++;
+        return end;
+    }
+
     static byte[] upload(String id) {
         return prefix(UPLOAD, id, 0).array();
     }
@@ -84,9 +118,9 @@ final class Keys {
         return ByteBuffer.wrap(key).getLong(prefixLength);
     }
 
-    /** Passes an event, a snapshot or the first piece of a snapshot to the visitor. Skips all other keys. */
+    /** Passes what the visitor has a method for. Skips all other keys. */
     static void visit(byte[] key, Supplier<byte[]> value, JournalStore.RecordVisitor visitor) {
-        if (key[0] != CHUNK && key[0] != EVENT && key[0] != SNAPSHOT) {
+        if (key[0] != CHUNK && key[0] != EVENT && key[0] != SNAPSHOT && key[0] != RECORD && key[0] != PENDING) {
             return;
         }
         ByteBuffer in = ByteBuffer.wrap(key, 1, key.length - 1);
@@ -95,6 +129,10 @@ final class Keys {
         String id = new String(bytes, StandardCharsets.UTF_8);
         if (key[0] == EVENT) {
             visitor.event(id, in.getLong(), value.get());
+        } else if (key[0] == RECORD) {
+            visitor.record(id, value.get());
+        } else if (key[0] == PENDING) {
+            visitor.pending(id, value.get());
         } else if (key[0] == SNAPSHOT) {
             visitor.snapshot(id, SnapshotRecord.decode(value.get()));
         } else {

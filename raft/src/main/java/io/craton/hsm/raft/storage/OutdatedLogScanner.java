@@ -78,7 +78,7 @@ public final class OutdatedLogScanner {
                 if (piece.index() == 0 && !outdated.test(piece.bytes())) {
                     upToDate.add(piece.upload());
                 }
-                yield !upToDate.contains(piece.upload());
+                yield !upToDate.contains(piece.upload()) || RecordBatch.writes(piece.records(), outdated);
             }
             case JournalOp.DeleteEvents _, JournalOp.DeleteSnapshots _, JournalOp.Forget _, JournalOp.Barrier _ ->
                 false;

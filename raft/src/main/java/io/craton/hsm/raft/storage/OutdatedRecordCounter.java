@@ -56,6 +56,21 @@ final class OutdatedRecordCounter implements JournalStore.RecordVisitor {
         }
     }
 
+    @Override
+    public void pending(String id, byte[] batch) {
+        if (RecordBatch.writes(batch, outdated)) {
+            count(id, Long.MAX_VALUE);
+        }
+    }
+
+    /** No snapshot supersedes a record. Its actor must write it again. */
+    @Override
+    public void record(String id, byte[] value) {
+        if (outdated.test(value)) {
+            count(id, Long.MAX_VALUE);
+        }
+    }
+
     private void count(String id, long sequenceNr) {
         counts.merge(id, new Count(1, sequenceNr), Count::and);
     }

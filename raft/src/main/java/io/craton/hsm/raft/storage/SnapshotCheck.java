@@ -3,13 +3,10 @@ package io.craton.hsm.raft.storage;
 import io.craton.hsm.raft.GroupId;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.UUID;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.rocksdb.Options;
-import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
 
 /**
  * Reads everything in the copy of a snapshot. The digests of its files are not enough, because they may have been
@@ -52,7 +49,7 @@ public final class SnapshotCheck {
                         RocksDB.openReadOnly(options, snapshot.directory().toString())) {
             database.verifyChecksum();
             checkIdentity(database, group, snapshot.info().getTermIndex());
-            readRecords(database);
+            new DatabaseView(database, null).visitAll(new Pieces(database));
             return snapshot;
         } catch (RocksDBException e) {
             IOException failure = DatabaseFiles.failure(DatabaseFiles.READ, snapshot.directory(), e);
@@ -75,25 +72,8 @@ public final class SnapshotCheck {
         }
     }
 
-    private static void readRecords(RocksDB database) throws RocksDBException {
-        Pieces pieces = new Pieces(database);
-        try (ReadOptions once = new ReadOptions().setFillCache(false);
-                RocksIterator records = database.newIterator(once)) {
-            for (records.seekToFirst(); records.isValid(); records.next()) {
-                Keys.visit(records.key(), records::value, pieces);
-            }
-            records.status();
-        }
-    }
-
     /** Checks that the snapshots of actors are complete. The iterator has checked the bytes of all records. */
     private record Pieces(RocksDB database) implements JournalStore.RecordVisitor {
-        @Override
-        public void firstPiece(String id, UUID upload, byte[] piece) {}
-
-        @Override
-        public void event(String id, long sequenceNr, byte[] event) {}
-
         @Override
         public void snapshot(String id, SnapshotRecord snapshot) {
             for (int index = 0; index < snapshot.count(); index++) {

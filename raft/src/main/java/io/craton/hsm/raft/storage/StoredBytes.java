@@ -1,5 +1,6 @@
 package io.craton.hsm.raft.storage;
 
+import java.nio.ByteBuffer;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -12,4 +13,10 @@ interface StoredBytes {
 
     /** Like {@link #scan}, for the keys from {@code from} (inclusive) to {@code to} (exclusive). */
     SortedMap<byte[], byte[]> range(byte[] from, byte[] to);
+
+    /** The generation of the records of an id; 0 if it has none. */
+    default long generation(String id) {
+        byte[] stored = get(Keys.generation(id));
+        return stored == null ? 0 : ByteBuffer.wrap(stored).getLong();
+    }
 }

@@ -5,10 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
-import org.rocksdb.ReadOptions;
-import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
 
 /**
  * A snapshot of an actor that is read piece by piece.
@@ -20,37 +17,31 @@ import org.rocksdb.RocksIterator;
  */
 public record StoredSnapshot(UUID upload, long sequenceNr, long timestamp, List<Supplier<byte[]>> pieces) {
     /** The matching snapshot with the highest sequence number, even if another has a later timestamp. */
-    static Optional<StoredSnapshot> latest(RocksDB database, ReadOptions at, JournalOp.DeleteSnapshots criteria)
+    static Optional<StoredSnapshot> latest(DatabaseView view, JournalOp.DeleteSnapshots criteria)
             throws RocksDBException {
         Optional<SnapshotRecord> latest = Optional.empty();
         byte[] prefix = Keys.snapshots(criteria.id());
-        try (RocksIterator entries = database.newIterator(at)) {
-            for (entries.seek(prefix); entries.isValid(); entries.next()) {
-                if (!Mutations.startsWith(entries.key(), prefix)) {
-                    break;
-                }
-                SnapshotRecord found = SnapshotRecord.decode(entries.value());
-                if (criteria.covers(found.sequenceNr(), found.timestamp())) {
-                    latest = Optional.of(found);
-                }
+        for (byte[] stored : view.range(prefix, Keys.endOf(prefix)).values()) {
+            SnapshotRecord found = SnapshotRecord.decode(stored);
+            if (criteria.covers(found.sequenceNr(), found.timestamp())) {
+                latest = Optional.of(found);
             }
-            entries.status();
         }
-        return latest.map(found -> found(database, at, criteria.id(), found));
+        return latest.map(found -> found(view, criteria.id(), found));
     }
 
-    private static StoredSnapshot found(RocksDB database, ReadOptions at, String id, SnapshotRecord found) {
+    private static StoredSnapshot found(DatabaseView view, String id, SnapshotRecord found) {
         List<Supplier<byte[]>> pieces = new ArrayList<>();
         for (int i = 0; i < found.count(); i++) {
             int index = i;
-            pieces.add(() -> piece(database, at, Keys.chunk(id, found.upload(), index)));
+            pieces.add(() -> piece(view, Keys.chunk(id, found.upload(), index)));
         }
         return new StoredSnapshot(found.upload(), found.sequenceNr(), found.timestamp(), pieces);
     }
 
-    private static byte[] piece(RocksDB database, ReadOptions at, byte[] key) {
+    private static byte[] piece(DatabaseView view, byte[] key) {
         try {
-            byte[] piece = database.get(at, key);
+            byte[] piece = view.get(key);
             if (piece == null) {
                 throw new IllegalStateException("a piece of a visible snapshot is missing");
             }

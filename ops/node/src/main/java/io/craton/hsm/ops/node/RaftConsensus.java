@@ -2,6 +2,8 @@ package io.craton.hsm.ops.node;
 
 import io.craton.hsm.actors.message.Consensus;
 import io.craton.hsm.core.Background;
+import io.craton.hsm.core.table.PinnedHistory;
+import io.craton.hsm.core.table.RecordSource;
 import io.craton.hsm.ops.members.MembershipStability;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.LeadershipListener;
@@ -10,7 +12,6 @@ import io.craton.hsm.raft.RaftMember;
 import io.craton.hsm.raft.journal.JournalRouter;
 import io.craton.hsm.raft.replica.RaftNode;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -129,8 +130,13 @@ final class RaftConsensus implements Consensus {
     }
 
     @Override
-    public List<Object> history(String persistenceId) {
-        return journal.history(persistenceId);
+    public PinnedHistory pin(String persistenceId) {
+        return journal.pin(persistenceId);
+    }
+
+    @Override
+    public RecordSource records(String persistenceId, long generation) {
+        return journal.records(persistenceId, generation);
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.craton.hsm.actors.message;
 
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.table.PinnedHistory;
+import io.craton.hsm.core.table.RecordSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -92,7 +94,17 @@ public interface Consensus {
      * Reads {@code persistenceId} from the local replica: the latest snapshot, if any, followed by the later events.
      * The result may be stale, because the leader is not consulted. Blocks on disk I/O.
      */
-    List<Object> history(String persistenceId);
+    default List<Object> history(String persistenceId) {
+        try (PinnedHistory pinned = pin(persistenceId)) {
+            return pinned.history();
+        }
+    }
+
+    /** As {@link #history}, with the sealed records of the snapshot. The caller closes it. */
+    PinnedHistory pin(String persistenceId);
+
+    /** The sealed records in the local replica, for an actor that has loaded or saved this generation. Never blocks. */
+    RecordSource records(String persistenceId, long generation);
 
     /** Whether the local replica has ever stored an event of {@code persistenceId}. Blocks on disk I/O. */
     default boolean isWritten(String persistenceId) {

@@ -2,6 +2,9 @@ package io.craton.hsm.actors.edge;
 
 import io.craton.hsm.actors.journal.MemoryLog;
 import io.craton.hsm.actors.message.Consensus;
+import io.craton.hsm.core.table.MemoryRecords;
+import io.craton.hsm.core.table.PinnedHistory;
+import io.craton.hsm.core.table.RecordSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -276,14 +279,27 @@ public final class FakeConsensus {
         }
 
         @Override
-        public List<Object> history(String persistenceId) {
+        public PinnedHistory pin(String persistenceId) {
             Serialization serialization = serializationOf(node);
-            return replicaOf(node, persistenceId).stream()
-                    .map(event -> serialization
+            Optional<MemoryLog.Saved> saved = log.saved(persistenceId);
+            List<byte[]> events = replicaOf(node, persistenceId);
+            // A partitioned node lacks later snapshots. The log keeps all events.
+            saved = saved.filter(it -> it.metadata().sequenceNr() <= events.size());
+            List<Object> history = new ArrayList<>();
+            saved.ifPresent(it -> history.add(it.snapshot()));
+            events.stream()
+                    .skip(saved.map(it -> it.metadata().sequenceNr()).orElse(0L))
+                    .forEach(event -> history.add(serialization
                             .deserialize(event, PersistentRepr.class)
                             .get()
-                            .payload())
-                    .toList();
+                            .payload()));
+            return new PinnedHistory(
+                    history, saved.map(MemoryLog.Saved::records).orElse(MemoryRecords.EMPTY), () -> {});
+        }
+
+        @Override
+        public RecordSource records(String persistenceId, long generation) {
+            return log.records(persistenceId, generation);
         }
 
         @Override
@@ -293,7 +309,7 @@ public final class FakeConsensus {
 
         @Override
         public String snapshotPluginId() {
-            return "pekko.persistence.no-snapshot-store";
+            return "craton.test.snapshot-store";
         }
     }
 }

@@ -1,6 +1,10 @@
 package io.craton.hsm.actors.journal;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.table.MemoryRecords;
+import io.craton.hsm.core.table.RecordSnapshot;
+import io.craton.hsm.core.table.RecordSource;
+import io.craton.hsm.core.table.StaleRecordsException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,6 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.setup.Setup;
+import org.apache.pekko.persistence.SnapshotMetadata;
 
 /**
  * The journal that all nodes of a test share, fenced like the real one: a write must continue its id's history, and a
@@ -26,6 +31,7 @@ public final class MemoryLog {
     private record Entry(String writer, byte[] event) {}
 
     private final Map<String, List<Entry>> histories = new HashMap<>();
+    private final Map<String, Saved> snapshots = new HashMap<>();
     private final Set<String> forgotten = new HashSet<>();
     private final Predicate<String> leads;
     private CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
@@ -118,6 +124,48 @@ public final class MemoryLog {
             last = Optional.empty();
             hold();
         }
+    }
+
+    /** The latest snapshot of an id that has records. */
+    public record Saved(SnapshotMetadata metadata, RecordSnapshot snapshot, MemoryRecords records) {}
+
+    public synchronized Optional<Saved> saved(String id) {
+        return Optional.ofNullable(snapshots.get(id));
+    }
+
+    synchronized void save(String node, SnapshotMetadata metadata, RecordSnapshot next) {
+        String id = metadata.persistenceId();
+        if (!leads.test(node)) {
+            refused++;
+            throw new IllegalStateException("the fence refuses " + node + " a snapshot of " + id);
+        }
+        snapshots.put(
+                id,
+                new Saved(
+                        metadata,
+                        RecordSnapshot.loaded(next.generation(), next.head()),
+                        latest(id, next.generation() - 1).with(next.changes())));
+    }
+
+    private synchronized MemoryRecords latest(String id, long generation) {
+        if (saved(id).map(it -> it.snapshot().generation()).orElse(0L) != generation) {
+            throw new StaleRecordsException(id);
+        }
+        return saved(id).map(Saved::records).orElse(MemoryRecords.EMPTY);
+    }
+
+    public RecordSource records(String id, long generation) {
+        return new RecordSource() {
+            @Override
+            public Optional<Octets> get(Octets key) {
+                return latest(id, generation).get(key);
+            }
+
+            @Override
+            public List<Map.Entry<Octets, Octets>> scan(Octets from, Octets to, int limit) {
+                return latest(id, generation).scan(from, to, limit);
+            }
+        };
     }
 
     /** Deletes the history of an id and rejects further writes to it. */

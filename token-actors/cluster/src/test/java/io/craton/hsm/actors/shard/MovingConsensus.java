@@ -1,6 +1,9 @@
 package io.craton.hsm.actors.shard;
 
 import io.craton.hsm.actors.message.Consensus;
+import io.craton.hsm.core.table.MemoryRecords;
+import io.craton.hsm.core.table.PinnedHistory;
+import io.craton.hsm.core.table.RecordSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -144,8 +147,13 @@ final class MovingConsensus {
         }
 
         @Override
-        public List<Object> history(String persistenceId) {
-            return List.of();
+        public PinnedHistory pin(String persistenceId) {
+            return new PinnedHistory(List.of(), MemoryRecords.EMPTY, () -> {});
+        }
+
+        @Override
+        public RecordSource records(String persistenceId, long generation) {
+            return MemoryRecords.EMPTY;
         }
 
         @Override

@@ -9,6 +9,8 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.table.PinnedHistory;
+import io.craton.hsm.core.table.RecordSource;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.token.TokenMachine;
@@ -226,7 +228,12 @@ class EndedSessionsTest {
         }
 
         @Override
-        public List<Object> history(String persistenceId) {
+        public PinnedHistory pin(String persistenceId) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public RecordSource records(String persistenceId, long generation) {
             throw new UnsupportedOperationException();
         }
 
