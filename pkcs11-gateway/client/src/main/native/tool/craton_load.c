@@ -96,7 +96,7 @@ static struct operation parse_operation(char *text) {
     const char *name = strsep(&text, ":");
     for (const struct workload *workload = workloads; workload->name != NULL; workload++) {
         if (strcmp(workload->name, name) == 0) {
-            double max = strcmp(name, "find") == 0 ? MAX_KEYS : MAX_INPUT_BYTES;
+            double max = strncmp(name, "find", 4) == 0 ? MAX_KEYS : MAX_INPUT_BYTES;
             return (struct operation){workload, text == NULL ? DEFAULT_SIZE : (CK_ULONG)parse_number(text, 1, max)};
         }
     }

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 #include "tool.h"
 
@@ -19,7 +20,6 @@ static CK_ULONG key_bytes = 32;
 static CK_ULONG rsa_bits = 2048;
 static CK_BYTE p256_oid[] = {0x06, 0x08, 0x2a, 0x86, 0x48, 0xce, 0x3d, 0x03, 0x01, 0x07};
 static CK_BYTE ed25519_oid[] = {0x06, 0x03, 0x2b, 0x65, 0x70};
-static char numbered_key_id[] = "craton-load";
 static CK_BYTE input[MAX_INPUT_BYTES] = {1};
 static _Thread_local CK_BYTE output[MAX_INPUT_BYTES + MAX_OVERHEAD_BYTES];
 
@@ -142,6 +142,11 @@ static void sign_ecdsa(struct job *job) {
     sign(job, CKM_ECDSA);
 }
 
+static void sign_ecdsa_and_rest(struct job *job) {
+    sign_ecdsa(job);
+    nanosleep(&(struct timespec){.tv_nsec = 2000000}, NULL);
+}
+
 static void sign_eddsa(struct job *job) {
     sign(job, CKM_EDDSA);
 }
@@ -242,16 +247,16 @@ static void derive_and_use(struct job *job) {
 
 /* ---- searches ---- */
 
-static CK_ATTRIBUTE numbered_label(char text[32], unsigned long number) {
-    return (CK_ATTRIBUTE){CKA_LABEL, text, (CK_ULONG)snprintf(text, 32, "key %lu", number)};
+static CK_ATTRIBUTE numbered_name(CK_ATTRIBUTE_TYPE type, char text[32], unsigned long number) {
+    return (CK_ATTRIBUTE){type, text, (CK_ULONG)snprintf(text, 32, "key %lu", number)};
 }
 
 void create_numbered_key(const struct job *job, unsigned long number) {
     char text[32] = "";
     CK_ATTRIBUTE template[] = {ATTRIBUTE(CKA_CLASS, secret_key), ATTRIBUTE(CKA_KEY_TYPE, generic_secret),
                                ATTRIBUTE(CKA_TOKEN, yes),        ATTRIBUTE(CKA_PRIVATE, yes),
-                               ATTRIBUTE(CKA_SIGN, yes),         ATTRIBUTE(CKA_ID, numbered_key_id),
-                               numbered_label(text, number),     ATTRIBUTE(CKA_VALUE, text)};
+                               ATTRIBUTE(CKA_SIGN, yes),         numbered_name(CKA_ID, text, number),
+                               ATTRIBUTE(CKA_VALUE, text),       numbered_name(CKA_LABEL, text, number)};
     CK_OBJECT_HANDLE key;
     CALL(job, C_CreateObject, job->session, template, COUNT(template), &key);
 }
@@ -273,11 +278,11 @@ static CK_ULONG count_secret_keys(const struct job *job, CK_ATTRIBUTE attribute)
 
 CK_ULONG count_keys_numbered(const struct job *job, unsigned long number) {
     char text[32];
-    return count_secret_keys(job, numbered_label(text, number));
+    return count_secret_keys(job, numbered_name(CKA_LABEL, text, number));
 }
 
 CK_ULONG count_numbered_keys(const struct job *job) {
-    return count_secret_keys(job, (CK_ATTRIBUTE)ATTRIBUTE(CKA_ID, numbered_key_id));
+    return count_secret_keys(job, (CK_ATTRIBUTE)ATTRIBUTE(CKA_KEY_TYPE, generic_secret));
 }
 
 static void find_by_label(struct job *job) {
@@ -287,6 +292,23 @@ static void find_by_label(struct job *job) {
     if (found != 1) {
         stop("found %lu keys with the label \"key %lu\" instead of one; has the token been filled?", found, number);
     }
+}
+
+/* Steps of a prime above the number of keys reach every key before any is repeated, so that no cache helps. */
+static void find_next(const struct job *job, CK_ATTRIBUTE_TYPE type) {
+    char text[32];
+    CK_ULONG found = count_secret_keys(job, numbered_name(type, text, job->serial % job->size * 15485863 % job->size));
+    if (found != 1) {
+        stop("found %lu keys named \"%s\" instead of one; has the token been filled?", found, text);
+    }
+}
+
+static void find_next_label(struct job *job) {
+    find_next(job, CKA_LABEL);
+}
+
+static void find_next_id(struct job *job) {
+    find_next(job, CKA_ID);
 }
 
 const struct workload workloads[] = {
@@ -299,6 +321,7 @@ const struct workload workloads[] = {
     {"gcm", "encrypt SIZE bytes with AES-256-GCM", generate_data_key, encrypt_gcm},
     {"ecdsa", "sign with a P-256 session key", generate_p256, sign_ecdsa},
     {"token-ecdsa", "sign with a P-256 token key", generate_on_token, sign_ecdsa},
+    {"paced-ecdsa", "the same and a rest of 2 ms, to observe pauses with little load", generate_on_token, sign_ecdsa_and_rest},
     {"verify", "verify a P-256 signature", prepare_signature, verify_ecdsa},
     {"ed25519", "sign SIZE bytes with Ed25519", generate_ed25519, sign_eddsa},
     {"rsa", "sign with RSA-2048 (PKCS#1 v1.5)", generate_rsa, sign_rsa},
@@ -310,5 +333,7 @@ const struct workload workloads[] = {
     {"token-ecgen", "generate and destroy a P-256 token key pair", NULL, generate_and_destroy_on_token},
     {"durable", "generate a P-256 token key pair; it is destroyed after the measurement", NULL, generate_on_token},
     {"find", "search by label for a random one of the first SIZE keys that \"fill\" created", NULL, find_by_label},
+    {"find-label", "search by label for each of these keys in turn", NULL, find_next_label},
+    {"find-id", "the same by ID", NULL, find_next_id},
     {NULL, NULL, NULL, NULL},
 };

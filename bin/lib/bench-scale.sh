@@ -1,0 +1,236 @@
+# shellcheck shell=bash disable=SC2154 # bin/bench sets the variables
+# One very large token on three temporary nodes. Sourced by bin/bench. Rows are printed as they are measured. A step
+# that fails becomes a row, and the run goes on.
+
+# More than one client searches in a round, so that no search is repeated.
+scale_small_keys=10000
+
+scale_row() { # TITLE RESULT [TARGET]
+    printf '| %s | %s | %s |\n' "$1" "$2" "${3:-}"
+}
+
+scale_failed() { # TITLE ERROR_FILE
+    scale_row "$1" "FAILED: $(tail -n 1 "$2")" | tee -a "$work/failures"
+}
+
+scale_admin() { "$repo/bin/craton-admin" "$@"; }
+
+# Runs a command, and reports its time with what it prints.
+scale_timed() { # TITLE COMMAND...
+    local start=$EPOCHREALTIME result
+    if result=$("${@:2}" 2>"$work/error"); then
+        scale_row "$1" "$(awk "BEGIN { printf \"%.1f\", $EPOCHREALTIME - $start }") s${result:+, $result}"
+    else
+        scale_failed "$1" "$work/error"
+    fi
+}
+
+# Fails unless the command prints this many of the numbered keys.
+scale_expect() { # KEYS COMMAND...
+    local found
+    found=$("${@:2}" | awk '/[ >"]key [0-9]+[ <"]/ { n++ } END { print n + 0 }') || return
+    [ "$found" = "$1" ] || { echo "$found keys instead of $1" >&2; return 1; }
+    echo "$found found"
+}
+
+scale_start() {
+    local node token
+    progress "Starting three nodes"
+    export CRATON_HOME=$work/scale CRATON_NODE_JAVA_OPTS="$CRATON_NODE_JAVA_OPTS -Xmx2g -XX:-DisableAttachMechanism"
+    temporary_homes+=("$CRATON_HOME")
+    "$repo/bin/craton" up >"$work/up.log" 2>&1 || die "the cluster did not start: $(tail -n 1 "$work/up.log")"
+    use_cluster
+    "$craton" down >/dev/null
+    for node in "${nodes[@]}"; do
+        echo "backup.token-backups = true" >>"$CRATON_HOME/$node/node.conf"
+    done
+    "$craton" up >"$work/up.log" 2>&1 || die "the cluster did not start: $(tail -n 1 "$work/up.log")"
+    "$craton" operator-certificate --group security-officers --group approvers second >/dev/null
+    scale_pins=(--so-pin-file "$CRATON_SO_PIN_FILE" --user-pin-file "$CRATON_USER_PIN_FILE")
+    for token in small large; do
+        scale_admin token create --label $token "${scale_pins[@]}" >/dev/null
+    done
+    read_status
+}
+
+# Starts a signer in the background, and waits until it signs. Its timeline goes to $work/signer.
+scale_start_signer() { # leader|follower TOKEN
+    read_status
+    connect_via "$1" "$2"
+    : >"$work/signer"
+    "$load_tool" "$CRATON_MODULE" "$2" "$CRATON_USER_PIN_FILE" timeline 1 3600 paced-ecdsa >"$work/signer" 2>"$work/signer.error" &
+    clients=($!)
+    scale_await_signer || true
+    signer_since=$(wc -l <"$work/signer")
+}
+
+# Waits until the signer has signed in a second that began after this call.
+scale_await_signer() {
+    local next=$(($(wc -l <"$work/signer") + 2)) deadline=$((SECONDS + 60))
+    until awk -v from=$next 'NR >= from && $1 > 0 { found = 1 } END { exit !found }' "$work/signer"; do
+        kill -0 "${clients[0]}" 2>/dev/null || return 1
+        [ $SECONDS -lt $deadline ] || { echo "no signature for a minute" >>"$work/signer.error"; return 1; }
+        sleep 0.2
+    done
+}
+
+# Sets $pause to the longest signature in milliseconds, and $slow to the number of seconds with one above 100 ms.
+scale_stop_signer() { # TITLE
+    local status=0
+    scale_await_signer || { status=1; scale_failed "$1" "$work/signer.error"; }
+    kill "${clients[0]}" 2>/dev/null || true
+    wait "${clients[0]}" || true
+    clients=()
+    read -r pause slow < <(awk -v since="$signer_since" '
+        NR > since { if ($2 > longest) longest = $2; slow += $2 > 100000 }
+        END { printf "%.0f %d\n", longest / 1000, slow }' "$work/signer")
+    return $status
+}
+
+scale_pause_row() { # TITLE [TARGET]
+    ! scale_stop_signer "$1" || scale_row "$1" "$pause ms; above 100 ms in $slow seconds" "${2:-}"
+}
+
+# Continues after a failed call.
+scale_fill() { # TOKEN KEYS
+    local start=$SECONDS line
+    for _ in 1 2 3; do
+        read_status
+        connect_via leader "$1"
+        if load "$1" fill "$2" 2>&1 | tee "$work/error" | while read -r line; do progress "$line"; done; then
+            scale_row "create $2 keys" "$((SECONDS - start)) s"
+            return
+        fi
+        scale_failed "create $2 keys" "$work/error"
+    done
+    die "the token $1 could not be filled"
+}
+
+scale_memory() { # TITLE
+    local pid jcmd heaps=() resident=()
+    read_status
+    for pid in $(node_pids); do
+        jcmd=$JAVA_HOME/bin/jcmd
+        "$jcmd" "$pid" GC.run >"$work/error" 2>&1 || { scale_failed "$1" "$work/error"; return; }
+        heaps+=("$("$jcmd" "$pid" GC.heap_info | grep -o 'used [0-9]*K' | awk '{ k += $2 } END { printf "%.0f", k / 1024 }')")
+        resident+=("$(awk '/^VmHWM/ { printf "%.0f", $2 / 1024 }' "/proc/$pid/status")")
+    done
+    scale_row "$1" "${heaps[*]} MiB; peak resident ${resident[*]} MiB; disk $(du -sm "$CRATON_HOME/n1/data" | cut -f1) MiB" "2 GB of heap"
+}
+
+scale_search() { # TOKEN KEYS
+    local by title
+    read_status
+    connect_via "$via" "$1"
+    for by in label id; do
+        title="uncached search by ${by/id/ID} in $2 keys"
+        : >"$work/rows"
+        for _ in $(seq "$rounds"); do
+            load "$1" measure 1 1 "find-$by:$2" >>"$work/rows" 2>"$work/error" || scale_failed "$title" "$work/error"
+        done
+        [ ! -s "$work/rows" ] || scale_row "$title" "$(printf 'p50 %.0f µs, p99 %.0f µs' "$(column 2)" "$(column 3)")" "500 µs"
+    done
+}
+
+# The signer is connected to the leader, so its next node must get the key from the new leader.
+scale_failover() {
+    local token
+    for _ in $(seq "$rounds"); do
+        for token in "$CRATON_TOKEN" large; do
+            scale_start_signer leader "$token"
+            "$craton" kill "$connected" >/dev/null
+            ! scale_stop_signer "fail-over of the token $token" || echo "$pause" >>"$work/failover.$token"
+            progress "Killed the leader of the token $token: $pause ms"
+            "$craton" start "$connected" >"$work/up.log" 2>&1 || die "$connected did not start: $(tail -n 1 "$work/up.log")"
+        done
+    done
+    [ -s "$work/failover.large" ] && [ -s "$work/failover.$CRATON_TOKEN" ] || return 0
+    scale_row "fail-over until the first signature, median of $rounds" "$(
+        awk -v large="$(median <"$work/failover.large")" -v empty="$(median <"$work/failover.$CRATON_TOKEN")" \
+            'BEGIN { printf "%.0f ms; empty token %.0f ms; %.1f ×", large, empty, large / empty }'
+    )" "2 ×"
+}
+
+scale_console() { # PATH [CURL_OPTION...]
+    local url
+    url=$(sed -n 's|^  console { port = \([0-9]*\) }$|https://127.0.0.1:\1|p' "$CRATON_HOME/n1/node.conf")
+    curl --silent --show-error --fail --max-time 60 --noproxy '*' --cacert "$CRATON_ADMIN_CA" --cert "$CRATON_ADMIN_CERTIFICATE" \
+        --key "$CRATON_ADMIN_KEY" --cookie "$work/cookies" --cookie-jar "$work/cookies" --header "Origin: $url" "${@:2}" "$url$1"
+}
+
+scale_submit() { # PAGE ACTION [CURL_OPTION...]
+    local token
+    token=$(scale_console "$1" | sed -n 's/.*name="form-token" value="\([^"]*\)".*/\1/p' | tail -n 1) &&
+        scale_console "$2" --output /dev/null --data "form-token=$token" "${@:3}"
+}
+
+scale_lists() {
+    local slot login=(--token large --pin-file "$CRATON_USER_PIN_FILE")
+    slot=$(load large slot)
+    scale_timed "\`key list --label\`" scale_expect 1 scale_admin key list "${login[@]}" --label "key $((keys - 1))"
+    scale_timed "\`key list --all\`" scale_expect "$keys" scale_admin key list "${login[@]}" --all
+    scale_timed "\`key inventory\`" scale_expect "$keys" scale_admin key inventory "${login[@]}"
+    {
+        scale_submit /sign-in /sign-in/certificate &&
+            scale_submit /keys "/slots/$slot/open" --data-urlencode "pin=$(cat "$CRATON_USER_PIN_FILE")"
+    } 2>"$work/error" || scale_failed "console: sign in" "$work/error"
+    scale_timed "console: dashboard" scale_console / --output /dev/null
+    scale_timed "console: a page of keys" scale_expect 20 scale_console "/slots/$slot/keys?kind=secret-key"
+    scale_timed "console: the newest key" scale_console "/slots/$slot/keys/key%20$((keys - 1))" --output /dev/null
+    scale_timed "console: inventory of the first keys" scale_console "/inventory?slot=$slot" --output /dev/null
+    scale_submit /keys /keys/close 2>"$work/error" || scale_failed "console: close the token" "$work/error"
+}
+
+# Runs a command of craton-admin, and again after a second officer has approved it, if it needs that.
+scale_approved() { # ARGUMENT...
+    local status=0 request officer=$CRATON_HOME/operators/second
+    scale_admin "$@" >"$work/answer" 2>&1 || status=$?
+    cat "$work/answer" >&2
+    [ $status = 5 ] || return $status
+    request=$(sed -n 's/.*Request \([0-9a-f]*\):.*/\1/p' "$work/answer")
+    scale_admin approval approve "$request" --certificate "$officer.pem" --private-key "$officer.key" >&2 && scale_admin "$@" >&2
+}
+
+scale_back_up() {
+    openssl rand -base64 24 >"$work/passphrase"
+    scale_approved token backup --token large --out "$work/large.token" --passphrase-file "$work/passphrase" "${scale_pins[@]}" &&
+        echo "$(du -m "$work/large.token" | cut -f1) MiB"
+}
+
+scale_restore() {
+    scale_timed "\`token delete\`" scale_approved token delete --token large --yes
+    scale_timed "\`token restore\`" scale_approved token restore "$work/large.token" --passphrase-file "$work/passphrase" "${scale_pins[@]}"
+    load large measure 1 1 "find-label:$keys" "find-id:$keys" >/dev/null 2>"$work/error" ||
+        scale_failed "search in the restored token" "$work/error"
+    scale_memory "heap of each node after the restore and a GC"
+}
+
+scale() {
+    [ "$keys" -ge $scale_small_keys ] || usage_error "scale needs at least $scale_small_keys keys"
+    require_packages curl openssl || exit 1
+    # shellcheck source=bin/lib/jdk.sh
+    . "$repo/bin/lib/jdk.sh"
+    # shellcheck source=bin/lib/java.sh
+    . "$repo/bin/lib/java.sh"
+    find_java
+    scale_start
+    printf '| %s secret keys in one token | result | target, at most |\n|---|---|---|\n' "$keys"
+    scale_fill small $scale_small_keys
+    scale_start_signer "$via" large
+    scale_fill large "$keys"
+    scale_pause_row "longest pause of a signer while the token grows" "100 ms"
+    scale_memory "heap of each node after a GC"
+    connect_via "$via" small
+    load small measure 2 10 find-{label,id}:$scale_small_keys >/dev/null 2>"$work/error" || scale_failed "warm-up" "$work/error"
+    scale_search small $scale_small_keys
+    scale_search large "$keys"
+    scale_start_signer "$via" large
+    scale_lists
+    scale_timed "\`token backup\`" scale_back_up
+    scale_pause_row "longest pause of a signer during the lists and the backup"
+    scale_failover
+    [ ! -e "$work/large.token" ] || scale_restore
+    printf '\nSearches and signers used a %s. Times of commands include their start, logins and approvals.\n' "$via"
+    print_load
+    [ ! -e "$work/failures" ] || die "failed steps: $(wc -l <"$work/failures")"
+}
