@@ -1,4 +1,5 @@
 @import io.craton.hsm.ops.api.inventory.InventoryPage
+@import io.craton.hsm.ops.api.inventory.InventorySummary
 @import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.page.Listing
 @import java.net.URLEncoder
@@ -8,16 +9,21 @@
 @param Frame frame
 @param InventoryPage report
 @param String policy
+@param String slot
 @param Listing<InventoryPage.InventoryKey> list
-!{String base = "/inventory?" + (policy.isEmpty() ? "" : "policy=" + policy + "&");}
-!{List<InventoryPage.InventoryCheck> broken = report.broken();}
-!{List<String> gaps = report.gaps();}
+!{String base = "/inventory?" + (policy.isEmpty() ? "" : "policy=" + policy + "&") + (slot.isEmpty() ? "" : "slot=" + slot + "&");}
+!{InventorySummary summary = InventorySummary.of(report);}
+!{List<InventoryPage.InventoryCheck> broken = summary.broken();}
+!{List<String> gaps = summary.gaps();}
 @template.layout(frame = frame, lead = "The keys of all tokens, checked against policies.", actions = @`
 <a class="button quiet" href="${base}format=json" download>Download JSON</a>
 <a class="button quiet" href="${base}format=cbom" download>Download CBOM</a>
 `, content = @`
-@template.ui.filters(action = list.path(), active = !policy.isEmpty() || !list.value("finding").isEmpty(), content = @`
+@template.ui.filters(action = list.path(), active = !policy.isEmpty() || !slot.isEmpty() || !list.value("finding").isEmpty(), content = @`
 @template.ui.select(label = "Policy", name = "policy", value = policy, options = List.of("", "All but CNSA 2.0", "nist", "NIST transitions", "post-quantum", "Post-quantum readiness", "cnsa-2", "CNSA 2.0", "age", "Key age", "unused", "Unused keys"))
+@if(report.next() != null || !slot.isEmpty())
+@template.ui.field(label = "Slot", name = "slot", value = slot, pattern = "[0-9]{1,3}")
+@endif
 `)
 @if(!gaps.isEmpty())
 <p>@template.ui.badge(text = "Incomplete", tone = "warn") ${String.join(" ", gaps.subList(0, Math.min(2, gaps.size())))}@if(gaps.size() > 2) The command line lists ${gaps.size() - 2} more.@endif</p>
@@ -33,7 +39,7 @@
 !{boolean isViolation = rule.severity().equals("violation");}
 <tr>
 <th scope="row"><a href="${base}finding=${rule.rule()}">${rule.rule()}</a><span class="sub">${rule.description()}</span></th>
-<td data-label="Keys" class="num">${report.count(rule)}</td>
+<td data-label="Keys" class="num">${summary.count(rule)}</td>
 <td data-label="Severity">@template.ui.badge(text = isViolation ? "Violation" : "Warning", tone = isViolation ? "bad" : "warn")</td>
 <td data-label="Allowed until">${Objects.toString(rule.lastDay(), "no date")}</td>
 <td class="wide-only">${rule.source()}</td>
@@ -58,7 +64,7 @@
 <tbody>
 @for(InventoryPage.InventoryKey key : list.rows())
 <tr>
-<th scope="row">@if(frame.may(Frame.Section.OBJECTS))<a href="/slots/${key.slot()}/keys?search=${URLEncoder.encode(key.label(), StandardCharsets.UTF_8)}">${key.title()}</a>@else${key.title()}@endif@template.key-extractable(how = key.extractable())<span class="sub">Token ${key.token()}${key.device() == null ? "" : ", in device " + key.device()}</span></th>
+<th scope="row">@if(frame.may(Frame.Section.OBJECTS))<a href="/slots/${key.slot()}/keys?label=${URLEncoder.encode(key.label(), StandardCharsets.UTF_8)}">${key.title()}</a>@else${key.title()}@endif@template.key-extractable(how = key.extractable())<span class="sub">Token ${key.token()}${key.device() == null ? "" : ", in device " + key.device()}</span></th>
 <td data-label="Algorithm">${key.keyType() != null ? key.algorithm() : "needs a login"}</td>
 <td data-label="State">${key.state()}</td>
 <td data-label="Age in days" class="num">${Objects.toString(key.ageDays(), "unknown")}</td>

@@ -8,15 +8,16 @@
 @import io.craton.hsm.ops.console.page.CommandLines
 @import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.page.Listing
+@import io.craton.hsm.ops.console.page.Query
 @import java.util.List
 @param Frame frame
 @param String slot
 @param boolean loggedIn
 @param KeyList found
 @param Listing<KeyEntry> list
-@param boolean byHandle
 @param boolean filtered
 @param List<KeyColumn> columns
+!{boolean isSorted = found.total() != null;}
 @template.layout(frame = frame, lead = "Token " + found.token() + " in slot " + slot + (loggedIn ? "." : ", public objects only."), actions = @`
   @if(loggedIn)
     @template.key-dialogs(frame = frame, slot = slot, token = CommandLines.token(found.token(), slot))
@@ -25,6 +26,9 @@
   @template.ui.action(frame = frame, label = "Close token", action = "/keys/close")
 `, content = @`
 @template.ui.filters(action = list.path(), active = filtered, content = @`
+  @if(!isSorted)
+    @template.ui.field(label = "Exact label", name = "label", type = "search", value = list.value("label"))
+  @endif
   @template.ui.field(label = "Label or ID", name = "search", type = "search", value = list.value("search"))
   @template.ui.select(label = "Kind", name = "kind", value = list.value("kind"), options = List.of("", "All", "key-pair", "Key pair", "secret-key", "Secret key", "private-key", "Private key only", "public-key", "Public key only", "certificate", "Certificate only", "data", "Secret"))
   @template.ui.select(label = "Type", name = "keyType", value = list.value("keyType"), options = KeyChoices.keyTypes())
@@ -45,23 +49,25 @@
     <button type="submit" class="quiet">Apply</button>
   `)
 `)
-@if(found.truncated())
-  <p class="muted">This token has too many objects, so the list covers only the oldest. Search by label or ID to find others.</p>
+@if(!isSorted && list.value("label").isEmpty())
+  <p class="muted">The keys of a large token are listed oldest first. The fastest search is by the exact label.</p>
 @endif
-@if(list.rows().isEmpty())
+@if(list.rows().isEmpty() && found.next() != null)
+  @template.ui.empty(title = "No matching keys so far", text = "Select Next to search more of the token.")
+@elseif(list.rows().isEmpty())
   @template.ui.empty(title = filtered ? "No matching keys" : "No keys", text = !loggedIn ? "To see private keys, close the token and open it with its user PIN." : filtered ? "Change or clear the filters." : "Generate or import a key.")
 @else
   <table class="stack">
     <thead><tr>
-      @template.ui.th(list = list, column = "label", label = "Label")
+      @if(isSorted)@template.ui.th(list = list, column = "label", label = "Label")@else<th scope="col">Label</th>@endif
       @for(KeyColumn column : columns)
         !{String style = (column.isWideOnly() ? "wide-only" : "") + (column == KeyColumn.USES ? " num" : "");}
-        @if(column.sort().isEmpty())<th scope="col" class="${style}">${column.title()}</th>@else@template.ui.th(list = list, column = column.sort(), label = column.title(), style = style)@endif
+        @if(!isSorted || column.sort().isEmpty())<th scope="col" class="${style}">${column.title()}</th>@else@template.ui.th(list = list, column = column.sort(), label = column.title(), style = style)@endif
       @endfor
     </tr></thead>
     <tbody>
     @for(KeyEntry key : list.rows())
-      !{boolean isUnique = !byHandle && list.rows().stream().filter(it -> it.label().equals(key.label())).count() == 1;}
+      !{boolean isUnique = isSorted && list.rows().stream().filter(it -> it.label().equals(key.label())).count() == 1;}
       <tr>
         <th scope="row"><a href="${list.path()}/${KeyFormat.address(key, isUnique)}">${KeyFormat.label(key)}</a>@template.key-extractable(how = key.extractable())<span class="sub">${KeyFormat.kind(key)}@if(!isUnique && !key.label().isEmpty()), handle ${key.key()}@endif@if(key.deletionAt() != null), deletion scheduled@endif</span>@for(String text : key.properties().values())<span class="sub">${Printable.shortened(text)}</span>@endfor</th>
         @for(KeyColumn column : columns)
@@ -72,5 +78,5 @@
     </tbody>
   </table>
 @endif
-@template.ui.pager(list = list)
+@template.ui.pager(list = isSorted ? list : null, next = found.next() == null ? "" : Query.of(list.path(), list.query(), found.next()))
 `)

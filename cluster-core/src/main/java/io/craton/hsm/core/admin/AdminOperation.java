@@ -300,6 +300,12 @@ public enum AdminOperation {
             "Export a token with all its keys to a backup under a passphrase or shares",
             Trait.APPROVAL,
             Trait.SECRET),
+    TOKEN_BACKUP_PROGRESS(
+            "token-backup.progress",
+            GET,
+            "/api/v1/slots/{slot}/backup-progress",
+            MANAGE_TOKENS,
+            "Show the progress of a token backup or restore on this node"),
     TOKEN_BACKUP_DOWNLOAD(
             "token-backup.download",
             POST,

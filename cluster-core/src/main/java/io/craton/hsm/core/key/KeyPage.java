@@ -6,10 +6,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Some keys of a token, in the order of their oldest versions. A page may be short or empty without being the last.
+ * Some keys of a token, in the order of their oldest versions.
  *
  * @param token the label of the token
- * @param reached the handle after which the next page begins
+ * @param tokenObjects the number of objects in the whole token
  */
 public record KeyPage(
-        String token, List<Key> keys, ObjectHandle reached, boolean isLast, Optional<DeviceBinding> device) {}
+        String token,
+        List<Key> keys,
+        ObjectHandle reached,
+        boolean isLast,
+        Optional<DeviceBinding> device,
+        int tokenObjects)
+        implements TokenPage {}

@@ -9,4 +9,4 @@ import java.util.List;
  * @param objects with their labels, IDs and short attributes
  * @param reached the handle after which the next page begins
  */
-public record ObjectPage(List<Key.Part> objects, ObjectHandle reached, boolean isLast) {}
+public record ObjectPage(List<Key.Part> objects, ObjectHandle reached, boolean isLast) implements TokenPage {}

@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param reached where the next page begins
  */
-public record SearchPage(List<Hit> hits, ObjectHandle reached, boolean isLast) {
+public record SearchPage(List<Hit> hits, ObjectHandle reached, boolean isLast) implements TokenPage {
     /**
      * @param key with the object selected; of the other versions, it has only the adjacent ones and the current one
      * @param attributes all public ones except CKA_VALUE

@@ -55,8 +55,8 @@ public final class KeyViews {
     /** The longest value of the main part of any other version. */
     private static final int SHORT_VALUE_BYTES = 64;
 
-    /** What one page may scan and contain. A single key may be larger. */
-    private static final int MAX_SCANNED = 4_096;
+    /** What one page may scan and contain, while lease renewals wait. A single key may be larger. */
+    private static final int MAX_SCANNED = 512;
 
     private static final int MAX_PAGE_BYTES = 512 * 1024;
 
@@ -271,12 +271,24 @@ public final class KeyViews {
             Optional<Key> key = isListed(next) && isSearched(next, text) ? listed(next) : Optional.empty();
             bytes += key.map(KeyViews::bytesOf).orElse(0L);
             if (bytes > MAX_PAGE_BYTES && !found.isEmpty()) {
-                return new KeyPage(token(), List.copyOf(found), reached, false, state.device());
+                return new KeyPage(
+                        token(),
+                        List.copyOf(found),
+                        reached,
+                        false,
+                        state.device(),
+                        state.objects().size());
             }
             key.ifPresent(found::add);
             reached = next;
         }
-        return new KeyPage(token(), List.copyOf(found), reached, !rest.hasNext(), state.device());
+        return new KeyPage(
+                token(),
+                List.copyOf(found),
+                reached,
+                !rest.hasNext(),
+                state.device(),
+                state.objects().size());
     }
 
     private ObjectPage objects(ObjectQuery query) {

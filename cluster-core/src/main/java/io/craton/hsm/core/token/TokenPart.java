@@ -17,9 +17,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherer;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.pcollections.PSortedMap;
@@ -50,45 +51,59 @@ public record TokenPart(
         objects = List.copyOf(objects);
     }
 
-    /** Splits a token without its sessions, PINs and daily statistics. There is at least one part. */
-    public static List<TokenPart> of(TokenState whole, Predicate<StoredObject> included) {
-        TokenState token = withoutRecordsOf(whole, included.negate());
-        List<TokenPart> parts = new ArrayList<>();
-        List<StoredObject> some = new ArrayList<>();
-        int bytes = 0;
-        for (StoredObject object :
-                token.objects().values().stream().filter(included).toList()) {
-            int size = object.bytes();
-            if (some.size() == MAX_OBJECTS || (bytes + size > MAX_BYTES && !some.isEmpty())) {
-                parts.add(select(token, some, List.of()));
-                some.clear();
-                bytes = 0;
-            }
-            some.add(object);
-            bytes += size;
-        }
-        parts.add(select(token, some, List.of()));
-        token.lifecycles().states().destroyed().stream()
+    /**
+     * Splits a token without its sessions, PINs and daily statistics. There is at least one part. The stream reads the
+     * token as it is consumed.
+     */
+    public static Stream<TokenPart> of(TokenState whole, Set<ObjectHandle> omitted) {
+        TokenState token = withoutRecordsOf(whole, omitted);
+        Stream<TokenPart> objects = token.objects().values().stream()
+                .filter(object -> !omitted.contains(object.handle()))
+                .gather(batches())
+                .map(some -> select(token, some, List.of()));
+        Stream<TokenPart> destroyed = token.lifecycles().states().destroyed().stream()
                 .gather(Gatherers.windowFixed(MAX_OBJECTS))
-                .forEach(keys -> parts.add(select(token, List.of(), keys)));
-        token.encryptions().used().entrySet().stream()
+                .map(keys -> select(token, List.of(), keys));
+        Stream<TokenPart> encryptions = token.encryptions().used().entrySet().stream()
                 .gather(Gatherers.windowFixed(MAX_COUNTS))
-                .forEach(counts -> parts.add(new TokenPart(
+                .map(counts -> new TokenPart(
                         List.of(),
                         KeyLifecycles.EMPTY,
                         TreePMap.empty(),
                         new EncryptionLedger(
                                 TreePMap.from(counts.stream()
                                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue))),
-                                token.encryptions().floor()))));
-        return parts;
+                                token.encryptions().floor())));
+        return Stream.concat(objects, Stream.concat(destroyed, encryptions));
+    }
+
+    private static Gatherer<StoredObject, ?, List<StoredObject>> batches() {
+        final class Batch {
+            List<StoredObject> objects = new ArrayList<>();
+            int bytes;
+        }
+        return Gatherer.ofSequential(
+                Batch::new,
+                (batch, object, next) -> {
+                    boolean wantsMore = true;
+                    if (batch.objects.size() == MAX_OBJECTS
+                            || (batch.bytes + object.bytes() > MAX_BYTES && !batch.objects.isEmpty())) {
+                        wantsMore = next.push(batch.objects);
+                        batch.objects = new ArrayList<>();
+                        batch.bytes = 0;
+                    }
+                    batch.objects.add(object);
+                    batch.bytes += object.bytes();
+                    return wantsMore;
+                },
+                (batch, next) -> next.push(batch.objects));
     }
 
     /** No record may name a main part that the backup lacks. */
-    private static TokenState withoutRecordsOf(TokenState token, Predicate<StoredObject> excluded) {
+    private static TokenState withoutRecordsOf(TokenState token, Set<ObjectHandle> omitted) {
         PartLedger parts = token.lifecycles().parts();
-        for (StoredObject object : token.objects().values()) {
-            parts = excluded.test(object) ? parts.without(object.handle()) : parts;
+        for (ObjectHandle object : omitted) {
+            parts = parts.without(object);
         }
         return token.withLifecycles(token.lifecycles().with(parts));
     }

@@ -33,8 +33,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -320,7 +322,8 @@ final class KeyDecisionsTest {
         TokenState state = token.state();
         UnaryOperator<ObjectHandle> moved = handle -> new ObjectHandle(handle.value() + 100);
 
-        KeyLifecycles restored = TokenPart.of(state, _ -> true)
+        KeyLifecycles restored = TokenPart.of(state, Set.of())
+                .toList()
                 .getFirst()
                 .renumbered(moved)
                 .addedTo(TokenState.blank(SLOT))
@@ -331,7 +334,13 @@ final class KeyDecisionsTest {
                 .containsExactly(new PartRecord(moved.apply(certificate), moved.apply(key), true));
         assertThat(restored.versions().deletionOf(moved.apply(key)).map(ScheduledDeletion::isHeld))
                 .contains(true);
-        assertThat(TokenPart.of(state, object -> object.material().isEmpty())
+        assertThat(TokenPart.of(
+                                state,
+                                state.objects().values().stream()
+                                        .filter(it -> it.material().isPresent())
+                                        .map(StoredObject::handle)
+                                        .collect(Collectors.toSet()))
+                        .toList()
                         .getFirst()
                         .lifecycles()
                         .parts())
@@ -405,7 +414,7 @@ final class KeyDecisionsTest {
     /** Reads one key at a time. */
     private List<Key> list() {
         List<Key> keys = new ArrayList<>();
-        KeyPage page = new KeyPage("", List.of(), new ObjectHandle(0), false, Optional.empty());
+        KeyPage page = new KeyPage("", List.of(), new ObjectHandle(0), false, Optional.empty(), 0);
         while (!page.isLast()) {
             page = ((KeyQuestion.Listed) ask(new KeyQuestion.ListPage("", page.reached(), 1))).page();
             keys.addAll(page.keys());

@@ -11,6 +11,7 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.token.TokenState.Identity;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.pcollections.TreePMap;
@@ -34,7 +35,7 @@ class TokenRestoreTest {
                         TokenBuilder.cause(TokenBuilder.APP, 9), objects, TokenBuilder.BY))
                 .evolve(new TokenEvent.EncryptionsReserved(COUNTED, 0, 512))
                 .state();
-        return TokenPart.of(source, _ -> true);
+        return TokenPart.of(source, Set.of()).toList();
     }
 
     private ObjectHandle begin(RequestId by) {

@@ -70,7 +70,7 @@ public final class KeyService {
 
     /**
      * @param keys oldest first
-     * @param isComplete false if the token has more than the limits allow
+     * @param isComplete false if the token has more than the limits allow, or than can be searched in time
      */
     public record Listing(List<Key> keys, boolean isComplete) {}
 
@@ -146,21 +146,19 @@ public final class KeyService {
     }
 
     private Refusal ambiguous(KeySelector selector) {
-        String text = switch (selector) {
-            case KeySelector.Named(String name) -> name;
-            case KeySelector.WithId(Octets id) -> id.toHex();
+        Attributes.Builder wanted = switch (selector) {
+            case KeySelector.Named(String name) -> Attributes.builder().put(AttributeType.LABEL, KeyWords.utf8(name));
+            case KeySelector.WithId(Octets id) -> Attributes.builder().put(AttributeType.ID, id);
             case KeySelector.WithHandle _ -> throw new IllegalStateException("a handle names one key");
         };
-        List<String> matches = new ArrayList<>();
-        var _ = list(
-                text,
-                key -> key.versions().stream()
-                        .filter(it -> selector.equals(KeySelector.name(it.label()))
-                                || selector.equals(new KeySelector.WithId(it.id())))
-                        .limit(MAX_NAMED - matches.size())
-                        .map(it -> KeyWords.handle(it.handle()) + " for "
-                                + TokenObject.of(it.main()).inWords())
-                        .forEach(matches::add));
+        List<String> matches = objects(new ObjectQuery(wanted.build(), "", FoundObjects.START, PAGE)).objects().stream()
+                .flatMap(part -> lookUp(new KeySelector.WithHandle(part.handle())).stream())
+                .map(Key::selectedVersion)
+                .map(it -> KeyWords.handle(it.handle()) + " for "
+                        + TokenObject.of(it.main()).inWords())
+                .distinct()
+                .limit(MAX_NAMED)
+                .toList();
         return new Refusal(
                 ProblemKind.AMBIGUOUS_NAME,
                 "Token " + token.name() + " has several keys " + words(selector) + ". Select one by its handle"
@@ -180,18 +178,20 @@ public final class KeyService {
 
     /** As {@link #list(String)}, but holds only one page in memory. Returns whether the list is complete. */
     public boolean list(String search, Consumer<Key> each) {
-        int count = 0;
-        long bytes = 0;
-        KeyPage page;
-        ObjectHandle after = FoundObjects.START;
-        do {
-            page = page(search, after, Math.min(PAGE, MAX_LISTED - count));
-            page.keys().forEach(each);
-            count += page.keys().size();
-            bytes += page.keys().stream().mapToLong(KeyNameCache::valueBytes).sum();
-            after = page.reached();
-        } while (!page.isLast() && count < MAX_LISTED && bytes < MAX_LISTED_BYTES);
-        return page.isLast();
+        int[] count = {0};
+        long[] bytes = {0};
+        return token.scan(
+                        FoundObjects.START,
+                        after -> page(search, after, Math.min(PAGE, MAX_LISTED - count[0])),
+                        page -> {
+                            page.keys().forEach(each);
+                            count[0] += page.keys().size();
+                            bytes[0] += page.keys().stream()
+                                    .mapToLong(KeyNameCache::valueBytes)
+                                    .sum();
+                            return count[0] < MAX_LISTED && bytes[0] < MAX_LISTED_BYTES;
+                        })
+                .isLast();
     }
 
     /** One page of {@link #list}, after the handle that the previous page has reached. */
@@ -199,17 +199,19 @@ public final class KeyService {
         return token.ask(new KeyRequest.ListPage(token.scope(), search, after, limit));
     }
 
-    /** Lists single objects. The page is full unless it is the last. */
+    /** Lists single objects. The page is short if it is the last, or if the time for a scan is over. */
     public ObjectPage objects(ObjectQuery query) {
         List<Key.Part> found = new ArrayList<>();
-        ObjectPage page = new ObjectPage(List.of(), query.after(), false);
-        while (!page.isLast() && found.size() < query.limit()) {
-            page = token.ask(new KeyRequest.ListObjects(
-                    token.scope(),
-                    new ObjectQuery(query.wanted(), query.labelPart(), page.reached(), query.limit() - found.size())));
-            found.addAll(page.objects());
-        }
-        return new ObjectPage(found, page.reached(), page.isLast());
+        ObjectPage last = token.scan(
+                query.after(),
+                after -> token.ask(new KeyRequest.ListObjects(
+                        token.scope(),
+                        new ObjectQuery(query.wanted(), query.labelPart(), after, query.limit() - found.size()))),
+                page -> {
+                    found.addAll(page.objects());
+                    return found.size() < query.limit();
+                });
+        return new ObjectPage(found, last.reached(), last.isLast());
     }
 
     /** An object with all its public attributes, of which a {@link Key} has only the short ones. */

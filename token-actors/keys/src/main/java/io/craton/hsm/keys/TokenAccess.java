@@ -21,6 +21,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.SearchPage;
+import io.craton.hsm.core.key.TokenPage;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -206,6 +208,27 @@ public final class TokenAccess {
             default -> ProblemKind.CONFLICT;
         };
         return new Refusal(kind, reason.fault(), reason.text());
+    }
+
+    /**
+     * Reads one page after another, until the last one, until {@code wantsMore} declines, or until {@link #scanEndNanos}.
+     * Returns the page that was read last.
+     *
+     * @param wantsMore receives every page
+     */
+    public <P extends TokenPage> P scan(ObjectHandle after, Function<ObjectHandle, P> read, Predicate<P> wantsMore) {
+        long endNanos = scanEndNanos();
+        P page = read.apply(after);
+        while (wantsMore.test(page) && !page.isLast() && endNanos - System.nanoTime() > 0) {
+            page = read.apply(page.reached());
+        }
+        return page;
+    }
+
+    /** A scan that begins now gets half of the caller's time, so that it ends with an answer instead of a timeout. */
+    public long scanEndNanos() {
+        long now = System.nanoTime();
+        return now + (caller.call(Call::deadlineNanos) - now) / 2;
     }
 
     /** An object with all its public attributes. */

@@ -94,7 +94,8 @@ public final class VersionedSecrets {
             }
         });
         if (!isComplete) {
-            throw Refusal.conflict("The token has too many keys and secrets for one list. List a longer path.");
+            throw Refusal.conflict(
+                    "The token has too many keys and secrets for one list. List a longer path, or use the native API, which has pages.");
         }
     }
 

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.token.TokenBackupApi;
 import io.craton.hsm.ops.listener.HttpsServer;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -53,7 +54,7 @@ final class ApiJson {
                 .build();
         mapper.getFactory()
                 .setStreamReadConstraints(StreamReadConstraints.builder()
-                        .maxDocumentLength(HttpsServer.MAX_BODY_BYTES)
+                        .maxDocumentLength(TokenBackupApi.MAX_UPLOAD_BYTES)
                         .maxNestingDepth(16)
                         .maxStringLength(HttpsServer.MAX_BODY_BYTES)
                         .maxNumberLength(20)

@@ -1,6 +1,8 @@
 package io.craton.hsm.ops.http;
 
+import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.ops.api.token.TokenBackupApi;
 import io.craton.hsm.ops.audit.OperatorTrail;
 import io.craton.hsm.ops.listener.HttpsServer;
 import io.craton.hsm.ops.listener.ListenerSettings;
@@ -76,18 +78,28 @@ public final class ApiListener implements AutoCloseable {
     }
 
     private static void serve(Dispatcher dispatcher, Route<?, ?> route, Context context) throws IOException {
+        int maxBytes = HttpsServer.MAX_BODY_BYTES;
+        if (route.operation() == AdminOperation.TOKEN_BACKUP_UPLOAD) {
+            // The sender of a long body occupies a thread and memory, so it must be known first.
+            Optional<ApiResponse> refusal = dispatcher.refusalOfSender(route, request(context, new byte[0]));
+            if (refusal.isPresent()) {
+                answer(context, refusal.get());
+                return;
+            }
+            maxBytes = TokenBackupApi.MAX_UPLOAD_BYTES;
+        }
         byte[] body;
         try (InputStream in = context.bodyInputStream()) {
-            body = in.readNBytes(HttpsServer.MAX_BODY_BYTES + 1);
+            body = in.readNBytes(maxBytes + 1);
         }
-        if (body.length > HttpsServer.MAX_BODY_BYTES) {
+        if (body.length > maxBytes) {
             Arrays.fill(body, (byte) 0);
             answer(
                     context,
                     dispatcher.unknown(
                             context.ip(),
                             ProblemKind.TOO_LARGE,
-                            "The request body exceeds the limit of " + HttpsServer.MAX_BODY_BYTES + " bytes."));
+                            "The request body exceeds the limit of " + maxBytes + " bytes."));
             return;
         }
         answer(context, dispatcher.serve(route, request(context, body)));

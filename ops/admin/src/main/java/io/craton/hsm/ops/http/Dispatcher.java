@@ -23,6 +23,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +34,7 @@ import org.slf4j.LoggerFactory;
 final class Dispatcher {
     private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
     private static final Duration DEADLINE = Duration.ofSeconds(15);
+    private static final int CONTINUE = 100;
 
     private final CallerGate gate;
     private final RateLimit rate = RateLimit.ofRequests();
@@ -49,7 +51,8 @@ final class Dispatcher {
     <Q extends Record, R> ApiResponse serve(Route<Q, R> route, ApiRequest request) {
         String id = requestId();
         try {
-            return admit(route, request, id).with("X-Request-Id", id);
+            return admit(route, request, id, operator -> once(route, request, id, operator))
+                    .with("X-Request-Id", id);
         } catch (RuntimeException e) {
             LOG.error("request {} to {} {} failed", id, route.method(), route.path(), e);
             return problem(Problem.of(ProblemKind.DEFECT, "See the node's log for details."), id)
@@ -57,6 +60,14 @@ final class Dispatcher {
         } finally {
             Arrays.fill(request.body(), (byte) 0);
         }
+    }
+
+    /** Checks a request whose body has not been read. Empty if its sender may use the route; {@link #serve} checks again. */
+    Optional<ApiResponse> refusalOfSender(Route<?, ?> route, ApiRequest request) {
+        String id = requestId();
+        return Optional.of(admit(route, request, id, _ -> new ApiResponse(CONTINUE, "", new byte[0], Map.of())))
+                .filter(answer -> answer.status() != CONTINUE)
+                .map(answer -> answer.with("X-Request-Id", id));
     }
 
     /** Answers a request that matches no route. It also counts towards the rate limit. */
@@ -97,7 +108,8 @@ final class Dispatcher {
         }
     }
 
-    private <Q extends Record, R> ApiResponse admit(Route<Q, R> route, ApiRequest request, String id) {
+    private <Q extends Record, R> ApiResponse admit(
+            Route<Q, R> route, ApiRequest request, String id, Function<Operator, ApiResponse> permitted) {
         if (!rate.allows(request.source(), System.nanoTime())) {
             return tooMany(id);
         }
@@ -126,7 +138,7 @@ final class Dispatcher {
                     }
                     case CallerGate.Decision.Known(Operator operator) -> {
                         if (operator.may(permission)) {
-                            yield once(route, request, id, operator);
+                            yield permitted.apply(operator);
                         }
                         audit.denied(route, operator, request.source(), request.pathParameters(), id);
                         yield problem(Problem.of(ProblemKind.NOT_ALLOWED, PermissionTable.denial(permission)), id);

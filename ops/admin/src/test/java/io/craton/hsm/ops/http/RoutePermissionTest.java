@@ -124,6 +124,7 @@ class RoutePermissionTest {
                 AdminOperation.BACKUP_VERIFY,
                 AdminOperation.TOKEN_BACKUP_DOWNLOAD,
                 AdminOperation.TOKEN_BACKUP_UPLOAD,
+                AdminOperation.TOKEN_BACKUP_PROGRESS,
                 AdminOperation.LOG_SET_LEVEL,
                 AdminOperation.KEY_ATTEST,
                 AdminOperation.KEY_USAGE_STATEMENT,

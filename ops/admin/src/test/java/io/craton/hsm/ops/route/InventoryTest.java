@@ -8,6 +8,7 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.ops.api.inventory.Cbom;
 import io.craton.hsm.ops.api.inventory.InventoryPage;
 import io.craton.hsm.ops.api.inventory.InventoryPage.InventoryKey;
+import io.craton.hsm.ops.api.inventory.InventorySummary;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -38,7 +39,7 @@ class InventoryTest {
                         Tuple.tuple("pair", "key-pair", "EC P-256", 2),
                         Tuple.tuple("secret", "secret-key", "AES 256", 0),
                         Tuple.tuple("edwards", "key-pair", "Ed25519", 0));
-        assertThat(report.gaps()).isEmpty();
+        assertThat(InventorySummary.of(report).gaps()).isEmpty();
     }
 
     @Test
@@ -54,7 +55,7 @@ class InventoryTest {
             assertThat(key.createdAt()).isNotNull();
             assertThat(key.title()).isEqualTo("Key with handle " + key.key() + " (log in to see its name)");
         });
-        assertThat(report.gaps())
+        assertThat(InventorySummary.of(report).gaps())
                 .containsExactly(
                         "No application is logged in to token \"demo\" (slot 0), so 1 private or secret key was not checked.");
         assertThat(Cbom.of(report).at("/compositions/0/aggregate").asText()).isEqualTo("incomplete");
@@ -63,14 +64,14 @@ class InventoryTest {
     @Test
     void findsOldAndUnusedKeysButLeavesDeactivatedOnesAlone() {
         KeyFixture.done(keys.call(AdminOperation.KEY_ROTATE, keys.generate("aes", "data"), Map.of()));
-        assertThat(report(Map.of()).hasFinding("warning")).isFalse();
+        assertThat(InventorySummary.of(report(Map.of())).hasFinding("warning")).isFalse();
 
         keys.token().clockOffset(Duration.ofDays(100));
 
         assertThat(report(Map.of("maxAgeDays", "99")).keys())
                 .extracting(InventoryKey::findings)
                 .containsExactly(List.of(), List.of("old-key", "unused-key"));
-        assertThat(report(Map.of("policies", "age,cnsa-2")).hasFinding("warning"))
+        assertThat(InventorySummary.of(report(Map.of("policies", "age,cnsa-2"))).hasFinding("warning"))
                 .isFalse();
     }
 

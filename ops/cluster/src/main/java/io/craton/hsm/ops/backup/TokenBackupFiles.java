@@ -5,7 +5,9 @@ import io.craton.hsm.formats.file.Directories;
 import io.craton.hsm.formats.file.FileDigest;
 import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.config.BackupSettings;
+import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,14 +32,20 @@ public final class TokenBackupFiles {
     /** A new file displaces the oldest one. */
     static final int MAX_FILES = 8;
 
-    static final long MAX_BYTES = 1L << 30;
+    /** Room for a million RSA key pairs. */
+    static final long MAX_BYTES = 8L << 30;
 
     private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{64}");
 
     private final Path directory;
+    private final RunningBackups running = new RunningBackups();
 
     public TokenBackupFiles(Path dataDirectory) {
         this.directory = BackupSettings.localDirectory(dataDirectory).resolve("tokens");
+    }
+
+    public RunningBackups running() {
+        return running;
     }
 
     /** Reads a new backup as a restore would. */
@@ -51,7 +59,7 @@ public final class TokenBackupFiles {
         try {
             makeRoom();
             Path draft = directory.resolve("draft");
-            PrivateFile.replace(draft, content);
+            PrivateFile.replace(draft, out -> content.writeTo(withinReserve(out)));
             if (Files.size(draft) > MAX_BYTES) {
                 Files.delete(draft);
                 throw tooLarge();
@@ -63,6 +71,16 @@ public final class TokenBackupFiles {
         } catch (IOException e) {
             throw BackupException.of("cannot write the backup", e);
         }
+    }
+
+    private OutputStream withinReserve(OutputStream file) {
+        return new FilterOutputStream(file) {
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                DataDiskReserve.requireRoom(directory, length);
+                file.write(bytes, offset, length);
+            }
+        };
     }
 
     /** Reads like {@link BackupStore#read}. */

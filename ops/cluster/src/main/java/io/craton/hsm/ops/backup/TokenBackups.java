@@ -24,6 +24,8 @@ import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.DataKey;
 import io.craton.hsm.crypto.seal.PinWrap;
 import io.craton.hsm.crypto.seal.Purpose;
+import io.craton.hsm.ops.backup.RunningBackups.Progress;
+import io.craton.hsm.ops.backup.RunningBackups.Step;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,14 +34,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.HashMap;
+import java.util.BitSet;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -73,43 +76,58 @@ public record TokenBackups(
     public record Target(SlotId slot, RequestId by, String label, Secret soPin, Secret userPin) {}
 
     /** @param token a state in which the user is logged in */
-    public TokenManifest write(TokenState token, TokenBackupKey key, OutputStream out) throws IOException {
+    public TokenManifest write(TokenState token, TokenBackupKey key, OutputStream out, Consumer<Progress> progress)
+            throws IOException {
         try (DataKey dataKey =
                 tokens.dataKey(token).orElseThrow(() -> new IOException("the login to the token has ended"))) {
             if (!tokens.announceBackup(token)) {
                 throw new IOException(
                         "the token cannot record the backup now; check 'craton-admin status' and try again");
             }
-            return write(token, dataKey, key, out);
+            return write(token, dataKey, key, out, progress);
         }
     }
 
     /** Writes the backup of a token whose data key the caller has. */
-    public TokenManifest write(TokenState token, DataKey dataKey, TokenBackupKey key, OutputStream out)
+    public TokenManifest write(
+            TokenState token, DataKey dataKey, TokenBackupKey key, OutputStream out, Consumer<Progress> progress)
             throws IOException {
         BackedUpObjects objects = objects(token.slot(), dataKey, key);
-        List<TokenPart> parts = TokenPart.of(token, it -> !BackedUpObjects.isStateful(objects.attributes(it)));
-        // Numbering without gaps keeps the counter of a slot from doubling with each restore.
-        Map<ObjectHandle, ObjectHandle> numbers = new HashMap<>();
-        parts.stream()
-                .flatMap(TokenPart::handles)
-                .sorted()
-                .distinct()
-                .forEachOrdered(handle -> numbers.put(handle, ObjectHandle.ofToken(numbers.size() + 1L)));
-        TokenManifest manifest = manifest(token, parts, numbers.size());
+        IntConsumer examined = counter(Step.EXAMINING, token.objects().size(), progress);
+        Set<ObjectHandle> omitted = new HashSet<>();
+        for (StoredObject object : token.objects().values()) {
+            if (object.material().isPresent() && BackedUpObjects.isStateful(objects.attributes(object))) {
+                omitted.add(object.handle());
+            }
+            examined.accept(1);
+        }
+        IntConsumer numbered = counter(Step.NUMBERING, token.objects().size() - omitted.size(), progress);
+        HandleNumbers numbers = new HandleNumbers(TokenPart.of(token, omitted)
+                .peek(part -> numbered.accept(part.objects().size())));
+        TokenManifest manifest = manifest(token, omitted.size(), numbers.count());
         BackupEnvelope.Writer writer = new BackupEnvelope.Writer(out, key.header(), key.key());
         writer.write(manifest.encode());
-        for (TokenPart part : parts) {
-            writer.write(RestoreRecords.encode(part.renumbered(handle -> Objects.requireNonNull(numbers.get(handle)))
-                    .withObjects(it -> objects.toBackup(it, handle -> Optional.ofNullable(numbers.get(handle))))));
+        IntConsumer written = counter(Step.WRITING, manifest.objects(), progress);
+        Iterator<TokenPart> parts = TokenPart.of(token, omitted).iterator();
+        while (parts.hasNext()) {
+            TokenPart part = parts.next();
+            writer.write(RestoreRecords.encode(
+                    part.renumbered(handle -> numbers.of(handle).orElseThrow())
+                            .withObjects(it -> objects.toBackup(it, numbers::of))));
+            written.accept(part.objects().size());
         }
         writer.finish();
         return manifest;
     }
 
-    private TokenManifest manifest(TokenState token, List<TokenPart> parts, int handles) {
+    private static IntConsumer counter(Step step, int objects, Consumer<Progress> progress) {
+        AtomicInteger done = new AtomicInteger();
+        return more -> progress.accept(new Progress(step, done.addAndGet(more), objects));
+    }
+
+    private TokenManifest manifest(TokenState token, int omitted, int handles) {
         Identity identity = token.identity().orElseThrow();
-        int objects = parts.stream().mapToInt(part -> part.objects().size()).sum();
+
         return new TokenManifest(
                 TokenManifest.FORMAT,
                 cluster,
@@ -118,16 +136,23 @@ public record TokenBackups(
                 identity.label(),
                 identity.serial(),
                 identity.minPinBytes(),
-                objects,
-                token.objects().size() - objects,
+                token.objects().size() - omitted,
+                omitted,
                 handles);
     }
 
     /** Reads the whole backup as a restore would, checks its keys, and changes nothing. */
-    public TokenManifest verify(Path backup, TokenBackupKey key) throws BackupException {
+    public TokenManifest verify(Path backup, TokenBackupKey key, Consumer<Progress> progress) throws BackupException {
         try (DataKey unused = DataKey.generate(crypto::random)) {
             BackedUpObjects objects = objects(new SlotId(0), unused, key);
-            return read(backup, key, objects, 0, objects::checkKey, _ -> true);
+            return read(
+                    backup,
+                    key,
+                    objects,
+                    0,
+                    objects::checkKey,
+                    _ -> true,
+                    total -> counter(Step.CHECKING, total, progress));
         }
     }
 
@@ -137,7 +162,8 @@ public record TokenBackups(
      * @param manifest the result of {@link #verify}
      * @return ACTION_PROHIBITED if the slot is not empty, DEVICE_MEMORY if the backup exceeds the limits of a token
      */
-    public Outcome<Outcome.Unit> restore(Path backup, TokenBackupKey key, TokenManifest manifest, Target target)
+    public Outcome<Outcome.Unit> restore(
+            Path backup, TokenBackupKey key, TokenManifest manifest, Target target, Consumer<Progress> progress)
             throws BackupException {
         try (DataKey dataKey = DataKey.generate(crypto::random)) {
             Identity identity = new Identity(
@@ -160,7 +186,8 @@ public record TokenBackups(
                         objects(target.slot(), dataKey, key),
                         base,
                         _ -> {},
-                        part -> steps.commit(new RestoreStep.Add(part)));
+                        part -> steps.commit(new RestoreStep.Add(part)),
+                        total -> counter(Step.RESTORING, total, progress));
                 if (!again.equals(manifest)) {
                     throw BackupEnvelope.damaged();
                 }
@@ -208,7 +235,8 @@ public record TokenBackups(
             BackedUpObjects objects,
             long base,
             Consumer<StoredObject> check,
-            Predicate<TokenPart> next)
+            Predicate<TokenPart> next,
+            IntFunction<IntConsumer> counters)
             throws BackupException {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(backup))) {
             BackupEnvelope.Reader reader = new BackupEnvelope.Reader(in, BackupEnvelope.Header.read(in), key.key());
@@ -220,21 +248,27 @@ public record TokenBackups(
                         "a handle out of range");
                 return ObjectHandle.ofToken(base + counter);
             };
-            Set<ObjectHandle> seen = new HashSet<>();
+            IntConsumer counter = counters.apply(manifest.objects());
+            BitSet seen = new BitSet();
             for (Optional<byte[]> record = reader.next(); record.isPresent(); record = reader.next()) {
                 TokenPart saved = RestoreRecords.decode(record.get());
                 saved.objects().forEach(check);
                 TokenPart part = saved.renumbered(number)
                         .withObjects(it -> objects.fromBackup(it, number, custodian.isInApprovedMode()));
-                part.objects().forEach(it -> Check.that(seen.add(it.handle()), "two objects with one handle"));
+                for (StoredObject object : saved.objects()) {
+                    int index = Math.toIntExact(object.handle().value() >>> 1);
+                    Check.that(!seen.get(index), "two objects with one handle");
+                    seen.set(index);
+                }
                 Check.that(
                         RestoreRecords.encode(part).length < WireLimits.MAX_MESSAGE_BYTES - 1024,
                         "a part is too large");
                 if (!next.test(part)) {
                     return manifest;
                 }
+                counter.accept(part.objects().size());
             }
-            Check.that(seen.size() == manifest.objects(), "missing objects");
+            Check.that(seen.cardinality() == manifest.objects(), "missing objects");
             return manifest;
         } catch (CorruptRecordException | IllegalArgumentException e) {
             throw new BackupException("the backup is invalid, or needs a newer version: " + e.getMessage());

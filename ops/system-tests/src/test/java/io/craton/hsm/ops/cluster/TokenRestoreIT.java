@@ -159,7 +159,7 @@ class TokenRestoreIT {
                             "other",
                             "test",
                             0)
-                    .write(token, dataKey, key, out);
+                    .write(token, dataKey, key, out, _ -> {});
             Files.writeString(directory.resolve("share-1"), key.shares().getFirst());
             Files.writeString(directory.resolve("share-2"), key.shares().getLast());
         }

@@ -3,11 +3,10 @@ package io.craton.hsm.kms.aws;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.KeyPage;
+import io.craton.hsm.keys.KeyScan;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.kms.KmsRequest;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,11 +17,6 @@ import org.jspecify.annotations.Nullable;
 record Page<T>(List<T> items, @Nullable String next) {
     private static final int DEFAULT_LIMIT = 100;
     private static final int MAX_LIMIT = 1_000;
-
-    /** A list of few matches among many objects ends early, with a marker, after this many requests to the token. */
-    private static final int MAX_READS = 100;
-
-    private static final int KEYS_PER_READ = 250;
 
     /** A name and an ARN. */
     private static final int ITEM_BYTES = 1_024;
@@ -56,17 +50,13 @@ record Page<T>(List<T> items, @Nullable String next) {
     static <T> Page<T> ofKeys(KeyService keys, Wanted wanted, Function<Key, Optional<T>> item) {
         int limit = limit(wanted);
         ObjectHandle after = new ObjectHandle(position(wanted, FoundObjects.START.value()));
-        List<T> items = new ArrayList<>();
-        for (int reads = 0; reads < MAX_READS && items.size() < limit; reads++) {
-            KmsRequest.reserveResult(KmsRequest.PAGE_BYTES + (long) items.size() * ITEM_BYTES);
-            KeyPage page = keys.page("", after, Math.min(KEYS_PER_READ, limit - items.size()));
-            page.keys().forEach(key -> item.apply(key).ifPresent(items::add));
-            if (page.isLast()) {
-                return new Page<>(items, null);
-            }
-            after = page.reached();
-        }
-        return new Page<>(items, KeyWords.handle(after));
+        int[] count = {0};
+        KmsRequest.reserveResult(KmsRequest.PAGE_BYTES);
+        KeyScan<T> found = KeyScan.of(keys, "", after, limit, key -> {
+            KmsRequest.reserveResult(KmsRequest.PAGE_BYTES + (long) Math.min(limit, count[0]++) * ITEM_BYTES);
+            return item.apply(key).stream();
+        });
+        return new Page<>(found.items(), found.next().map(KeyWords::handle).orElse(null));
     }
 
     private static int limit(Wanted wanted) {

@@ -43,6 +43,7 @@ import io.craton.hsm.core.token.TokenState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
@@ -191,7 +192,8 @@ class MemoryLimitTest {
         SlotId target = cluster.freshSlot();
         RequestId by = greedy.call().request();
         ObjectHandle following = ObjectHandle.ofToken(backup.objectCounter() + 1);
-        RestoreStep add = new RestoreStep.Add(TokenPart.of(backup, _ -> true).getFirst());
+        RestoreStep add =
+                new RestoreStep.Add(TokenPart.of(backup, Set.of()).toList().getFirst());
 
         restore(target, by, following, new RestoreStep.Begin((int) backup.objectCounter()));
         assertThat(restore(target, by, following, add)).isEqualTo(new TokenReply.Refusal(Fault.DEVICE_MEMORY));

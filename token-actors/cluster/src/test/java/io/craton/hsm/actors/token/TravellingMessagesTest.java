@@ -231,7 +231,7 @@ class TravellingMessagesTest {
                 new KeyQuestion.ListDue());
         List<KeyQuestion.Answer> answers = List.of(
                 new KeyQuestion.Found(KEY),
-                new KeyQuestion.Listed(new KeyPage("demo", List.of(KEY), OBJECT, true, Optional.of(DEVICE))),
+                new KeyQuestion.Listed(new KeyPage("demo", List.of(KEY), OBJECT, true, Optional.of(DEVICE), 1)),
                 new KeyQuestion.ObjectsListed(new ObjectPage(List.of(new Key.Part(OBJECT, ATTRIBUTES)), OBJECT, false)),
                 new KeyQuestion.Searched(
                         new SearchPage(List.of(new SearchPage.Hit(KEY, ATTRIBUTES, STATUS, 5)), OBJECT, true)),

@@ -53,7 +53,7 @@ public record ManagedObjects(KeyService keys) {
 
     /**
      * Includes the visible objects with this unique ID, label or term of their metadata, oldest first. It asks the token as
-     * it is read.
+     * it is read, and refuses to go on after {@link TokenAccess#scanEndNanos}.
      *
      * @param term empty for all objects
      */
@@ -83,13 +83,23 @@ public record ManagedObjects(KeyService keys) {
     }
 
     private Stream<ManagedObject> from(String term, SearchPage first) {
+        long endNanos = token().scanEndNanos();
         return Stream.iterate(
                         Optional.of(first),
                         Optional::isPresent,
-                        page -> page.filter(it -> !it.isLast()).map(it -> page(term, it.reached())))
+                        page -> page.filter(it -> !it.isLast()).map(it -> next(term, it, endNanos)))
                 .flatMap(page -> page.orElseThrow().hits().stream())
                 .map(ManagedObject::new)
                 .filter(this::isManaged);
+    }
+
+    private SearchPage next(String term, SearchPage previous, long endNanos) {
+        if (endNanos - System.nanoTime() <= 0) {
+            throw new Refusal(
+                    ProblemKind.TOO_LARGE,
+                    "The token has too many objects for this search. Search by identifier, name or a smaller group.");
+        }
+        return page(term, previous.reached());
     }
 
     /** Leaves out what other protocols have deleted, or keep only for themselves. */

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /**
  * Tells the operator that a new grant matches no key, which is often a typing error. It has no PIN, so it sees private
  * objects only in a token that is unattended or has a login. There is no hint if a token does not answer in time, or has
- * more keys than can be listed.
+ * more objects than can be listed.
  */
 final class GrantHint {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -67,6 +67,9 @@ final class GrantHint {
         List<String> sealed = new ArrayList<>();
         for (SlotId slot : slots.all().stream().filter(grant::covers).toList()) {
             TokenDescription token = Refusal.valueOf(admin.token(slot, call.deadlineNanos()));
+            if (token.objects() > KeyService.MAX_LISTED) {
+                return Optional.empty();
+            }
             KeyService.Listing listing =
                     OperatorApplication.keys(node, call, slot).list("");
             List<Attributes> objects =

@@ -6,6 +6,7 @@ import static io.craton.hsm.core.Wording.quote;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
@@ -17,11 +18,14 @@ import io.craton.hsm.core.shares.ShareSet;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.keys.FaultText;
 import io.craton.hsm.ops.api.NotCached;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.ResultOnRecord;
 import io.craton.hsm.ops.api.Unrecorded;
+import io.craton.hsm.ops.api.token.TokenBackupApi;
 import io.craton.hsm.ops.backup.BackupException;
+import io.craton.hsm.ops.backup.RunningBackups;
 import io.craton.hsm.ops.backup.TokenBackupFiles;
 import io.craton.hsm.ops.backup.TokenBackupKey;
 import io.craton.hsm.ops.backup.TokenBackups;
@@ -30,6 +34,7 @@ import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.FilePart;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
+import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.ServingNode;
 import io.craton.hsm.ops.route.token.RecoveryResource;
@@ -38,8 +43,10 @@ import java.nio.CharBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -101,7 +108,8 @@ public final class TokenBackupResource {
                                 call -> create(token(call), call),
                                 201)
                         .describedBy(call -> token(call).summary(token -> describe(token, call.request()))),
-                new Route<>(AdminOperation.TOKEN_BACKUP_DOWNLOAD, FilePart.From.class, FilePart.class, this::download));
+                new Route<>(AdminOperation.TOKEN_BACKUP_DOWNLOAD, FilePart.From.class, FilePart.class, this::download),
+                Route.of(TokenBackupApi.PROGRESS, this::progress));
     }
 
     static TokenBackups service(NodeAccess node) {
@@ -187,7 +195,7 @@ public final class TokenBackupResource {
         if (!state.identity().orElseThrow().serial().equals(token.serial())) {
             throw RecoveryResource.refused(Fault.ACTION_PROHIBITED);
         }
-        return write(backups, state, hsm, call);
+        return files.running().run(token.id(), progress -> write(backups, state, hsm, call, progress));
     }
 
     /** Each step has its own time, because it may follow slow PIN checks or the reading of a large file. */
@@ -225,13 +233,17 @@ public final class TokenBackupResource {
     }
 
     private TokenBackup write(
-            TokenBackups backups, TokenState state, HsmService hsm, ApiCall<TokenBackupRequest> call) {
+            TokenBackups backups,
+            TokenState state,
+            HsmService hsm,
+            ApiCall<TokenBackupRequest> call,
+            Consumer<RunningBackups.Progress> progress) {
         AtomicReference<TokenManifest> written = new AtomicReference<>();
         try (TokenBackupKey key = key(backups, hsm, call.request())) {
             String digest = files.create(
                     call.caller().id().toString(),
-                    out -> written.set(backups.write(state, key, out)),
-                    file -> backups.verify(file, key));
+                    out -> written.set(backups.write(state, key, out, progress)),
+                    file -> backups.verify(file, key, progress));
             TokenManifest it = Objects.requireNonNull(written.get());
             return new TokenBackup(
                     digest,
@@ -269,5 +281,14 @@ public final class TokenBackupResource {
         } catch (BackupException e) {
             throw BackupResource.refused(e);
         }
+    }
+
+    private TokenBackupApi.BackupProgress progress(ApiCall<Nothing> call) {
+        return Parameters.slot(call.parameter("slot"))
+                .flatMap(files.running()::of)
+                .map(it -> new TokenBackupApi.BackupProgress(
+                        it.step().name().toLowerCase(Locale.ROOT), it.done(), it.objects()))
+                .orElseThrow(() ->
+                        new Refusal(ProblemKind.NOT_FOUND, "This node is not backing up or restoring this slot."));
     }
 }

@@ -15,6 +15,7 @@ import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.ResultOnRecord;
 import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.backup.BackupException;
+import io.craton.hsm.ops.backup.RunningBackups;
 import io.craton.hsm.ops.backup.TokenBackupFiles;
 import io.craton.hsm.ops.backup.TokenBackupKey;
 import io.craton.hsm.ops.backup.TokenBackups;
@@ -36,6 +37,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Receives the backup of a token, and restores it into an empty slot. */
@@ -68,7 +70,12 @@ public final class TokenRestoreResource {
             implements ResultOnRecord {}
 
     /** A backup that has been opened and verified. */
-    private record Opened(TokenBackups service, Path file, TokenBackupKey key, TokenManifest manifest) {}
+    private record Opened(
+            TokenBackups service,
+            Path file,
+            TokenBackupKey key,
+            TokenManifest manifest,
+            Consumer<RunningBackups.Progress> progress) {}
 
     private final NodeAccess node;
     private final TokenBackupFiles files;
@@ -136,6 +143,11 @@ public final class TokenRestoreResource {
     }
 
     private TokenRestored open(TokenWords slot, ApiCall<TokenRestoreRequest> call) {
+        return files.running().run(slot.id(), progress -> open(slot, call, progress));
+    }
+
+    private TokenRestored open(
+            TokenWords slot, ApiCall<TokenRestoreRequest> call, Consumer<RunningBackups.Progress> progress) {
         TokenRestoreRequest request = call.request();
         Pin given = Objects.requireNonNull(request.shares() == null ? request.passphrase() : request.shares());
         TokenBackups service = TokenBackupResource.service(node);
@@ -143,7 +155,7 @@ public final class TokenRestoreResource {
                 Secret secret = given.into(service.crypto().secrets());
                 TokenBackupKey key =
                         TokenBackupKey.of(service.crypto(), file.path(), secret, request.shares() != null)) {
-            Opened opened = new Opened(service, file.path(), key, service.verify(file.path(), key));
+            Opened opened = new Opened(service, file.path(), key, service.verify(file.path(), key, progress), progress);
             return restore(opened, slot, label(slot, opened.manifest(), call), call);
         } catch (BackupException e) {
             throw BackupResource.refused(e);
@@ -183,7 +195,8 @@ public final class TokenRestoreResource {
             }
             RequestId by = new OperatorApplication(hsm, call.caller().id()).request();
             TokenBackups.Target target = new TokenBackups.Target(slot.id(), by, label, soPin, userPin);
-            RecoveryResource.require(backup.service().restore(backup.file(), backup.key(), manifest, target));
+            RecoveryResource.require(
+                    backup.service().restore(backup.file(), backup.key(), manifest, target, backup.progress()));
             return result("Restored", slot, label, manifest);
         } catch (BackupException e) {
             throw BackupResource.refused(e);

@@ -42,7 +42,7 @@ final class KeyDetailResource {
 
     List<Route<?, ?>> routes() {
         return List.of(
-                routes.direct(KeyApi.LIST, call -> new KeyListing(call.keys(), call.request()).list(isApprovedMode)),
+                routes.direct(KeyApi.LIST, call -> new KeyListing(call.keys(), call.request(), isApprovedMode).list()),
                 routes.direct(KeyApi.SHOW, this::show));
     }
 

@@ -1,10 +1,13 @@
 package io.craton.hsm.ops.route.key;
 
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.FoundObjects;
+import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.keys.KeyScan;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.TokenObject;
@@ -15,6 +18,7 @@ import io.craton.hsm.ops.route.Cursor;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -25,8 +29,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Filters, sorts and pages the keys of a token by the columns of the API. */
+/**
+ * Filters, sorts and pages the keys of a token by the columns of the API. Sorting reads all keys for each page, so a
+ * large token is listed oldest first.
+ */
 final class KeyListing {
+    /** Begins a position that is a handle. Any other is an offset in a sorted list. */
+    private static final String AFTER = "after ";
+
     private static final Map<String, Comparator<KeyEntry>> ORDERS = new TreeMap<>(Map.of(
             "label", byText(KeyEntry::label),
             "algorithm", byText(KeyEntry::algorithm),
@@ -40,8 +50,10 @@ final class KeyListing {
     private final KeySearch request;
     private final String search;
     private final String sort;
+    private final boolean isApprovedMode;
 
-    KeyListing(KeyService keys, KeySearch request) {
+    KeyListing(KeyService keys, KeySearch request, boolean isApprovedMode) {
+        this.isApprovedMode = isApprovedMode;
         this.keys = keys;
         this.request = request;
         this.search = Objects.requireNonNullElse(request.search(), "").strip().toLowerCase(Locale.ROOT);
@@ -53,33 +65,68 @@ final class KeyListing {
                 key -> Objects.requireNonNullElse(text.apply(key), ""), String.CASE_INSENSITIVE_ORDER);
     }
 
-    KeyList list(boolean isApprovedMode) {
-        int offset = Cursor.position(request.cursor(), 0, Integer::parseInt)
-                .filter(it -> it >= 0)
+    KeyList list() {
+        String position = Cursor.position(request.cursor(), "0", Function.identity())
+                .filter(it -> it.matches("\\d{1,9}|" + AFTER + "\\d{1,18}"))
                 .orElseThrow(Cursor::invalid);
         int limit = Cursor.limit(request.limit()).orElseThrow(Cursor::invalid);
         checkFilters();
+        if (position.startsWith(AFTER)) {
+            return oldestFirst(new ObjectHandle(Long.parseLong(position.substring(AFTER.length()))), limit);
+        }
+        int offset = Integer.parseInt(position);
+        boolean wantsOrder = request.label() == null && !sort.equals(KeySearch.OLDEST_FIRST);
+        List<KeyEntry> all = new ArrayList<>();
+        if (wantsOrder
+                && keys.page("", FoundObjects.START, 1).tokenObjects() <= KeyService.MAX_LISTED
+                && keys.list(search, key -> entries(key, key.versions()).forEach(all::add))) {
+            return sorted(all, offset, limit);
+        }
+        if (offset > 0 || (wantsOrder && request.sort() != null)) {
+            throw Refusal.conflict(
+                    "The token has too many keys to sort. List them from the start without a sort order.");
+        }
+        return oldestFirst(FoundObjects.START, limit);
+    }
+
+    private KeyList sorted(List<KeyEntry> all, int offset, int limit) {
         Comparator<KeyEntry> order = Objects.requireNonNull(ORDERS.get(sort.replaceFirst("^-", "")));
-        KeyService.Listing found = keys.list(search);
-        List<KeyEntry> entries = found.keys().stream()
-                .flatMap(key -> key.versions().stream()
-                        .filter(this::isSearched)
-                        .map(version -> KeyRecords.entry(keys, key, version, isApprovedMode)))
-                .filter(this::matches)
-                .sorted(sort.startsWith("-") ? order.reversed() : order)
-                .toList();
-        int from = Math.min(offset, entries.size());
-        int to = Math.min(from + limit, entries.size());
+        all.sort(sort.startsWith("-") ? order.reversed() : order);
+        int from = Math.min(offset, all.size());
+        int to = Math.min(from + limit, all.size());
         return new KeyList(
                 keys.tokenLabel(),
-                entries.subList(from, to),
-                entries.size(),
-                !found.isComplete(),
-                to < entries.size() ? Cursor.of(Integer.toString(to)) : null);
+                all.subList(from, to),
+                all.size(),
+                to < all.size() ? Cursor.of(Integer.toString(to)) : null);
+    }
+
+    private KeyList oldestFirst(ObjectHandle after, int limit) {
+        String label = request.label();
+        KeyScan<KeyEntry> found = label == null
+                ? KeyScan.of(keys, search, after, limit, key -> entries(key, key.versions()))
+                : KeyScan.labelled(keys, label, after, limit, key -> entries(key, List.of(key.selectedVersion())));
+        return new KeyList(
+                keys.tokenLabel(),
+                found.items(),
+                null,
+                found.next().map(it -> Cursor.of(AFTER + it.value())).orElse(null));
+    }
+
+    private Stream<KeyEntry> entries(Key key, List<Key.Version> versions) {
+        return versions.stream()
+                .filter(this::isSearched)
+                .map(version -> KeyRecords.entry(keys, key, version, isApprovedMode))
+                .filter(this::matches);
     }
 
     private void checkFilters() {
-        oneOf("sort order", sort.replaceFirst("^-", ""), ORDERS.keySet().stream());
+        if (!sort.equals(KeySearch.OLDEST_FIRST)) {
+            oneOf("sort order", sort.replaceFirst("^-", ""), ORDERS.keySet().stream());
+        }
+        if ("".equals(request.label())) {
+            throw Refusal.malformed("The label must not be empty.");
+        }
         oneOf("kind", request.kind(), KeyEntry.KINDS.stream());
         oneOf("key type", request.keyType(), Stream.of(KeyType.values()).map(KeyWords::word));
         oneOf("usage", request.usage(), KeyPurpose.usageWords().stream());
@@ -100,7 +147,8 @@ final class KeyListing {
 
     /** The token returns all versions of a key if one matches. */
     private boolean isSearched(Key.Version version) {
-        return version.id().toHex().equals(search)
+        return search.isEmpty()
+                || version.id().toHex().equals(search)
                 || version.parts().stream()
                         .anyMatch(part -> TokenObject.of(part)
                                 .label()

@@ -417,7 +417,8 @@ class TokenBackupTest {
                     new TokenPart(List.of(edited), KeyLifecycles.EMPTY, TreePMap.empty(), EncryptionLedger.EMPTY)
                             .addedTo(state),
                     key,
-                    file);
+                    file,
+                    _ -> {});
         }
         return file.toByteArray();
     }

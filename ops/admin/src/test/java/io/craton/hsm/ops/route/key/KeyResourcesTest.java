@@ -225,17 +225,37 @@ class KeyResourcesTest {
 
     @Test
     @Tag("long")
-    void saysWhenATokenHasTooManyObjectsAndStillFindsTheNewest() {
+    void listsALargeTokenOldestFirstAndStillFindsTheNewest() {
         Attributes data = Attributes.builder()
                 .put(ObjectClass.DATA)
                 .put(AttributeType.TOKEN, true)
                 .build();
         keys.as("loader", KeyService.MAX_LISTED, session -> new HsmRequest.CreateObject(session, Template.of(data)));
-        assertThat(keys.list(Map.of()).path("truncated").asBoolean()).isFalse();
+        assertThat(keys.list(Map.of()).has("total")).isTrue();
         keys.generate("aes", "newest");
 
-        assertThat(keys.list(Map.of()).path("truncated").asBoolean()).isTrue();
+        assertThat(keys.list(Map.of()).has("total")).isFalse();
+        assertThat(KeyFixture.refusal(keys.call(AdminOperation.KEY_LIST, "", Map.of("sort", "uses"))))
+                .contains("too many keys to sort");
+        assertThat(labels(Map.of("label", "newest"))).containsExactly("newest");
         assertThat(labels(Map.of("search", "newest"))).containsExactly("newest");
+    }
+
+    @Test
+    void pagesOldestFirstThroughFiltersAndFindsAWholeLabel() {
+        List.of("z", "y", "x").forEach(name -> {
+            keys.generate("ec", name);
+            keys.generate("aes", name + "-data");
+        });
+
+        JsonNode first = keys.list(Map.of("sort", "handle", "keyType", "aes", "limit", "2"));
+        JsonNode second =
+                keys.list(Map.of("keyType", "aes", "cursor", first.path("next").asText()));
+
+        assertThat(first.findValuesAsText("label")).containsExactly("z-data", "y-data");
+        assertThat(second.findValuesAsText("label")).containsExactly("x-data");
+        assertThat(second.has("next")).isFalse();
+        assertThat(labels(Map.of("label", "y"))).containsExactly("y");
     }
 
     private String refusedImport(String pem) {

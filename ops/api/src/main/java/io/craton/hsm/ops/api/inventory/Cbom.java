@@ -1,22 +1,26 @@
 package io.craton.hsm.ops.api.inventory;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.ops.api.inventory.InventoryPage.InventoryKey;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a key inventory as a cryptographic bill of materials in CycloneDX 1.6 (ECMA-424). Each key is a component, and
  * depends on the component of its algorithm. What the standard has no field for is in properties named {@code craton:}.
+ * An instance writes one document page by page, and keeps only the handle of each key. Not thread-safe.
  */
 public final class Cbom {
     public static final String CONTENT_TYPE = "application/vnd.cyclonedx+json; version=1.6";
@@ -35,38 +39,65 @@ public final class Cbom {
             "disabled",
             "suspended");
 
-    private Cbom() {}
+    private record Group(int slot, String algorithm) {}
 
+    private final Set<String> algorithms = new HashSet<>();
+    private final Map<Group, LongStream.Builder> handles = new LinkedHashMap<>();
+
+    /** The whole document for an inventory that is in memory. */
     public static JsonNode of(InventoryPage report) {
-        ObjectNode bom = JsonNodeFactory.instance
+        Cbom writer = new Cbom();
+        ObjectNode bom = head();
+        bom.putArray("components").addAll(writer.components(report));
+        writer.dependencies(bom.putArray("dependencies")::add);
+        return bom.setAll(tail(report, InventorySummary.of(report).gaps()));
+    }
+
+    /** The fields before the components. */
+    public static ObjectNode head() {
+        return JsonNodeFactory.instance
                 .objectNode()
                 .put("bomFormat", "CycloneDX")
                 .put("specVersion", "1.6")
                 .put("serialNumber", "urn:uuid:" + UUID.randomUUID())
                 .put("version", 1);
+    }
+
+    /** The keys of the next page, and the algorithms that no earlier page had. */
+    public List<JsonNode> components(InventoryPage page) {
+        List<JsonNode> components = new ArrayList<>();
+        for (InventoryKey key : page.keys()) {
+            if (key.keyType() != null) {
+                if (algorithms.add(algorithmRef(key))) {
+                    components.add(algorithm(key));
+                }
+                handles.computeIfAbsent(new Group(key.slot(), algorithmRef(key)), _ -> LongStream.builder())
+                        .add(Long.parseLong(key.key()));
+            }
+            components.add(key(key));
+        }
+        return components;
+    }
+
+    /** Call once, after the last page. */
+    public void dependencies(Consumer<JsonNode> each) {
+        handles.forEach((group, keys) -> keys.build().forEach(key -> {
+            ObjectNode dependency =
+                    JsonNodeFactory.instance.objectNode().put("ref", keyRef(group.slot(), Long.toString(key)));
+            dependency.putArray("dependsOn").add(group.algorithm());
+            each.accept(dependency);
+        }));
+    }
+
+    /** The fields after the dependencies. */
+    public static ObjectNode tail(InventoryPage report, List<String> gaps) {
+        ObjectNode bom = JsonNodeFactory.instance.objectNode();
         ObjectNode metadata = bom.putObject("metadata").put("timestamp", report.checkedAt());
         metadata.putObject("component")
                 .put("type", "platform")
                 .put("bom-ref", "cluster")
                 .put("name", report.cluster());
-        List<String> gaps = report.gaps();
         gaps.forEach(gap -> property(metadata, "gap", gap));
-        ArrayNode components = bom.putArray("components");
-        ArrayNode dependencies = bom.putArray("dependencies");
-        Set<String> algorithms = new HashSet<>();
-        for (InventoryKey key : report.keys()) {
-            if (key.keyType() != null) {
-                if (algorithms.add(algorithmRef(key))) {
-                    components.add(algorithm(key));
-                }
-                dependencies
-                        .addObject()
-                        .put("ref", keyRef(key))
-                        .putArray("dependsOn")
-                        .add(algorithmRef(key));
-            }
-            components.add(key(key));
-        }
         bom.putArray("compositions")
                 .addObject()
                 .put("aggregate", gaps.isEmpty() ? "complete" : "incomplete")
@@ -116,7 +147,7 @@ public final class Cbom {
     }
 
     private static ObjectNode key(InventoryKey key) {
-        ObjectNode component = asset(keyRef(key), key.title(), "related-crypto-material");
+        ObjectNode component = asset(keyRef(key.slot(), key.key()), key.title(), "related-crypto-material");
         ObjectNode material = component
                 .withObjectProperty("cryptoProperties")
                 .putObject("relatedCryptoMaterialProperties")
@@ -158,8 +189,8 @@ public final class Cbom {
         }
     }
 
-    private static String keyRef(InventoryKey key) {
-        return "key/" + key.slot() + "/" + key.key();
+    private static String keyRef(int slot, String handle) {
+        return "key/" + slot + "/" + handle;
     }
 
     private static String algorithmRef(InventoryKey key) {

@@ -3,9 +3,7 @@ package io.craton.hsm.ops.api.inventory;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.core.Wording;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,38 +96,5 @@ public record InventoryPage(
         List<T> all = new ArrayList<>(first);
         all.addAll(second);
         return all;
-    }
-
-    /** The number of keys that do not meet a rule. */
-    public long count(InventoryCheck rule) {
-        return keys.stream().filter(key -> key.findings().contains(rule.rule())).count();
-    }
-
-    /** The rules that some key does not meet. */
-    public List<InventoryCheck> broken() {
-        return rules.stream().filter(rule -> count(rule) > 0).toList();
-    }
-
-    /** Whether any key does not meet a rule of this severity. */
-    public boolean hasFinding(String severity) {
-        return broken().stream().anyMatch(rule -> rule.severity().equals(severity));
-    }
-
-    /** Sentences about the keys that could not be listed or checked; none if the inventory is complete. */
-    public List<String> gaps() {
-        List<String> gaps = new ArrayList<>();
-        keys.stream()
-                .filter(InventoryKey::locked)
-                .collect(Collectors.groupingBy(
-                        key -> Wording.token(key.token(), key.slot()), LinkedHashMap::new, Collectors.counting()))
-                .forEach((token, count) -> gaps.add("No application is logged in to " + token + ", so "
-                        + Wording.count(count, "private or secret key") + (count == 1 ? " was" : " were")
-                        + " not checked."));
-        unavailableSlots.forEach(slot ->
-                gaps.add("The keys of " + Wording.token("", slot) + " are missing, because it did not answer."));
-        if (next != null) {
-            gaps.add("Only the first " + keys.size() + " keys were read.");
-        }
-        return gaps;
     }
 }

@@ -8,14 +8,13 @@ import org.jspecify.annotations.Nullable;
  * A page of keys, with one entry for each version.
  *
  * @param token its label
- * @param total the number of matching entries on all pages
- * @param truncated whether the token has more objects than were examined
+ * @param total the number of matching entries on all pages. Absent if the keys are listed oldest first; a page can
+ *     then be short or empty without being the last, and the versions of its last key can exceed the limit.
  * @param next the cursor of the next page; absent on the last
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record KeyList(
         String token,
         List<KeyEntry> keys,
-        int total,
-        boolean truncated,
+        @Nullable Integer total,
         @Nullable String next) {}

@@ -7,15 +7,18 @@ import org.jspecify.annotations.Nullable;
  * Filters and sorts the keys of a token.
  *
  * @param search part of the label, ignoring case, or a whole ID in hexadecimal
+ * @param label the whole label, which is found at once in a token of any size
  * @param kind one of {@link KeyEntry#KINDS}
  * @param usage for example {@code sign}
  * @param state one of {@link KeyEntry#STATES}
  * @param unusedDays only keys without a recorded use in this number of days
  * @param tags only keys with all these tags: {@code NAME=VALUE} or {@code NAME}, separated by commas
- * @param sort a column, with a leading minus for descending order; default {@code label}
+ * @param sort a column, with a leading minus for descending order; default {@code label}. A large token, and a
+ *     search by {@code label}, have only the order {@value #OLDEST_FIRST}.
  */
 public record KeySearch(
         @Nullable String search,
+        @Nullable String label,
         @Nullable String kind,
         @Nullable String keyType,
         @Nullable String usage,
@@ -25,6 +28,9 @@ public record KeySearch(
         @Nullable String sort,
         @Nullable String cursor,
         @Nullable Integer limit) {
+
+    /** The order in which a token stores its keys. */
+    public static final String OLDEST_FIRST = "handle";
 
     /** The filter that the request gives for a property. */
     public @Nullable String filter(KeyProperty property) {

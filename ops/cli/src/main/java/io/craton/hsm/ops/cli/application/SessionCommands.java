@@ -42,13 +42,13 @@ public final class SessionCommands {
 
         @Override
         public Integer call() throws CliException {
-            JsonNode sessions = paging.all(
+            paging.print(
+                    this,
                     client(),
                     AdminOperation.SESSION_LIST.pathWith(token.slot(client())),
                     application == null ? "" : "application=" + encoded(application),
-                    "sessions");
-            print(sessions, () -> table(sessions));
-            paging.noteIfTruncated(this, sessions);
+                    "sessions",
+                    page -> table(page));
             return ExitCode.OK;
         }
 
@@ -77,10 +77,13 @@ public final class SessionCommands {
 
         @Override
         public Integer call() throws CliException {
-            JsonNode found = paging.all(
-                    client(), AdminOperation.APPLICATION_LIST.pathWith(token.slot(client())), "", "applications");
-            print(found, () -> table(found));
-            paging.noteIfTruncated(this, found);
+            paging.print(
+                    this,
+                    client(),
+                    AdminOperation.APPLICATION_LIST.pathWith(token.slot(client())),
+                    "",
+                    "applications",
+                    page -> table(page));
             return ExitCode.OK;
         }
 

@@ -35,7 +35,7 @@ public final class AdminClient {
     /** Longer than the API's own 15 s timeout. */
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(20);
 
-    private static final Duration PATIENT_TIMEOUT = Duration.ofMinutes(30);
+    private static final Duration PATIENT_TIMEOUT = Duration.ofHours(2);
 
     private final List<String> endpoints;
     private final ApiTransport transport;
@@ -46,6 +46,16 @@ public final class AdminClient {
     public AdminClient(ConnectionSettings settings, Optional<String> token) throws CliException {
         this.endpoints = settings.endpoints();
         this.transport = new ApiTransport(settings, token);
+    }
+
+    private AdminClient(String endpoint, ApiTransport transport) {
+        this.endpoints = List.of(endpoint);
+        this.transport = transport;
+    }
+
+    /** A client for another thread, which talks only to the node that this one has used last. */
+    public AdminClient ofSameNode() {
+        return new AdminClient(endpoints.get(preferred), transport);
     }
 
     /** From now on, waits long enough for operations whose time grows with the data, such as backups. */
@@ -109,12 +119,12 @@ public final class AdminClient {
     }
 
     /** One request. */
-    public interface Attempt {
-        JsonNode make() throws CliException;
+    public interface Attempt<T> {
+        T make() throws CliException;
     }
 
     /** Repeats a request that the node has refused because of its rate. */
-    public static JsonNode whileLimited(Attempt attempt) throws CliException {
+    public static <T> T whileLimited(Attempt<T> attempt) throws CliException {
         for (int attempts = 1; ; attempts++) {
             try {
                 return attempt.make();

@@ -14,10 +14,16 @@ public final class RequestBody implements AutoCloseable {
     /** The limit of the API. */
     private static final int MAX_CHARS = 64 * 1024;
 
-    private final char[] text = new char[MAX_CHARS];
+    private final char[] text;
     private int length;
 
     public RequestBody() {
+        this(MAX_CHARS);
+    }
+
+    /** For an operation with another limit. */
+    public RequestBody(int maxChars) {
+        text = new char[maxChars];
         append('{');
     }
 
@@ -98,8 +104,8 @@ public final class RequestBody implements AutoCloseable {
     }
 
     private void append(char character) {
-        if (length >= MAX_CHARS - 1) {
-            throw new IllegalArgumentException("the request is longer than " + MAX_CHARS + " characters");
+        if (length >= text.length - 1) {
+            throw new IllegalArgumentException("the request is longer than " + text.length + " characters");
         }
         text[length++] = character;
     }

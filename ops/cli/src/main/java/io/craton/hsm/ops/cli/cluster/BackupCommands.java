@@ -187,7 +187,8 @@ public final class BackupCommands {
             String name = name(client);
             Path file = out == null ? Path.of(name) : out;
             BackupDownload.requireNew(file);
-            long bytes = BackupDownload.save(client, AdminOperation.BACKUP_DOWNLOAD, name, file, Optional.empty());
+            long bytes =
+                    BackupDownload.save(this, client, AdminOperation.BACKUP_DOWNLOAD, name, file, Optional.empty());
             return done(
                     JsonNodeFactory.instance
                             .objectNode()

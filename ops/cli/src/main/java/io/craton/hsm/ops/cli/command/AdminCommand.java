@@ -14,6 +14,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -27,11 +28,14 @@ import picocli.CommandLine.Spec;
 
 /** Base class of all commands: creates API clients from the options and prints results. */
 public abstract class AdminCommand implements Callable<Integer> {
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(2);
+
     @Spec
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
     private @Nullable String warning;
+    private volatile long progressNanos = System.nanoTime();
 
     public final GlobalOptions options() {
         return (GlobalOptions) spec.root().userObject();
@@ -83,6 +87,10 @@ public abstract class AdminCommand implements Callable<Integer> {
         out.flush();
     }
 
+    public final PagedOutput pagedOutput(OutputFormat format) {
+        return new PagedOutput(spec.commandLine().getOut(), format);
+    }
+
     /** Prints the response, or {@code text} of it in the table format, and returns the exit code. */
     public final <R> int show(Response<R> response, Function<R, String> text) {
         print(response.document(), () -> text.apply(response.value()));
@@ -115,6 +123,14 @@ public abstract class AdminCommand implements Callable<Integer> {
     public final void progress(String sentence) {
         if (isTerminal()) {
             note(sentence);
+        }
+    }
+
+    /** As {@link #progress}, for one of many steps: at most every two seconds. */
+    public final void step(String sentence) {
+        if (System.nanoTime() - progressNanos >= PROGRESS_INTERVAL.toNanos()) {
+            progressNanos = System.nanoTime();
+            progress(sentence);
         }
     }
 

@@ -39,7 +39,12 @@ public final class BackupDownload {
      * @param sha256 the digest that the file must have, in hexadecimal, if it is known
      */
     public static long save(
-            AdminClient client, AdminOperation operation, String name, Path file, Optional<String> sha256)
+            AdminCommand command,
+            AdminClient client,
+            AdminOperation operation,
+            String name,
+            Path file,
+            Optional<String> sha256)
             throws CliException {
         try {
             PrivateFile.replace(file, out -> {
@@ -48,7 +53,7 @@ public final class BackupDownload {
                 JsonNode part;
                 do {
                     try (RequestBody body = new RequestBody().put("offset", offset)) {
-                        part = client.send(operation, body, name);
+                        part = AdminClient.whileLimited(() -> client.send(operation, body, name));
                     } catch (CliException e) {
                         throw new IOException(e);
                     }
@@ -56,6 +61,7 @@ public final class BackupDownload {
                     out.write(bytes);
                     digest.update(bytes);
                     offset += bytes.length;
+                    command.step("Downloaded " + (offset >> 20) + " MiB...");
                 } while (!part.path("last").asBoolean(true));
                 if (sha256.isPresent() && !sha256.get().equals(HexFormat.of().formatHex(digest.digest()))) {
                     throw new IOException(new CliException(

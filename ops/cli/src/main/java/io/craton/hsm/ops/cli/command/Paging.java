@@ -1,52 +1,97 @@
 package io.craton.hsm.ops.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.program.ExitCode;
+import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options of list commands, and iteration over the API's pages. */
 public final class Paging {
     private static final int PAGE = 1_000;
-    private static final int MAX_LIMIT = 250_000;
 
     @Option(names = "--limit", paramLabel = "N", description = "Maximum number of entries (default: ${DEFAULT-VALUE}).")
     private int limit = PAGE;
 
+    @Option(names = "--all", description = "List all entries, without a limit.")
+    private boolean isUnlimited;
+
     @Option(names = "--cursor", paramLabel = "TEXT", description = "Continue an earlier listing from this cursor.")
     private @Nullable String cursor;
 
-    /** Merges pages up to the limit into one API document, which has {@code next} if more entries exist. */
-    public JsonNode all(AdminClient client, String path, String query, String list) throws CliException {
-        if (limit < 1 || limit > MAX_LIMIT) {
-            throw new CliException(ExitCode.USAGE, "--limit must be between 1 and " + MAX_LIMIT);
-        }
-        ObjectNode merged = JsonNodeFactory.instance.objectNode();
-        ArrayNode entries = merged.putArray(list);
-        @Nullable String next = cursor;
-        do {
-            JsonNode page = client.get(path + "?limit=" + Math.min(PAGE, limit - entries.size())
-                    + (query.isEmpty() ? "" : "&" + query)
-                    + (next == null ? "" : "&cursor=" + AdminCommand.encoded(next)));
-            page.path(list).forEach(entries::add);
-            next = page.hasNonNull("next") ? page.get("next").asText() : null;
-        } while (next != null && entries.size() < limit);
-        if (next != null) {
-            merged.put("next", next);
-        }
-        return merged;
+    /** Reads one page of a list. */
+    public interface Source<R> {
+        Response<R> page(@Nullable String cursor, int limit) throws CliException;
     }
 
-    /** Tells the user if the list was truncated. */
-    public void noteIfTruncated(AdminCommand command, JsonNode merged) {
-        if (merged.hasNonNull("next")) {
-            command.note("More entries are available; continue with --cursor "
-                    + merged.get("next").asText());
+    /** Prints each page up to the limit as it arrives. The result is one document, with {@code next} if there are more. */
+    public <R> void print(AdminCommand command, String list, Source<R> source, Function<R, String> table)
+            throws CliException {
+        if (limit < 1) {
+            throw new CliException(ExitCode.USAGE, "--limit must be at least 1");
+        }
+        int wanted = isUnlimited ? Integer.MAX_VALUE : limit;
+        PagedOutput out = command.pagedOutput(command.options().output());
+        String next = cursor;
+        int count = 0;
+        for (int pages = 1; pages == 1 || (next != null && count < wanted); pages++) {
+            String from = next;
+            int size = Math.min(PAGE, wanted - count);
+            Response<R> page = AdminClient.whileLimited(() -> source.page(from, size));
+            JsonNode entries = page.document().path(list);
+            next = page.document().path("next").textValue();
+            if (pages == 1) {
+                out.fields(page.document().<ObjectNode>deepCopy().remove(List.of(list, "next")));
+                out.beginList(list);
+            }
+            entries.forEach(out::entry);
+            if (!entries.isEmpty() || (count == 0 && next == null)) {
+                out.rows(() -> table.apply(page.value()));
+            }
+            out.flush();
+            count += entries.size();
+            if (next != null) {
+                command.step("Listed " + count + " so far (page " + pages + ")...");
+            }
+        }
+        end(command, out, next);
+    }
+
+    /** The same for a list without a record. */
+    public void print(
+            AdminCommand command,
+            AdminClient client,
+            String path,
+            String query,
+            String list,
+            Function<JsonNode, String> table)
+            throws CliException {
+        print(
+                command,
+                list,
+                (from, size) -> {
+                    JsonNode page = client.get(path + "?limit=" + size
+                            + (query.isEmpty() ? "" : "&" + query)
+                            + (from == null ? "" : "&cursor=" + AdminCommand.encoded(from)));
+                    return new Response<>(page, page);
+                },
+                table);
+    }
+
+    private static void end(AdminCommand command, PagedOutput out, @Nullable String next) throws CliException {
+        out.endList();
+        if (next == null) {
+            out.end("");
+        } else {
+            out.fields(JsonNodeFactory.instance.objectNode().put("next", next));
+            out.end("");
+            command.note("More entries are available; add --all, or continue with --cursor " + next);
         }
     }
 }

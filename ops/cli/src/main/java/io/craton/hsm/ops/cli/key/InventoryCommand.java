@@ -1,19 +1,24 @@
 package io.craton.hsm.ops.cli.key;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.ops.api.inventory.Cbom;
 import io.craton.hsm.ops.api.inventory.InventoryApi;
 import io.craton.hsm.ops.api.inventory.InventoryPage;
+import io.craton.hsm.ops.api.inventory.InventorySummary;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.OutputFormat;
+import io.craton.hsm.ops.cli.command.PagedOutput;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.cli.command.TokenLogin;
 import io.craton.hsm.ops.program.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -64,39 +69,66 @@ final class InventoryCommand extends AdminCommand {
                     "warning or violation. Exit with 10 if a key has such a finding or a worse one, and with 4 if some keys could not be checked.")
     private @Nullable Severity failOn;
 
+    private final InventorySummary summary = new InventorySummary();
+    private final Cbom cbom = new Cbom();
+
     @Override
     public Integer call() throws CliException {
         return login.hasPinFile() ? login.within(client(), (client, _) -> inventory(client)) : inventory(client());
     }
 
     private int inventory(AdminClient client) throws CliException {
-        InventoryPage report = page(client, null);
-        while (report.next() != null) {
-            report = report.plus(page(client, report.next()));
+        Integer slot = login.isGiven() ? login.slot(client) : null;
+        OutputFormat format = options().output();
+        PagedOutput out = pagedOutput(asCbom && format == OutputFormat.table ? OutputFormat.json : format);
+        Response<InventoryPage> page = page(client, slot, null);
+        out.fields(
+                asCbom ? Cbom.head() : page.document().<ObjectNode>deepCopy().retain("cluster", "checkedAt", "rules"));
+        out.beginList(asCbom ? "components" : "keys");
+        add(page, out);
+        while (page.value().next() != null) {
+            step("Checked " + Wording.count(summary.keys(), "key") + " so far...");
+            page = page(client, slot, page.value().next());
+            add(page, out);
         }
+        out.endList();
         if (asCbom) {
-            JsonNode bom = Cbom.of(report);
-            print(bom, () -> bom.toPrettyString() + System.lineSeparator());
+            out.beginList("dependencies");
+            cbom.dependencies(out::entry);
+            out.endList();
+            out.fields(Cbom.tail(page.value(), summary.gaps()));
         } else {
-            show(Response.of(report), it -> keys(it) + System.lineSeparator() + findings(it));
+            out.fields(Response.of(Map.of("unavailableSlots", summary.unavailableSlots()))
+                    .document());
         }
-        report.gaps().forEach(this::note);
-        if (report.keys().stream().anyMatch(InventoryPage.InventoryKey::locked)) {
+        out.end(System.lineSeparator() + findings(summary));
+        summary.gaps().forEach(this::note);
+        if (summary.hasLockedKeys()) {
             note("To check the locked keys of a token, add --token LABEL --pin-file FILE.");
         }
-        return exitCode(report);
+        return exitCode(summary);
     }
 
-    private InventoryPage page(AdminClient client, @Nullable String cursor) throws CliException {
-        Integer slot = login.isGiven() ? login.slot(client) : null;
+    private void add(Response<InventoryPage> page, PagedOutput out) throws CliException {
+        summary.add(page.value());
+        Iterable<JsonNode> entries =
+                asCbom ? cbom.components(page.value()) : page.document().path("keys");
+        entries.forEach(out::entry);
+        if (!page.value().keys().isEmpty() || summary.keys() == 0) {
+            out.rows(() -> keys(page.value()));
+        }
+        out.flush();
+    }
+
+    private Response<InventoryPage> page(AdminClient client, @Nullable Integer slot, @Nullable String cursor)
+            throws CliException {
         String wanted = policies.isEmpty() ? null : String.join(",", policies);
-        return client.call(
-                        InventoryApi.LIST,
-                        new InventoryApi.InventoryRequest(slot, wanted, maxAgeDays, unusedDays, cursor, 1_000))
-                .value();
+        return AdminClient.whileLimited(() -> client.call(
+                InventoryApi.LIST,
+                new InventoryApi.InventoryRequest(slot, wanted, maxAgeDays, unusedDays, cursor, 1_000)));
     }
 
-    private int exitCode(InventoryPage report) {
+    private int exitCode(InventorySummary report) {
         if (failOn == null) {
             return ExitCode.OK;
         }
@@ -137,7 +169,7 @@ final class InventoryCommand extends AdminCommand {
         return table.toString();
     }
 
-    private static String findings(InventoryPage report) {
+    private static String findings(InventorySummary report) {
         List<InventoryPage.InventoryCheck> broken = report.broken();
         TextTable table = new TextTable("FINDING", "KEYS", "SEVERITY", "ALLOWED UNTIL", "MEANING", "SOURCE");
         broken.forEach(rule -> table.row(KeyText.cells(

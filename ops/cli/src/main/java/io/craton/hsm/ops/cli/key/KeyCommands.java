@@ -13,6 +13,7 @@ import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.Paging;
 import io.craton.hsm.ops.cli.command.TokenLogin;
 import io.craton.hsm.ops.program.ExitCode;
 import java.util.List;
@@ -80,6 +81,9 @@ public final class KeyCommands {
         @Option(names = "--search", paramLabel = "TEXT", description = "Part of the label, or a whole ID.")
         private @Nullable String search;
 
+        @Option(names = "--label", paramLabel = "TEXT", description = "The whole label. Fast in a token of any size.")
+        private @Nullable String label;
+
         @Option(
                 names = "--kind",
                 paramLabel = "KIND",
@@ -115,7 +119,7 @@ public final class KeyCommands {
                 names = "--sort",
                 paramLabel = "COLUMN",
                 description =
-                        "label (default), algorithm, id, state, created, last-used or uses. A leading minus reverses the order: --sort=-uses.")
+                        "label (default), algorithm, id, state, created, last-used or uses. A leading minus reverses the order: --sort=-uses. Large tokens have only the order handle (oldest first).")
         private @Nullable String sort;
 
         @Option(
@@ -123,44 +127,54 @@ public final class KeyCommands {
                 description = "List each PKCS#11 object, oldest first. --kind is then an object class.")
         private boolean asObjects;
 
-        @Option(names = "--limit", paramLabel = "N", description = "Maximum number of entries, up to 1000 (default).")
-        private int limit = 1_000;
+        @Mixin
+        private Paging paging = new Paging();
 
-        @Option(names = "--cursor", paramLabel = "TEXT", description = "Continue an earlier listing from this cursor.")
-        private @Nullable String cursor;
+        private boolean hasEdwardsKey;
+        private boolean isUnsorted;
 
         @Override
         public Integer call() throws CliException {
             if (asObjects && (usage != null || state != null || unusedDays != null || tags != null || sort != null)) {
-                throw new CliException(ExitCode.USAGE, "the filters for --objects are --search, --kind and --type");
+                throw new CliException(
+                        ExitCode.USAGE, "the filters for --objects are --search, --label, --kind and --type");
             }
             return login.within(client(), asObjects ? this::objects : this::keys);
         }
 
         private int keys(AdminClient client, String session) throws CliException {
-            KeySearch filter =
-                    new KeySearch(search, kind, keyType, usage, state, unusedDays, tags, sort, cursor, limit);
-            Response<KeyList> found = client.call(KeyApi.LIST, filter, session);
-            show(found, KeyText::list);
-            if (found.value().truncated()) {
-                note("The token has too many objects, so only the oldest were examined. Use --search to find others.");
-            }
-            return notes(
-                    found.value().next(), found.value().keys().stream().anyMatch(it -> EDWARDS.equals(it.keyType())));
+            paging.print(
+                    this,
+                    "keys",
+                    (cursor, limit) -> {
+                        KeySearch filter = new KeySearch(
+                                search, label, kind, keyType, usage, state, unusedDays, tags, sort, cursor, limit);
+                        Response<KeyList> page = client.call(KeyApi.LIST, filter, session);
+                        hasEdwardsKey |= page.value().keys().stream().anyMatch(it -> EDWARDS.equals(it.keyType()));
+                        isUnsorted = page.value().total() == null;
+                        return page;
+                    },
+                    KeyText::list);
+            return notes();
         }
 
         private int objects(AdminClient client, String session) throws CliException {
-            ObjectSearch filter = new ObjectSearch(null, search, null, kind, keyType, cursor, limit);
-            Response<ObjectList> found = client.call(KeyApi.LIST_OBJECTS, filter, session);
-            show(found, KeyText::objects);
-            return notes(
-                    found.value().next(),
-                    found.value().objects().stream().anyMatch(it -> EDWARDS.equals(it.keyType())));
+            paging.print(
+                    this,
+                    "objects",
+                    (cursor, limit) -> {
+                        ObjectSearch filter = new ObjectSearch(label, search, null, kind, keyType, cursor, limit);
+                        Response<ObjectList> page = client.call(KeyApi.LIST_OBJECTS, filter, session);
+                        hasEdwardsKey |= page.value().objects().stream().anyMatch(it -> EDWARDS.equals(it.keyType()));
+                        return page;
+                    },
+                    KeyText::objects);
+            return notes();
         }
 
-        private int notes(@Nullable String next, boolean hasEdwardsKey) {
-            if (next != null) {
-                note("More entries are available; continue with --cursor " + next);
+        private int notes() {
+            if (isUnsorted && sort == null && label == null) {
+                note("The token is large, so its keys are listed oldest first.");
             }
             // A libp11 bug that affects every PKCS#11 module: it stops at the first public key that it cannot parse.
             if (hasEdwardsKey) {

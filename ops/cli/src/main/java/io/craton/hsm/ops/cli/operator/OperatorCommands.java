@@ -49,9 +49,7 @@ public final class OperatorCommands {
 
         @Override
         public Integer call() throws CliException {
-            JsonNode found = paging.all(client(), AdminOperation.OPERATOR_LIST.pathWith(), "", "operators");
-            print(found, () -> table(found));
-            paging.noteIfTruncated(this, found);
+            paging.print(this, client(), AdminOperation.OPERATOR_LIST.pathWith(), "", "operators", page -> table(page));
             return ExitCode.OK;
         }
 

@@ -11,6 +11,7 @@ import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.api.token.TokenApi;
+import io.craton.hsm.ops.api.token.TokenBackupApi;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.FileErrors;
@@ -26,10 +27,13 @@ import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,7 +42,36 @@ import picocli.CommandLine.Parameters;
 
 /** The commands {@code token backup} and {@code token restore}. */
 final class TokenBackupCommands {
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
+
     private TokenBackupCommands() {}
+
+    /** Sends a request that can take minutes, and meanwhile asks the node how far it is. */
+    private static JsonNode sendWithProgress(
+            AdminCommand command, AdminClient client, AdminOperation operation, RequestBody body, int slot)
+            throws CliException {
+        AdminClient node = client.ofSameNode();
+        Thread poller = Thread.ofPlatform().daemon().start(() -> {
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            while (!Thread.currentThread().isInterrupted()) {
+                try {
+                    TokenBackupApi.BackupProgress now = node.call(TokenBackupApi.PROGRESS, new Nothing(), slot)
+                            .value();
+                    command.progress(
+                            "The node is " + now.step() + " objects: " + now.done() + " of " + now.objects() + "...");
+                } catch (CliException e) {
+                    // The request itself reports a failure.
+                    command.progress("Waiting for the node...");
+                }
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            }
+        });
+        try {
+            return client.send(operation, body, slot);
+        } finally {
+            poller.interrupt();
+        }
+    }
 
     @Command(
             name = "backup",
@@ -93,10 +126,10 @@ final class TokenBackupCommands {
                     body.put("threshold", threshold).put("shares", shares);
                 }
                 progress("Creating the backup...");
-                made = (ObjectNode) client.send(AdminOperation.TOKEN_BACKUP, body, slot);
+                made = (ObjectNode) sendWithProgress(this, client, AdminOperation.TOKEN_BACKUP, body, slot);
             }
             String digest = made.path("digest").asText();
-            BackupDownload.save(client, AdminOperation.TOKEN_BACKUP_DOWNLOAD, digest, out, Optional.of(digest));
+            BackupDownload.save(this, client, AdminOperation.TOKEN_BACKUP_DOWNLOAD, digest, out, Optional.of(digest));
             saveShares(made.remove("shares"));
             return done(
                     made.put("file", out.toString()),
@@ -152,8 +185,10 @@ final class TokenBackupCommands {
                 "          craton-admin token restore payments.token --share-file anne.share --share-file bert.share"
             })
     static final class Restore extends AdminCommand {
-        /** Two base64 texts of this many bytes fill a request. */
+        /** In base64, this is about the longest text that the API accepts. */
         private static final int PIECE_BYTES = 12_000;
+
+        private static final int PIECES_PER_REQUEST = TokenBackupApi.MAX_UPLOAD_BYTES / (16 * 1024);
 
         @Parameters(paramLabel = "FILE", description = "A file from 'token backup'.")
         private Path file = Path.of("");
@@ -202,7 +237,8 @@ final class TokenBackupCommands {
                 }
                 progress("Restoring the token...");
                 upload(client, digest);
-                JsonNode restored = client.send(AdminOperation.TOKEN_RESTORE, body.put("dryRun", dryRun), target);
+                JsonNode restored = sendWithProgress(
+                        this, client, AdminOperation.TOKEN_RESTORE, body.put("dryRun", dryRun), target);
                 return done(restored, restored.path("words").asText());
             } catch (IOException e) {
                 throw new CliException(ExitCode.USAGE, "cannot read " + file + ": " + FileErrors.reason(e));
@@ -238,14 +274,21 @@ final class TokenBackupCommands {
 
         private void upload(AdminClient client, String digest) throws IOException, CliException {
             try (InputStream in = Files.newInputStream(file)) {
-                for (long offset = 0; offset < Math.max(1, Files.size(file)); offset += 2L * PIECE_BYTES) {
-                    List<String> data = List.of(
-                            Base64.getEncoder().encodeToString(in.readNBytes(PIECE_BYTES)),
-                            Base64.getEncoder().encodeToString(in.readNBytes(PIECE_BYTES)));
-                    try (RequestBody body =
-                            new RequestBody().put("offset", offset).put("data", data)) {
+                long size = Files.size(file);
+                long offset = 0;
+                // The first part is short: the refusal of a long one can be lost with its connection.
+                for (int pieces = 1; offset < Math.max(1, size); pieces = PIECES_PER_REQUEST) {
+                    step("Uploaded " + (offset >> 20) + " of " + (size >> 20) + " MiB...");
+                    List<String> data = new ArrayList<>();
+                    while (data.size() < pieces) {
+                        data.add(Base64.getEncoder().encodeToString(in.readNBytes(PIECE_BYTES)));
+                    }
+                    try (RequestBody body = new RequestBody(TokenBackupApi.MAX_UPLOAD_BYTES)
+                            .put("offset", offset)
+                            .put("data", data)) {
                         AdminClient.whileLimited(() -> client.send(AdminOperation.TOKEN_BACKUP_UPLOAD, body, digest));
                     }
+                    offset += (long) pieces * PIECE_BYTES;
                 }
             }
         }

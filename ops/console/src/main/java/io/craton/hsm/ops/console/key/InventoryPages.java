@@ -18,6 +18,7 @@ import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.Cursor;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -30,6 +31,9 @@ import java.util.stream.Stream;
 public final class InventoryPages implements Area {
     /** A page reads the inventory into memory, with at most this many requests. The command line has no limit. */
     private static final int MAX_REQUESTS = 20;
+
+    /** No further request begins after this time. */
+    private static final Duration MAX_TIME = Duration.ofSeconds(3);
 
     /** Leaves room for the findings above the list. */
     private static final int PAGE_SIZE = 8;
@@ -56,12 +60,15 @@ public final class InventoryPages implements Area {
                 .filter(it -> Stream.of(InventoryRule.Policy.values())
                         .anyMatch(known -> known.id().equals(it)));
         policy.ifPresent(it -> query.put("policies", it));
+        Optional<String> slot = parameters.queryParam("slot").filter(it -> it.matches("\\d{1,3}"));
+        slot.ifPresent(it -> query.put("slot", it));
         Frame frame = writer.frame(
                 request,
                 Frame.Section.INVENTORY,
                 "Key inventory",
                 "craton-admin key inventory"
-                        + policy.map(it -> " --policy " + it).orElse(""));
+                        + policy.map(it -> " --policy " + it).orElse("")
+                        + slot.map(it -> " --slot " + it).orElse(""));
         return writer.answered(
                 api.get(request.caller(), InventoryApi.LIST.operation(), Map.of(), query), frame, first -> {
                     InventoryPage report = whole(first, request, query);
@@ -85,6 +92,8 @@ public final class InventoryPages implements Area {
                                             report,
                                             "policy",
                                             policy.orElse(""),
+                                            "slot",
+                                            slot.orElse(""),
                                             "list",
                                             listing(report, parameters)));
                     };
@@ -94,7 +103,10 @@ public final class InventoryPages implements Area {
     /** If a request fails, the report says that it is incomplete. */
     private InventoryPage whole(JsonNode first, SignedInRequest request, Map<String, String> query) {
         InventoryPage report = Change.read(InventoryApi.LIST, first);
-        for (int requests = 1; requests < MAX_REQUESTS && report.next() != null; requests++) {
+        long endNanos = System.nanoTime() + MAX_TIME.toNanos();
+        for (int requests = 1;
+                requests < MAX_REQUESTS && endNanos - System.nanoTime() > 0 && report.next() != null;
+                requests++) {
             query.put("cursor", report.next());
             Optional<JsonNode> page = api.get(request.caller(), InventoryApi.LIST.operation(), Map.of(), query)
                     .answer();

@@ -29,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -40,9 +41,6 @@ public final class KeyPages implements Area {
             .map(RecordComponent::getName)
             .filter(name -> !name.equals("cursor") && !name.equals("limit"))
             .toList();
-
-    /** The query parameter of a list that links to handles, because a name has proved to be ambiguous. */
-    private static final String BY_HANDLE = "by-handle";
 
     /** The commands for the views of a key, where they differ from {@code key show}. */
     private static final Map<String, String> COMMANDS = Map.of("limits", "limit show", "versions", "versions");
@@ -120,7 +118,9 @@ public final class KeyPages implements Area {
                 "limit",
                 Integer.toString(Listing.PAGE_SIZE),
                 "cursor",
-                Cursor.of(Integer.toString((page - 1) * Listing.PAGE_SIZE))));
+                parameters
+                        .queryParam("cursor")
+                        .orElseGet(() -> Cursor.of(Integer.toString((page - 1) * Listing.PAGE_SIZE)))));
         StringBuilder options = new StringBuilder(token.loggedIn() ? "" : " --public");
         FILTERS.forEach(name -> parameters.queryParam(name).ifPresent(value -> {
             query.put(name, value);
@@ -144,9 +144,6 @@ public final class KeyPages implements Area {
                             "loggedIn", token.loggedIn(),
                             "found", found,
                             "list", listing(token, parameters, found, page),
-                            "byHandle",
-                                    found.truncated()
-                                            || parameters.queryParam(BY_HANDLE).isPresent(),
                             "filtered",
                                     FILTERS.stream().anyMatch(name -> !name.equals("sort") && query.containsKey(name)),
                             "columns", KeyColumn.chosen(parameters.query())));
@@ -164,6 +161,7 @@ public final class KeyPages implements Area {
             ConsoleSession.OpenToken token, PageRequest parameters, KeyList found, int page) {
         Map<String, String> kept = new HashMap<>(parameters.query());
         kept.remove("page");
+        kept.remove("cursor");
         kept.values().removeIf(String::isEmpty);
         return new Listing<>(
                 "/slots/" + token.slot() + "/keys",
@@ -172,7 +170,7 @@ public final class KeyPages implements Area {
                 found.keys(),
                 page,
                 Listing.PAGE_SIZE,
-                found.total());
+                Objects.requireNonNullElse(found.total(), 0));
     }
 
     /** Shows the key that a selector in the URL names. A name that several keys have leads to their list. */
@@ -187,16 +185,15 @@ public final class KeyPages implements Area {
             return key(request, parameters, token, search);
         }
         KeyList found = Change.read(KeyApi.LIST, answer);
-        if (KeyReader.isUnique(found, name)) {
-            String handle = KeyReader.labelled(found, name).getFirst().key();
+        if (KeyReader.isUnique(found)) {
+            String handle = found.keys().getFirst().key();
             return key(request, parameters, token, keys.get(KeyApi.SHOW, handle, Map.of()));
         }
-        if (KeyReader.labelled(found, name).isEmpty() && found.next() == null && !found.truncated()) {
+        if (found.keys().isEmpty() && found.next() == null) {
             return key(request, parameters, token, NOT_FOUND);
         }
         request.session().setNotice(new Frame.Notice(false, "This name is ambiguous", "Choose one of these keys."));
-        return list(
-                request, new PageRequest(parameters.path(), Map.of("search", name, BY_HANDLE, "true"), false), token);
+        return list(request, new PageRequest(parameters.path(), Map.of("label", name), false), token);
     }
 
     static Optional<KeySelector> selector(String text) {

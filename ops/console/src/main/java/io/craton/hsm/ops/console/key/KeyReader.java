@@ -4,21 +4,19 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyDetails;
-import io.craton.hsm.ops.api.key.KeyEntry;
 import io.craton.hsm.ops.api.key.KeyList;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Reads keys through the admin API, in an operator's token session. Thread-safe. */
 record KeyReader(RouteCaller api, RouteCaller.Caller caller, String tokenSession) {
-    /** The largest page of the API. */
-    private static final String MAX_MATCHES = "1000";
+    /** Enough to tell whether a label is unique. */
+    private static final String MAX_MATCHES = "2";
 
     /** For the path parameters of a form that {@link KeyForms#inToken} handles. */
     static KeyReader of(RouteCaller api, SignedInRequest request, Map<String, String> path) {
@@ -37,19 +35,12 @@ record KeyReader(RouteCaller api, RouteCaller.Caller caller, String tokenSession
     }
 
     Reply search(String label) {
-        return get(KeyApi.LIST, "", Map.of("search", label, "limit", MAX_MATCHES));
-    }
-
-    /** The keys with exactly this label. */
-    static List<KeyEntry> labelled(KeyList found, String label) {
-        return found.keys().stream().filter(key -> key.label().equals(label)).toList();
+        return get(KeyApi.LIST, "", Map.of("label", label, "limit", MAX_MATCHES));
     }
 
     /** Whether the search has seen every key that may have the label, and only one has it. */
-    static boolean isUnique(KeyList found, String label) {
-        return found.next() == null
-                && !found.truncated()
-                && labelled(found, label).size() == 1;
+    static boolean isUnique(KeyList found) {
+        return found.next() == null && found.keys().size() == 1;
     }
 
     ShownKey shown(KeyDetails details) {
@@ -59,7 +50,7 @@ record KeyReader(RouteCaller api, RouteCaller.Caller caller, String tokenSession
                 KeyFormat.isAddress(label)
                         && search(label)
                                 .answer()
-                                .filter(found -> isUnique(Change.read(KeyApi.LIST, found), label))
+                                .filter(found -> isUnique(Change.read(KeyApi.LIST, found)))
                                 .isPresent());
     }
 
