@@ -3,6 +3,7 @@ package io.craton.hsm.core.codec;
 import io.craton.hsm.core.codec.proto.DeviceBindingProto;
 import io.craton.hsm.core.codec.proto.DeviceEntryProto;
 import io.craton.hsm.core.codec.proto.DeviceLedgerChangedProto;
+import io.craton.hsm.core.codec.proto.LiveKeyProto;
 import io.craton.hsm.core.codec.proto.PendingKeyProto;
 import io.craton.hsm.core.codec.proto.TokenStateProto;
 import io.craton.hsm.core.device.Arrangement;
@@ -58,6 +59,19 @@ final class DeviceRecords {
         }
         Check.that(ledger.pending().size() == count, "a pending key is repeated or in use");
         return ledger;
+    }
+
+    static LiveKeyProto write(DeviceLedger.Live key) {
+        return LiveKeyProto.newBuilder()
+                .setEntry(write(key.entry()))
+                .setReferences(key.references())
+                .build();
+    }
+
+    static DeviceLedger.Live read(LiveKeyProto proto) {
+        Check.known(proto);
+        return new DeviceLedger.Live(read(proto.getEntry()), (int)
+                Check.within(1, TokenLimits.MAX_OBJECTS, proto.getReferences(), "references"));
     }
 
     static DeviceEntryProto write(DeviceEntry entry) {

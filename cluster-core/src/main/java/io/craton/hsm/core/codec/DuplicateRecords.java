@@ -24,7 +24,7 @@ final class DuplicateRecords {
     }
 
     static void write(Duplicates duplicates, TokenStateProto.Builder proto) {
-        duplicates.copied().forEach(key -> proto.addCopiedKeys(key.value()));
+        duplicates.copied().keySet().forEach(key -> proto.addCopiedKeys(key.value()));
         duplicates.backedUpTo().ifPresent(newest -> proto.setBackedUpTo(newest.value()));
     }
 

@@ -30,15 +30,18 @@ final class KeyStateRecords {
     private KeyStateRecords() {}
 
     static void write(KeyStates states, TokenStateProto.Builder proto) {
-        states.records().forEach((key, record) -> {
-            KeyStateProto.Builder entry =
-                    KeyStateProto.newBuilder().setKey(key.value()).setTimesDisabled(record.timesDisabled());
-            record.last().ifPresent(change -> entry.setLast(write(change)));
-            record.earlyStartMillis().ifPresent(entry::setEarlyStartMillis);
-            record.scheduledEnd().ifPresent(change -> entry.setScheduledEnd(write(change)));
-            record.holds().forEach(hold -> entry.addHolds(hold.ordinal()));
-            proto.addKeyStates(entry);
-        });
+        states.records()
+                .forEach((key, record) ->
+                        proto.addKeyStates(write(record).toBuilder().setKey(key.value())));
+    }
+
+    static KeyStateProto write(StateRecord record) {
+        KeyStateProto.Builder entry = KeyStateProto.newBuilder().setTimesDisabled(record.timesDisabled());
+        record.last().ifPresent(change -> entry.setLast(write(change)));
+        record.earlyStartMillis().ifPresent(entry::setEarlyStartMillis);
+        record.scheduledEnd().ifPresent(change -> entry.setScheduledEnd(write(change)));
+        record.holds().forEach(hold -> entry.addHolds(hold.ordinal()));
+        return entry.build();
     }
 
     /** @param objects the objects of the token */
@@ -52,10 +55,10 @@ final class KeyStateRecords {
             destroyed = objects.contains(key) ? destroyed : destroyed.plus(key);
         }
         Check.within(0, KeyStates.MAX_DESTROYED, destroyed.size(), "states of destroyed keys");
-        return new KeyStates(records, destroyed);
+        return KeyStates.EMPTY.plus(records, destroyed);
     }
 
-    private static StateRecord read(KeyStateProto proto) {
+    static StateRecord read(KeyStateProto proto) {
         Check.known(proto);
         return new StateRecord(
                 proto.hasLast() ? Optional.of(read(proto.getLast())) : Optional.empty(),

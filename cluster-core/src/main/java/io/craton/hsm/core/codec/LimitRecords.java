@@ -43,7 +43,8 @@ final class LimitRecords {
             Check.that(objects.contains(last), "limits of an object that does not exist");
             keys = keys.plus(last, read(key));
         }
-        return new LimitLedger(keys, epoch(proto.getLimitsEpoch()), proto.getStatefulSigning());
+        return LimitLedger.empty(epoch(proto.getLimitsEpoch()), proto.getStatefulSigning())
+                .plus(keys);
     }
 
     static LimitEventProto write(LimitEvent event) {
@@ -71,8 +72,11 @@ final class LimitRecords {
     }
 
     private static LimitedKeyProto write(ObjectHandle handle, LimitedKey key) {
+        return write(key).toBuilder().setHandle(handle.value()).build();
+    }
+
+    static LimitedKeyProto write(LimitedKey key) {
         LimitedKeyProto.Builder proto = LimitedKeyProto.newBuilder()
-                .setHandle(handle.value())
                 .setLimits(key.limits().text())
                 .setNextIndex(key.nextIndex())
                 .setIndexLost(key.isIndexLost());
@@ -100,7 +104,7 @@ final class LimitRecords {
         return SharedRecords.objectHandle(proto.getHandle());
     }
 
-    private static LimitedKey read(LimitedKeyProto proto) {
+    static LimitedKey read(LimitedKeyProto proto) {
         Check.known(proto);
         KeyLimits limits = KeyLimits.parse(proto.getLimits())
                 .filter(parsed -> parsed.text().equals(proto.getLimits()))

@@ -74,7 +74,7 @@ final class PartRecords {
         return new TokenEvent.KeyRequestDone(SharedRecords.read(proto.getCause()), handles(proto.getObjectsList()));
     }
 
-    private static PartProto write(PartRecord part) {
+    static PartProto write(PartRecord part) {
         return PartProto.newBuilder()
                 .setPart(part.part().value())
                 .setMain(part.main().value())
@@ -86,7 +86,7 @@ final class PartRecords {
         return protos.stream().map(PartRecords::read).toList();
     }
 
-    private static PartRecord read(PartProto proto) {
+    static PartRecord read(PartProto proto) {
         Check.known(proto);
         Check.that(proto.getPart() != proto.getMain(), "an object is a part of itself");
         return new PartRecord(

@@ -37,9 +37,6 @@ final class RecordLimits {
     /** An event must fit into one Raft entry, which has at most 4 MiB and may contain other events. */
     static final int MAX_EVENT_BYTES = 2 * 1024 * 1024;
 
-    /** The same limit applies to one part of a state, which contains at least one object. */
-    static final int MAX_PART_BYTES = MAX_EVENT_BYTES;
-
     /** The maximum size of an array and of a protobuf message. */
     static final int MAX_STATE_BYTES = Integer.MAX_VALUE - 16;
 

@@ -4,14 +4,12 @@ import com.google.protobuf.ByteString;
 import io.craton.hsm.core.codec.proto.RestoringProto;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.token.RestoreStep;
-import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenPart;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.usage.UsageLedger;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.pcollections.TreePMap;
 
 /**
@@ -22,10 +20,9 @@ public final class RestoreRecords {
     private RestoreRecords() {}
 
     public static byte[] encode(TokenPart part) {
-        TokenState state = new TokenState(
+        TokenState state = TokenState.withoutObjects(
                 new SlotId(0),
                 Optional.empty(),
-                TreePMap.from(part.objects().stream().collect(Collectors.toMap(StoredObject::handle, it -> it))),
                 TreePMap.empty(),
                 Optional.empty(),
                 1,
@@ -33,9 +30,9 @@ public final class RestoreRecords {
                 part.objects().isEmpty() ? 0 : part.objects().getLast().handle().value() >>> 1,
                 Optional.empty(),
                 part.encryptions(),
-                new UsageLedger(part.totals(), TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), 0),
+                UsageLedger.EMPTY.withTotals(part.totals()),
                 part.lifecycles());
-        return TokenStateCodec.encode(state);
+        return TokenStateCodec.encode(state.withObjects(part.objects()));
     }
 
     /** @throws CorruptRecordException if the bytes are not a valid part */
@@ -44,7 +41,7 @@ public final class RestoreRecords {
         return new TokenPart(
                 List.copyOf(state.objects().values()),
                 state.lifecycles(),
-                state.usage().totals(),
+                TreePMap.from(state.usage().totals()),
                 state.encryptions());
     }
 

@@ -54,25 +54,32 @@ final class RotationRecords {
     }
 
     static DeletionProto write(TokenEvent.DeletionScheduled event) {
-        DeletionProto.Builder proto =
-                DeletionProto.newBuilder().setSeries(event.series().value());
-        event.deletion()
-                .ifPresent(it -> proto.setBy(UsageRecords.write(it.by()))
-                        .setDueMillis(it.dueMillis())
-                        .setEpoch(it.epoch()));
-        return proto.build();
+        return event.deletion().map(RotationRecords::write).orElse(DeletionProto.getDefaultInstance()).toBuilder()
+                .setSeries(event.series().value())
+                .build();
+    }
+
+    static DeletionProto write(ScheduledDeletion it) {
+        return DeletionProto.newBuilder()
+                .setBy(UsageRecords.write(it.by()))
+                .setDueMillis(it.dueMillis())
+                .setEpoch(it.epoch())
+                .build();
     }
 
     static TokenEvent.DeletionScheduled read(DeletionProto proto) {
         Check.known(proto);
         return new TokenEvent.DeletionScheduled(
                 SharedRecords.objectHandle(proto.getSeries()),
-                proto.hasBy()
-                        ? Optional.of(new ScheduledDeletion(
-                                time(proto.getDueMillis()),
-                                UsageRecords.read(proto.getBy()),
-                                Check.within(ScheduledDeletion.HELD, Long.MAX_VALUE, proto.getEpoch(), "epoch")))
-                        : Optional.empty());
+                proto.hasBy() ? Optional.of(deletion(proto)) : Optional.empty());
+    }
+
+    static ScheduledDeletion deletion(DeletionProto proto) {
+        Check.known(proto);
+        return new ScheduledDeletion(
+                time(proto.getDueMillis()),
+                UsageRecords.read(proto.getBy()),
+                Check.within(ScheduledDeletion.HELD, Long.MAX_VALUE, proto.getEpoch(), "epoch"));
     }
 
     static KeyRotatedProto write(TokenEvent.KeyRotated event) {
@@ -95,7 +102,7 @@ final class RotationRecords {
                 proto.hasCreator() ? Optional.of(UsageRecords.read(proto.getCreator())) : Optional.empty());
     }
 
-    private static KeyVersionProto write(VersionRecord version) {
+    static KeyVersionProto write(VersionRecord version) {
         KeyVersionProto.Builder proto = KeyVersionProto.newBuilder()
                 .setKey(version.key().value())
                 .setSeries(version.series().value())
@@ -120,7 +127,7 @@ final class RotationRecords {
         return protos.stream().map(RotationRecords::read).toList();
     }
 
-    private static VersionRecord read(KeyVersionProto proto) {
+    static VersionRecord read(KeyVersionProto proto) {
         Check.known(proto);
         return new VersionRecord(
                 SharedRecords.objectHandle(proto.getKey()),

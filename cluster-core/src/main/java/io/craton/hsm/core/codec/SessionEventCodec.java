@@ -17,7 +17,6 @@ import io.craton.hsm.core.session.SessionRequest;
 import io.craton.hsm.core.token.StoredObject;
 import java.util.List;
 import java.util.Optional;
-import org.pcollections.TreePMap;
 
 /**
  * The persisted format of a {@link SessionEvent}: a {@link SessionEventProto} of version {@value #VERSION} with at most
@@ -117,7 +116,7 @@ public final class SessionEventCodec {
         return new SessionEvent.ChangesMerged(
                 it.hasHost() ? Optional.of(SharedRecords.node(it.getHost())) : Optional.empty(),
                 Check.within(0, Long.MAX_VALUE, it.getObjectCounter(), "object counter"),
-                List.copyOf(SharedRecords.readObjects(TreePMap.empty(), it.getStoredList(), SessionLimits.MAX_OBJECTS)
+                List.copyOf(SharedRecords.readObjects(it.getStoredList(), SessionLimits.MAX_OBJECTS)
                         .values()),
                 it.getRemovedList().stream().map(SharedRecords::objectHandle).toList(),
                 SharedRecords.readResults(it.getResultsList(), SessionLimits.MAX_RESULTS),

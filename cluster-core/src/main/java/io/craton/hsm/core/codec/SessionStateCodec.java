@@ -7,7 +7,6 @@ import io.craton.hsm.core.session.ReceiptState;
 import io.craton.hsm.core.session.SessionLimits;
 import io.craton.hsm.core.session.SessionState;
 import java.util.Optional;
-import org.pcollections.TreePMap;
 
 /**
  * The snapshot format of a {@link SessionState}: a {@link SessionStateProto} of version {@value #VERSION}. Equal states
@@ -69,7 +68,7 @@ public final class SessionStateCodec {
         SessionState state = new SessionState(
                 SharedRecords.sessionHandle(proto.getHandle()),
                 proto.hasHost() ? Optional.of(SharedRecords.node(proto.getHost())) : Optional.empty(),
-                SharedRecords.readObjects(TreePMap.empty(), proto.getObjectsList(), SessionLimits.MAX_OBJECTS),
+                SharedRecords.readObjects(proto.getObjectsList(), SessionLimits.MAX_OBJECTS),
                 Check.within(0, Long.MAX_VALUE, proto.getObjectCounter(), "object counter"),
                 SharedRecords.readResults(proto.getResultsList(), SessionLimits.MAX_RESULTS),
                 proto.getEnded(),

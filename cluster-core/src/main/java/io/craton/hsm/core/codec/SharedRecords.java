@@ -2,6 +2,7 @@ package io.craton.hsm.core.codec;
 
 import com.google.protobuf.ByteString;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.catalog.SearchTerms;
 import io.craton.hsm.core.codec.proto.CauseProto;
 import io.craton.hsm.core.codec.proto.HandlesProto;
 import io.craton.hsm.core.codec.proto.RequestIdProto;
@@ -131,6 +132,7 @@ final class SharedRecords {
                 .setHandle(object.handle().value())
                 .setUid(object.uid().toByteString())
                 .setIsPrivate(object.isPrivate())
+                .setTerms(object.terms().toByteString())
                 .setAttributes(object.attributes().toByteString());
         object.material()
                 .ifPresent(material -> proto.setMaterial(material.blob().toByteString()));
@@ -141,6 +143,7 @@ final class SharedRecords {
     static StoredObject read(StoredObjectProto object) {
         Check.known(object);
         Check.that(object.hasMaterial() || !object.hasDeviceEntry(), "a device key without material");
+        Check.that(object.getTerms().size() % Long.BYTES == 0, "a partial search term");
         return new StoredObject(
                 objectHandle(object.getHandle()),
                 Check.octets(object.getUid(), RecordLimits.UID_BYTES, RecordLimits.UID_BYTES, "object uid"),
@@ -153,7 +156,8 @@ final class SharedRecords {
                                 object.hasDeviceEntry()
                                         ? Optional.of(DeviceRecords.read(object.getDeviceEntry()))
                                         : Optional.empty()))
-                        : Optional.empty());
+                        : Optional.empty(),
+                Check.octets(object.getTerms(), 0, SearchTerms.MAX_BYTES, "search terms"));
     }
 
     /** The objects created by one request. */
@@ -256,17 +260,10 @@ final class SharedRecords {
         return objects.stream().map(SharedRecords::write).toList();
     }
 
-    /**
-     * Adds objects whose handles follow those in {@code before}.
-     *
-     * @param max limit on the total number of objects
-     */
-    static PSortedMap<ObjectHandle, StoredObject> readObjects(
-            PSortedMap<ObjectHandle, StoredObject> before, List<StoredObjectProto> objects, int max) {
-        int count = before.size() + objects.size();
-        Check.that(count <= max, "objects", "count", count);
-        PSortedMap<ObjectHandle, StoredObject> read = before;
-        @Nullable ObjectHandle previous = before.isEmpty() ? null : before.lastKey();
+    static PSortedMap<ObjectHandle, StoredObject> readObjects(List<StoredObjectProto> objects, int max) {
+        Check.that(objects.size() <= max, "objects", "count", objects.size());
+        PSortedMap<ObjectHandle, StoredObject> read = TreePMap.empty();
+        @Nullable ObjectHandle previous = null;
         for (StoredObjectProto proto : objects) {
             StoredObject object = read(proto);
             previous = Check.after(previous, object.handle(), Comparator.naturalOrder(), "objects");

@@ -15,6 +15,7 @@ import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyLifecycles;
+import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.token.ApplicationState;
 import io.craton.hsm.core.token.ContextLogin;
 import io.craton.hsm.core.token.EncryptionLedger;
@@ -24,7 +25,6 @@ import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.TokenState.Identity;
 import io.craton.hsm.core.token.TokenState.Initialization;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,8 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * The snapshot format of a {@link TokenState}: a {@link TokenStateProto} of version {@value #VERSION}. Equal states
+ * A small {@link TokenState} as one message, which is the head of a snapshot or a part of a token backup.
+ * It is a {@link TokenStateProto} of version {@value #VERSION}. Equal states
  * have equal bytes. Decoding validates everything and throws {@link CorruptRecordException}. This includes consistency:
  * handles must match the counters and the slot, and the login key must match the logins. Encoding a state that could
  * not be decoded throws {@link IllegalArgumentException}. Stateless.
@@ -55,17 +56,11 @@ public final class TokenStateCodec {
         return fromProto(Check.parse(TokenStateProto.parser(), bytes, RecordLimits.MAX_STATE_BYTES, WHAT));
     }
 
-    private static TokenStateProto toProto(TokenState state) {
-        return withoutObjects(state, state.usage().totals().keySet())
-                .addAllObjects(SharedRecords.writeObjects(state.objects().values()))
-                .build();
-    }
-
-    /** @param statistics the objects whose statistics are included */
-    static TokenStateProto.Builder withoutObjects(TokenState state, Collection<ObjectHandle> statistics) {
+    static TokenStateProto toProto(TokenState state) {
         TokenStateProto.Builder proto = TokenStateProto.newBuilder()
                 .setVersion(VERSION)
                 .setSlot(state.slot().value())
+                .addAllObjects(SharedRecords.writeObjects(state.objects().values()))
                 .setStamp(state.stamp())
                 .setSessionCounter(state.sessionCounter())
                 .setObjectCounter(state.objectCounter());
@@ -75,7 +70,7 @@ public final class TokenStateCodec {
         state.initialization()
                 .ifPresent(it -> proto.setInitialization(SharedRecords.write(it.request()))
                         .setInitializationContent(SharedRecords.writeContent(it.content())));
-        UsageRecords.writeUsers(state.usage(), UsageRecords.writeKeys(state.usage(), statistics, proto));
+        UsageRecords.write(state.usage(), proto);
         KeyStateRecords.write(state.lifecycles().states(), proto);
         LimitRecords.write(state.lifecycles().limits(), proto);
         DeviceRecords.write(state.lifecycles().devices(), proto);
@@ -87,7 +82,7 @@ public final class TokenStateCodec {
                 .used()
                 .forEach((key, used) -> proto.addEncryptions(
                         UsedKeyProto.newBuilder().setKey(key.toByteString()).setUsed(used)));
-        return proto;
+        return proto.build();
     }
 
     static IdentityProto write(Identity identity) {
@@ -141,36 +136,38 @@ public final class TokenStateCodec {
         return proto.build();
     }
 
-    private static TokenState fromProto(TokenStateProto proto) {
-        return fromProto(
-                proto, SharedRecords.readObjects(TreePMap.empty(), proto.getObjectsList(), TokenLimits.MAX_OBJECTS));
-    }
-
-    /** @param objects the objects of the state; those in {@code proto} are ignored */
-    static TokenState fromProto(TokenStateProto proto, PSortedMap<ObjectHandle, StoredObject> objects) {
+    static TokenState fromProto(TokenStateProto proto) {
         Check.version(proto.getVersion(), VERSION, WHAT);
         Check.known(proto);
-        TokenState state = new TokenState(
-                new SlotId((int) Check.within(0, SlotId.MAX_SLOTS - 1, proto.getSlot(), "slot")),
-                proto.hasIdentity() ? Optional.of(identity(proto.getIdentity())) : Optional.empty(),
-                objects,
-                applications(proto.getApplicationsList()),
-                loginKey(proto),
-                Check.within(1, Long.MAX_VALUE, proto.getStamp(), "stamp"),
-                Check.within(0, Long.MAX_VALUE, proto.getSessionCounter(), "session counter"),
-                Check.within(0, Long.MAX_VALUE, proto.getObjectCounter(), "object counter"),
-                proto.hasInitialization() ? Optional.of(initialization(proto)) : Optional.empty(),
-                encryptions(proto),
-                UsageRecords.read(proto, objects.keySet()),
-                new KeyLifecycles(
+        PSortedMap<ObjectHandle, StoredObject> objects =
+                SharedRecords.readObjects(proto.getObjectsList(), TokenLimits.MAX_OBJECTS);
+        TokenState state = TokenState.withoutObjects(
+                        new SlotId((int) Check.within(0, SlotId.MAX_SLOTS - 1, proto.getSlot(), "slot")),
+                        proto.hasIdentity() ? Optional.of(identity(proto.getIdentity())) : Optional.empty(),
+                        applications(proto.getApplicationsList()),
+                        loginKey(proto),
+                        Check.within(1, Long.MAX_VALUE, proto.getStamp(), "stamp"),
+                        Check.within(0, Long.MAX_VALUE, proto.getSessionCounter(), "session counter"),
+                        Check.within(0, Long.MAX_VALUE, proto.getObjectCounter(), "object counter"),
+                        proto.hasInitialization() ? Optional.of(initialization(proto)) : Optional.empty(),
+                        encryptions(proto),
+                        UsageRecords.read(proto, objects.keySet()),
+                        lifecycles(proto, objects))
+                .withObjects(objects.values());
+        requireConsistency(state);
+        return state;
+    }
+
+    private static KeyLifecycles lifecycles(TokenStateProto proto, Map<ObjectHandle, StoredObject> objects) {
+        VersionLedger versions = RotationRecords.read(proto, objects.keySet());
+        return new KeyLifecycles(
                         PartRecords.read(proto, objects.keySet()),
-                        RotationRecords.read(proto, objects.keySet()),
+                        versions,
                         KeyStateRecords.read(proto, objects.keySet()),
                         LimitRecords.read(proto, objects.keySet()),
                         DuplicateRecords.read(proto, objects.keySet()),
-                        DeviceRecords.read(proto, objects.values())));
-        requireConsistency(state);
-        return state;
+                        DeviceRecords.read(proto, objects.values()))
+                .withVersions(versions.versions().values());
     }
 
     private static Initialization initialization(TokenStateProto proto) {
@@ -197,7 +194,7 @@ public final class TokenStateCodec {
             used = used.plus(
                     previous, Check.within(floor + 1, TokenLimits.MAX_ENCRYPTIONS, key.getUsed(), "encryptions used"));
         }
-        return new EncryptionLedger(used, floor);
+        return EncryptionLedger.of(used, floor);
     }
 
     static Identity identity(IdentityProto proto) {

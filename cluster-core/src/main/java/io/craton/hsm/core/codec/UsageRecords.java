@@ -14,7 +14,6 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.usage.DailyCounts;
 import io.craton.hsm.core.usage.KeyHistory;
-import io.craton.hsm.core.usage.KeyStatistics;
 import io.craton.hsm.core.usage.KeyTotals;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UsageLedger;
@@ -23,9 +22,9 @@ import io.craton.hsm.core.usage.UsageReport;
 import io.craton.hsm.core.usage.UseCount;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -39,9 +38,6 @@ final class UsageRecords {
     private static final int MAX_REPORTER_BYTES = RecordLimits.MAX_NODE_BYTES + 64;
 
     private static final long MAX_DAY = TimeUnit.MILLISECONDS.toDays(UsageLimits.MAX_MILLIS);
-
-    /** Two numbers with their framing. */
-    private static final int NUMBERS_BYTES = 24;
 
     private UsageRecords() {}
 
@@ -69,29 +65,11 @@ final class UsageRecords {
         return new UsageReport.Entry(new ObjectHandle(proto.getKey()), read(proto.getCount()));
     }
 
-    static TokenStateProto.Builder writeKeys(
-            UsageLedger ledger, Collection<ObjectHandle> keys, TokenStateProto.Builder proto) {
-        keys.forEach(key -> proto.addKeyStatistics(write(ledger.of(key))));
-        return proto;
-    }
-
-    /** An upper bound of the encoded size. */
-    static int maxBytes(KeyStatistics key) {
-        int bytes = NUMBERS_BYTES * (1 + key.history().days().days().size())
-                + key.totals().created().map(UsageRecords::maxBytes).orElse(0)
-                + key.totals().used().map(used -> maxBytes(used.last())).orElse(0);
-        for (UseCount user : key.history().users()) {
-            bytes += maxBytes(user.last());
-        }
-        return bytes;
-    }
-
-    private static int maxBytes(UserAndTime it) {
-        return 2 * NUMBERS_BYTES + 3 * it.user().name().length();
-    }
-
-    /** Writes the rest of the ledger. */
-    static void writeUsers(UsageLedger ledger, TokenStateProto.Builder proto) {
+    static void write(UsageLedger ledger, TokenStateProto.Builder proto) {
+        ledger.totals()
+                .forEach((key, totals) -> proto.addKeyStatistics(write(totals).toBuilder()
+                        .mergeFrom(write(ledger.of(key).history()))
+                        .setKey(key.value())));
         ledger.users()
                 .forEach((user, days) -> proto.addUserStatistics(
                         UserStatisticsProto.newBuilder().setUser(write(user)).addAllDays(write(days))));
@@ -100,49 +78,48 @@ final class UsageRecords {
                         .setReporter(reporter)
                         .setSequence(latest.sequence())
                         .setAtMillis(latest.atMillis())));
-        proto.setSweptDay(ledger.sweptDay());
     }
 
-    private static KeyStatisticsProto write(KeyStatistics key) {
-        KeyStatisticsProto.Builder proto =
-                KeyStatisticsProto.newBuilder().setKey(key.key().value());
-        key.totals().created().ifPresent(created -> proto.setCreated(write(created)));
-        key.totals().used().ifPresent(used -> proto.setUsed(write(used)));
-        key.history().users().forEach(user -> proto.addUsers(write(user)));
-        return proto.addAllDays(write(key.history().days())).build();
+    static KeyStatisticsProto write(KeyTotals totals) {
+        KeyStatisticsProto.Builder proto = KeyStatisticsProto.newBuilder();
+        totals.created().ifPresent(created -> proto.setCreated(write(created)));
+        totals.used().ifPresent(used -> proto.setUsed(write(used)));
+        return proto.build();
+    }
+
+    static KeyStatisticsProto write(KeyHistory history) {
+        KeyStatisticsProto.Builder proto = KeyStatisticsProto.newBuilder();
+        history.users().forEach(user -> proto.addUsers(write(user)));
+        return proto.addAllDays(write(history.days())).build();
+    }
+
+    static KeyTotals totals(KeyStatisticsProto proto) {
+        Check.known(proto);
+        return new KeyTotals(
+                proto.hasCreated() ? Optional.of(read(proto.getCreated())) : Optional.empty(),
+                proto.hasUsed() ? Optional.of(read(proto.getUsed())) : Optional.empty());
+    }
+
+    static KeyHistory history(KeyStatisticsProto proto) {
+        Check.known(proto);
+        atMost(UsageLimits.MAX_USERS_OF_KEY, proto.getUsersCount(), "users of a key");
+        return new KeyHistory(
+                days(proto.getDaysList()),
+                proto.getUsersList().stream().map(UsageRecords::read).toList());
     }
 
     static UsageLedger read(TokenStateProto state, Set<ObjectHandle> objects) {
-        PSortedMap<ObjectHandle, KeyTotals> totals = TreePMap.empty();
-        PSortedMap<ObjectHandle, KeyHistory> histories = TreePMap.empty();
+        UsageLedger ledger =
+                UsageLedger.withoutKeys(users(state.getUserStatisticsList()), reporters(state.getReportersList()));
         @Nullable ObjectHandle key = null;
         for (KeyStatisticsProto proto : state.getKeyStatisticsList()) {
-            Check.known(proto);
             key = Check.after(key, new ObjectHandle(proto.getKey()), Comparator.naturalOrder(), "key statistics");
             Check.that(objects.contains(key), "statistics without an object");
-            totals = totals.plus(
-                    key,
-                    new KeyTotals(
-                            proto.hasCreated() ? Optional.of(read(proto.getCreated())) : Optional.empty(),
-                            proto.hasUsed() ? Optional.of(read(proto.getUsed())) : Optional.empty()));
-            if (proto.getDaysCount() > 0) {
-                atMost(UsageLimits.MAX_USERS_OF_KEY, proto.getUsersCount(), "users of a key");
-                histories = histories.plus(
-                        key,
-                        new KeyHistory(
-                                days(proto.getDaysList()),
-                                proto.getUsersList().stream()
-                                        .map(UsageRecords::read)
-                                        .toList()));
-            }
+            ledger = ledger.withTotals(Map.of(key, totals(proto)))
+                    .withHistory(key, proto.getDaysCount() > 0 ? Optional.of(history(proto)) : Optional.empty());
         }
-        atMost(UsageLimits.MAX_HISTORIES, histories.size(), "key histories");
-        return new UsageLedger(
-                totals,
-                histories,
-                users(state.getUserStatisticsList()),
-                reporters(state.getReportersList()),
-                day(state.getSweptDay()));
+        atMost(UsageLimits.MAX_HISTORIES, ledger.histories().size(), "key histories");
+        return ledger;
     }
 
     private static PSortedMap<KeyUser, DailyCounts> users(List<UserStatisticsProto> protos) {
@@ -217,14 +194,14 @@ final class UsageRecords {
         return new UserAndTime(read(proto.getUser()), millis(proto.getAtMillis()));
     }
 
-    private static KeyUserProto write(KeyUser user) {
+    static KeyUserProto write(KeyUser user) {
         return KeyUserProto.newBuilder()
                 .setName(user.name())
                 .setIsOperator(user.isOperator())
                 .build();
     }
 
-    private static KeyUser read(KeyUserProto proto) {
+    static KeyUser read(KeyUserProto proto) {
         Check.known(proto);
         KeyUser user = new KeyUser(proto.getName(), proto.getIsOperator());
         Check.that(

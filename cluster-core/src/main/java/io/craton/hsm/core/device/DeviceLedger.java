@@ -1,10 +1,14 @@
 package io.craton.hsm.core.device;
 
+import io.craton.hsm.core.catalog.TokenTable;
+import io.craton.hsm.core.table.Table;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -13,12 +17,20 @@ import org.pcollections.TreePMap;
  * Every key that a slot has, or may have, put into a device. No label is in both maps. Immutable.
  *
  * @param device empty for a software token and an empty slot
- * @param live follows from the token's objects, so it is not stored
+ * @param live follows from the token's objects
  * @param pending outlives the token, and may therefore name other devices
  */
 public record DeviceLedger(
-        Optional<DeviceBinding> device, PSortedMap<String, Live> live, PSortedMap<String, PendingKey> pending) {
-    public static final DeviceLedger EMPTY = new DeviceLedger(Optional.empty(), TreePMap.empty(), TreePMap.empty());
+        Optional<DeviceBinding> device, Table<String, Live> live, PSortedMap<String, PendingKey> pending) {
+    public static final DeviceLedger EMPTY = new DeviceLedger(
+            Optional.empty(),
+            TokenTable.DEVICE_KEYS.keyedBy(
+                    label -> label.getBytes(StandardCharsets.UTF_8),
+                    bytes -> new String(bytes, StandardCharsets.UTF_8)),
+            TreePMap.empty());
+
+    /** With this many live and pending keys, no key is created. All are on the heap when their token is deleted. */
+    public static final int MAX_KEYS = 250_000;
 
     /** With this many pending keys, no key is created. Destroying one is never refused. */
     public static final int MAX_PENDING = 65_536;
@@ -68,18 +80,18 @@ public record DeviceLedger(
         Live known = live.get(entry.label());
         return known != null && known.references() > 1
                 ? new DeviceLedger(device, live.plus(entry.label(), new Live(entry, known.references() - 1)), pending)
-                : without(List.of(entry.label()));
+                : without(List.of(entry.label()), live.minus(entry.label()));
     }
 
     public DeviceLedger withoutReferences() {
-        return without(live.keySet());
+        return without(live.keySet(), EMPTY.live);
     }
 
-    private DeviceLedger without(Collection<String> labels) {
+    private DeviceLedger without(Collection<String> labels, Table<String, Live> rest) {
         List<PendingKey> tombstones = device.stream()
                 .flatMap(it -> labels.stream().map(label -> PendingKey.tombstone(label, it)))
                 .toList();
-        return new DeviceLedger(device, live.minusAll(labels), pending).with(device, tombstones, List.of());
+        return new DeviceLedger(device, rest, pending).with(device, tombstones, List.of());
     }
 
     public DeviceLedger with(Optional<DeviceBinding> newDevice, List<PendingKey> noted, List<String> forgotten) {
@@ -92,7 +104,9 @@ public record DeviceLedger(
 
     /** The keys of one device among the next labels. A key that moves between the maps is still on exactly one page. */
     public Page page(DeviceBinding wanted, String after) {
-        Map<String, Live> own = device.equals(Optional.of(wanted)) ? live.tailMap(after, false) : Map.of();
+        Map<String, Live> own = live.after(after)
+                .limit(device.equals(Optional.of(wanted)) ? MAX_BATCH : 0)
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         List<String> labels = Stream.of(own, pending.tailMap(after, false))
                 .flatMap(keys -> keys.keySet().stream().limit(MAX_BATCH))
                 .sorted()

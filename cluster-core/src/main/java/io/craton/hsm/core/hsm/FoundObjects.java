@@ -37,6 +37,10 @@ public record FoundObjects(List<ObjectHandle> handles, boolean isLast, ObjectHan
         return new ObjectHandle(object.value() | OTHER_VERSION);
     }
 
+    public static boolean isOfOtherVersion(ObjectHandle position) {
+        return !handleAt(position).equals(position);
+    }
+
     /** The object at a position. */
     public static ObjectHandle handleAt(ObjectHandle position) {
         return position.isSessionObject() ? position : new ObjectHandle(position.value() & ~OTHER_VERSION);

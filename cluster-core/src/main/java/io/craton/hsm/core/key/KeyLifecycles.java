@@ -6,6 +6,8 @@ import io.craton.hsm.core.lifecycle.Duplicates;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.limit.LimitLedger;
+import java.util.Collection;
+import java.util.stream.Stream;
 
 /**
  * What a token knows about its keys besides their attributes. It is not sealed under the data key, so the leader can
@@ -53,12 +55,38 @@ public record KeyLifecycles(
     /** What remains after the object was destroyed. */
     public KeyLifecycles without(ObjectHandle object) {
         return new KeyLifecycles(
-                parts.without(object),
-                versions.without(object),
-                states.without(object),
-                limits.without(object),
-                duplicates.without(object),
-                devices);
+                        parts.without(object),
+                        versions.without(object),
+                        states.without(object),
+                        limits.without(object),
+                        duplicates.without(object),
+                        devices)
+                .reindexed(withCompanions(object));
+    }
+
+    public KeyLifecycles withParts(Collection<PartRecord> changed) {
+        return with(parts.with(changed)).reindexed(changed.stream().map(PartRecord::part));
+    }
+
+    public KeyLifecycles withVersions(Collection<VersionRecord> changed) {
+        return with(versions.with(changed)).reindexed(changed.stream().flatMap(it -> withCompanions(it.key())));
+    }
+
+    private Stream<ObjectHandle> withCompanions(ObjectHandle main) {
+        return Stream.concat(Stream.of(main), parts.byMain().members(main.value()));
+    }
+
+    /** Updates {@link VersionLedger#others} for these objects. */
+    private KeyLifecycles reindexed(Stream<ObjectHandle> objects) {
+        VersionLedger next = versions;
+        for (ObjectHandle object : objects.toList()) {
+            next = next.withPart(object, mainOf(object));
+        }
+        return with(next);
+    }
+
+    private ObjectHandle mainOf(ObjectHandle object) {
+        return parts.of(object).map(PartRecord::main).orElse(object);
     }
 
     /** What remains after the token was initialised again or blanked. */
@@ -70,8 +98,6 @@ public record KeyLifecycles(
 
     /** Whether the object is part of such a key. Destroying or renaming it would let another key take its name. */
     public boolean isDisabledByOperator(ObjectHandle object) {
-        return states.of(parts.of(object).map(PartRecord::main).orElse(object))
-                .holds()
-                .contains(KeyHold.OPERATOR);
+        return states.of(mainOf(object)).holds().contains(KeyHold.OPERATOR);
     }
 }

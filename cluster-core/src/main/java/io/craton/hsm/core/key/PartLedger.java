@@ -1,12 +1,13 @@
 package io.craton.hsm.core.key;
 
+import io.craton.hsm.core.catalog.HandleIndex;
+import io.craton.hsm.core.catalog.TokenTable;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.table.Table;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.pcollections.PSortedMap;
-import org.pcollections.TreePMap;
 
 /**
  * Which public keys and certificates belong to which keys. An object without a record is the main part of its own
@@ -15,8 +16,9 @@ import org.pcollections.TreePMap;
  * @param records by part
  * @param byMain derived from the records
  */
-public record PartLedger(PSortedMap<ObjectHandle, PartRecord> records, HandleIndex byMain) {
-    public static final PartLedger EMPTY = new PartLedger(TreePMap.empty(), HandleIndex.EMPTY);
+public record PartLedger(Table<ObjectHandle, PartRecord> records, HandleIndex byMain) {
+    public static final PartLedger EMPTY =
+            new PartLedger(TokenTable.PARTS.byHandle(), TokenTable.PARTS_BY_MAIN.index());
 
     public Optional<PartRecord> of(ObjectHandle part) {
         return Optional.ofNullable(records.get(part));
@@ -24,7 +26,7 @@ public record PartLedger(PSortedMap<ObjectHandle, PartRecord> records, HandleInd
 
     /** The other parts of a version: the public keys first, and each kind oldest first. */
     public List<PartRecord> companionsOf(ObjectHandle main) {
-        return byMain.members(main).stream()
+        return byMain.members(main.value())
                 .flatMap(part -> of(part).stream())
                 .sorted(Comparator.comparing(PartRecord::isCertificate))
                 .toList();
@@ -35,7 +37,8 @@ public record PartLedger(PSortedMap<ObjectHandle, PartRecord> records, HandleInd
         for (PartRecord record : changed) {
             next = next.detached(record.part());
             next = new PartLedger(
-                    next.records.plus(record.part(), record), next.byMain.plus(record.main(), record.part()));
+                    next.records.plusNew(record.part(), record),
+                    next.byMain.plus(record.main().value(), record.part()));
         }
         return next;
     }
@@ -58,7 +61,8 @@ public record PartLedger(PSortedMap<ObjectHandle, PartRecord> records, HandleInd
     }
 
     private PartLedger detached(ObjectHandle part) {
-        return of(part).map(it -> new PartLedger(records.minus(part), byMain.minus(it.main(), part)))
+        return of(part).map(it -> new PartLedger(
+                        records.minus(part), byMain.minus(it.main().value(), part)))
                 .orElse(this);
     }
 }

@@ -1,13 +1,12 @@
 package io.craton.hsm.core.key;
 
+import io.craton.hsm.core.catalog.HandleIndex;
+import io.craton.hsm.core.catalog.TokenTable;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.table.Table;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import org.pcollections.PSortedMap;
-import org.pcollections.PSortedSet;
-import org.pcollections.TreePMap;
-import org.pcollections.TreePSet;
 
 /**
  * The versions, rotation schedules and scheduled deletions of the keys of a token. A key with one version and no
@@ -16,15 +15,24 @@ import org.pcollections.TreePSet;
  * @param versions by main part
  * @param deletions by series; each series has a version
  * @param bySeries derived from the versions
- * @param scheduled derived from the versions: those that have a rotation schedule
+ * @param scheduled the versions that have a rotation schedule, by the time at which it is due
+ * @param deletionsByTime the series, by the time at which their deletion is due
+ * @param others all parts of staged and previous versions
  */
 public record VersionLedger(
-        PSortedMap<ObjectHandle, VersionRecord> versions,
-        PSortedMap<ObjectHandle, ScheduledDeletion> deletions,
+        Table<ObjectHandle, VersionRecord> versions,
+        Table<ObjectHandle, ScheduledDeletion> deletions,
         HandleIndex bySeries,
-        PSortedSet<ObjectHandle> scheduled) {
-    public static final VersionLedger EMPTY =
-            new VersionLedger(TreePMap.empty(), TreePMap.empty(), HandleIndex.EMPTY, TreePSet.empty());
+        HandleIndex scheduled,
+        HandleIndex deletionsByTime,
+        Table<ObjectHandle, Boolean> others) {
+    public static final VersionLedger EMPTY = new VersionLedger(
+            TokenTable.VERSIONS.byHandle(),
+            TokenTable.DELETIONS.byHandle(),
+            TokenTable.VERSIONS_BY_SERIES.index(),
+            TokenTable.ROTATIONS_BY_TIME.index(),
+            TokenTable.DELETIONS_BY_TIME.index(),
+            TokenTable.OTHER_VERSIONS.byHandle());
 
     /** The versions of one key that exist at the same time. They are listed in one message. */
     public static final int MAX_VERSIONS = 400;
@@ -38,9 +46,7 @@ public record VersionLedger(
 
     /** The recorded versions of a key, oldest first. */
     public List<VersionRecord> inSeries(ObjectHandle series) {
-        return bySeries.members(series).stream()
-                .flatMap(key -> of(key).stream())
-                .toList();
+        return bySeries.members(series.value()).flatMap(key -> of(key).stream()).toList();
     }
 
     /** All versions of the same key, oldest first. The ledger need not contain {@code member}. */
@@ -50,54 +56,80 @@ public record VersionLedger(
 
     /** Whether no older version of the same key exists. */
     public boolean isOldest(ObjectHandle key) {
-        return of(key).flatMap(it -> bySeries.first(it.series()))
-                .map(key::equals)
-                .orElse(true);
+        return of(key).flatMap(it -> oldestOf(it.series())).map(key::equals).orElse(true);
     }
 
     public Optional<ScheduledDeletion> deletionOf(ObjectHandle series) {
         return Optional.ofNullable(deletions.get(series));
     }
 
+    private Optional<ObjectHandle> oldestOf(ObjectHandle series) {
+        return bySeries.members(series.value()).findFirst();
+    }
+
     public VersionLedger with(Collection<VersionRecord> changed) {
         VersionLedger next = this;
         for (VersionRecord version : changed) {
-            ObjectHandle key = version.key();
-            next = new VersionLedger(
-                    next.versions.plus(key, version),
-                    deletions,
-                    next.bySeries.plus(version.series(), key),
-                    version.schedule().isPresent() ? next.scheduled.plus(key) : next.scheduled.minus(key));
+            next = next.replaced(version.key(), Optional.of(version));
         }
         return next;
     }
 
-    /** @param deletion empty to cancel it; ignored if the series has no recorded version */
-    public VersionLedger withDeletion(ObjectHandle series, Optional<ScheduledDeletion> deletion) {
+    private VersionLedger replaced(ObjectHandle key, Optional<VersionRecord> after) {
+        Optional<VersionRecord> before = of(key);
         return new VersionLedger(
-                versions,
-                deletion.filter(_ -> bySeries.first(series).isPresent())
-                        .map(it -> deletions.plus(series, it))
-                        .orElseGet(() -> deletions.minus(series)),
-                bySeries,
-                scheduled);
+                after.map(it -> versions.plus(key, it)).orElseGet(() -> versions.minus(key)),
+                deletions,
+                bySeries.moved(
+                        key,
+                        before.map(it -> it.series().value()),
+                        after.map(it -> it.series().value())),
+                scheduled.moved(key, before.flatMap(VersionRecord::dueMillis), after.flatMap(VersionRecord::dueMillis)),
+                deletionsByTime,
+                others);
     }
 
-    /** This ledger with the versions and deletions of another one. */
-    public VersionLedger plus(VersionLedger other) {
-        VersionLedger all = with(other.versions.values());
-        return new VersionLedger(all.versions, deletions.plusAll(other.deletions), all.bySeries, all.scheduled);
+    /** Lists a part among the {@link #others} or removes it, as the stage of its main part requires. */
+    VersionLedger withPart(ObjectHandle part, ObjectHandle main) {
+        boolean isOther = of(main).filter(it -> it.stage() != Key.Stage.CURRENT).isPresent();
+        return new VersionLedger(
+                versions,
+                deletions,
+                bySeries,
+                scheduled,
+                deletionsByTime,
+                isOther ? others.plus(part, true) : others.minus(part));
+    }
+
+    /** @param deletion empty to cancel it; ignored if the series has no recorded version */
+    public VersionLedger withDeletion(ObjectHandle series, Optional<ScheduledDeletion> deletion) {
+        Optional<ScheduledDeletion> after =
+                deletion.filter(_ -> oldestOf(series).isPresent());
+        return new VersionLedger(
+                versions,
+                after.map(it -> deletions.plus(series, it)).orElseGet(() -> deletions.minus(series)),
+                bySeries,
+                scheduled,
+                deletionsByTime.moved(
+                        series,
+                        deletionOf(series).map(ScheduledDeletion::dueMillis),
+                        after.map(ScheduledDeletion::dueMillis)),
+                others);
+    }
+
+    /** This ledger with the deletions of another one. */
+    public VersionLedger withDeletionsOf(VersionLedger other) {
+        VersionLedger all = this;
+        for (var deletion : other.deletions.entrySet()) {
+            all = all.withDeletion(deletion.getKey(), Optional.of(deletion.getValue()));
+        }
+        return all;
     }
 
     /** What remains after the object was destroyed. */
     public VersionLedger without(ObjectHandle object) {
         return of(object)
-                .map(it -> new VersionLedger(
-                                versions.minus(object),
-                                deletions,
-                                bySeries.minus(it.series(), object),
-                                scheduled.minus(object))
-                        .withDeletion(it.series(), deletionOf(it.series())))
+                .map(it -> replaced(object, Optional.empty()).withDeletion(it.series(), deletionOf(it.series())))
                 .orElse(this);
     }
 }

@@ -1,9 +1,9 @@
 package io.craton.hsm.core.lifecycle;
 
+import io.craton.hsm.core.catalog.TokenTable;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.table.Table;
 import java.util.Optional;
-import org.pcollections.PSortedSet;
-import org.pcollections.TreePSet;
 
 /**
  * Which token keys have had their value put into something else, so that their own attributes and counters no longer
@@ -12,13 +12,13 @@ import org.pcollections.TreePSet;
  * @param copied the existing keys that were copied, or made part of a derived key
  * @param backedUpTo the newest object of any token backup; handles only increase
  */
-public record Duplicates(PSortedSet<ObjectHandle> copied, Optional<ObjectHandle> backedUpTo) {
-    public static final Duplicates NONE = new Duplicates(TreePSet.empty(), Optional.empty());
+public record Duplicates(Table<ObjectHandle, Boolean> copied, Optional<ObjectHandle> backedUpTo) {
+    public static final Duplicates NONE = new Duplicates(TokenTable.COPIED.byHandle(), Optional.empty());
 
     /** @param isBackup true for a token backup of this object and all older ones, false for a copy of this key */
     public Duplicates with(ObjectHandle object, boolean isBackup) {
         if (!isBackup) {
-            return new Duplicates(copied.plus(object), backedUpTo);
+            return new Duplicates(copied.plus(object, true), backedUpTo);
         }
         return isInBackup(object, backedUpTo) ? this : new Duplicates(copied, Optional.of(object));
     }

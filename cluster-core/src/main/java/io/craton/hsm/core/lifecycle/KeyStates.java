@@ -1,21 +1,27 @@
 package io.craton.hsm.core.lifecycle;
 
+import io.craton.hsm.core.catalog.HandleIndex;
+import io.craton.hsm.core.catalog.TokenTable;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.table.Table;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
-import org.pcollections.PSortedMap;
-import org.pcollections.PSortedSet;
-import org.pcollections.TreePMap;
-import org.pcollections.TreePSet;
+import java.util.stream.Stream;
 
 /**
  * The recorded states and holds of the keys of a token. Immutable.
  *
  * @param destroyed the keys in {@code records} that no longer exist; their copies still follow their records
+ * @param byTime the keys, by the time of their last change
  */
-public record KeyStates(PSortedMap<ObjectHandle, StateRecord> records, PSortedSet<ObjectHandle> destroyed) {
-    public static final KeyStates EMPTY = new KeyStates(TreePMap.empty(), TreePSet.empty());
+public record KeyStates(
+        Table<ObjectHandle, StateRecord> records, Table<ObjectHandle, Boolean> destroyed, HandleIndex byTime) {
+    public static final KeyStates EMPTY = new KeyStates(
+            TokenTable.STATES.byHandle(), TokenTable.DESTROYED.byHandle(), TokenTable.STATES_BY_TIME.index());
 
     /** Beyond this, the record of the oldest destroyed key is dropped. */
     public static final int MAX_DESTROYED = 16_384;
@@ -24,26 +30,53 @@ public record KeyStates(PSortedMap<ObjectHandle, StateRecord> records, PSortedSe
     public static final int MAX_KEYS_AT_ONCE = 256;
 
     public StateRecord of(ObjectHandle key) {
-        return records.getOrDefault(key, StateRecord.NONE);
+        return records.find(key).orElse(StateRecord.NONE);
+    }
+
+    /** The keys whose last change was this one. */
+    public Stream<ObjectHandle> changedBy(StateChange change) {
+        return byTime.members(change.atMillis()).filter(key -> of(key).last().equals(Optional.of(change)));
+    }
+
+    /** @param gone the keys among {@code more} that no longer exist */
+    public KeyStates plus(Map<ObjectHandle, StateRecord> more, Collection<ObjectHandle> gone) {
+        KeyStates all = this;
+        for (var entry : more.entrySet()) {
+            all = all.replaced(entry.getKey(), Optional.of(entry.getValue()));
+        }
+        for (ObjectHandle key : gone) {
+            all = new KeyStates(all.records, all.destroyed.plus(key, true), all.byTime);
+        }
+        return all;
+    }
+
+    private KeyStates replaced(ObjectHandle key, Optional<StateRecord> after) {
+        return new KeyStates(
+                after.map(it -> records.plus(key, it)).orElseGet(() -> records.minus(key)),
+                after.isPresent() ? destroyed : destroyed.minus(key),
+                byTime.moved(
+                        key,
+                        of(key).last().map(StateChange::atMillis),
+                        after.flatMap(StateRecord::last).map(StateChange::atMillis)));
     }
 
     /** See {@link StateRecord#after}. */
     public KeyStates with(List<ObjectHandle> keys, StateChange change, StateChange.Effect effect) {
-        PSortedMap<ObjectHandle, StateRecord> changed = records;
+        KeyStates changed = this;
         for (ObjectHandle key : keys) {
-            changed = changed.plus(key, of(key).after(change, effect));
+            changed = changed.replaced(key, Optional.of(of(key).after(change, effect)));
         }
-        return new KeyStates(changed, destroyed);
+        return changed;
     }
 
     /** Places or lifts a hold. */
     public KeyStates with(List<ObjectHandle> objects, KeyHold hold, boolean isPlaced) {
-        PSortedMap<ObjectHandle, StateRecord> changed = records;
+        KeyStates changed = this;
         for (ObjectHandle object : objects) {
             StateRecord next = of(object).with(hold, isPlaced);
-            changed = next.equals(StateRecord.NONE) ? changed.minus(object) : changed.plus(object, next);
+            changed = changed.replaced(object, Optional.of(next).filter(it -> !it.equals(StateRecord.NONE)));
         }
-        return new KeyStates(changed, destroyed);
+        return changed;
     }
 
     /** Adds the record of the key to its stored attributes, where {@link KeyValidity#of} finds it. */
@@ -84,11 +117,10 @@ public record KeyStates(PSortedMap<ObjectHandle, StateRecord> records, PSortedSe
         if (!records.containsKey(object)) {
             return this;
         }
-        return destroyed.size() < MAX_DESTROYED
-                ? new KeyStates(records, destroyed.plus(object))
-                : new KeyStates(
-                        records.minus(destroyed.first()),
-                        destroyed.minus(destroyed.first()).plus(object));
+        KeyStates rest = destroyed.size() < MAX_DESTROYED
+                ? this
+                : replaced(destroyed.keySet().iterator().next(), Optional.empty());
+        return rest.plus(Map.of(), List.of(object));
     }
 
     /** What remains after the token was initialised again or blanked. */

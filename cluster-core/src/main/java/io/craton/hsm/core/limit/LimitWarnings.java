@@ -1,10 +1,10 @@
 package io.craton.hsm.core.limit;
 
+import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.id.ObjectHandle;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * The keys of a token whose usage limits need an operator. Each list has the first {@value #MAX_KEYS} keys.
@@ -17,19 +17,28 @@ public record LimitWarnings(List<KeyName> blocked, List<KeyName> nearlyUsedUp) {
 
     public static final int MAX_KEYS = 5;
 
+    /** The groups in {@link LimitLedger#warned}. */
+    private static final long BLOCKED = 0;
+
+    private static final long NEARLY_USED_UP = 1;
+
     public static LimitWarnings of(LimitLedger ledger, Function<ObjectHandle, KeyName> names) {
-        return new LimitWarnings(
-                keys(ledger, names, LimitStatus::isBlocked), keys(ledger, names, LimitWarnings::isNearlyUsedUp));
+        return new LimitWarnings(keys(ledger, names, BLOCKED), keys(ledger, names, NEARLY_USED_UP));
     }
 
-    private static List<KeyName> keys(
-            LimitLedger ledger, Function<ObjectHandle, KeyName> names, Predicate<LimitStatus> test) {
-        return ledger.keys().entrySet().stream()
-                .filter(key -> test.test(key.getValue().status(0)))
-                .map(Map.Entry::getKey)
-                .limit(MAX_KEYS)
-                .map(names)
-                .toList();
+    private static List<KeyName> keys(LimitLedger ledger, Function<ObjectHandle, KeyName> names, long group) {
+        return ledger.warned().members(group).limit(MAX_KEYS).map(names).toList();
+    }
+
+    static HandleIndex reindexed(HandleIndex warned, ObjectHandle key, LimitedKey before, LimitedKey after) {
+        LimitStatus was = before.status(0);
+        LimitStatus is = after.status(0);
+        return warned.moved(key, in(BLOCKED, was.isBlocked()), in(BLOCKED, is.isBlocked()))
+                .moved(key, in(NEARLY_USED_UP, isNearlyUsedUp(was)), in(NEARLY_USED_UP, isNearlyUsedUp(is)));
+    }
+
+    private static Optional<Long> in(long group, boolean isMember) {
+        return isMember ? Optional.of(group) : Optional.empty();
     }
 
     private static boolean isNearlyUsedUp(LimitStatus status) {

@@ -1,17 +1,12 @@
 package io.craton.hsm.core.memory;
 
-import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.token.ApplicationState;
-import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.usage.KeyUser;
-import io.craton.hsm.core.usage.UserAndTime;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * An estimate of the heap that a token takes on its leader, or of how much a change adds to it. All numbers are bytes,
@@ -45,16 +40,13 @@ public record TokenFootprint(Map<KeyUser, Long> byCreator, long ownBytes, Map<Ow
     private static final int ENTRY_BYTES = 256;
 
     public static TokenFootprint of(TokenState state) {
-        return between(TokenState.blank(state.slot()), state, state.objects().keySet());
+        return between(TokenState.blank(state.slot()), state);
     }
 
-    /** @param changed the objects that differ between the states, each once */
-    public static TokenFootprint between(TokenState before, TokenState after, Collection<ObjectHandle> changed) {
+    public static TokenFootprint between(TokenState before, TokenState after) {
         Map<KeyUser, Long> byCreator = new HashMap<>();
         long own = recordBytes(after) - recordBytes(before);
-        for (ObjectHandle handle : changed) {
-            own += addObject(byCreator, before, handle, -1) + addObject(byCreator, after, handle, 1);
-        }
+        own += addObjects(byCreator, before, -1) + addObjects(byCreator, after, 1);
         Map<OwnerId, Long> byOwner = new HashMap<>();
         if (before.applications() != after.applications()) {
             addProcesses(byOwner, before, -1);
@@ -65,17 +57,17 @@ public record TokenFootprint(Map<KeyUser, Long> byCreator, long ownBytes, Map<Ow
         return new TokenFootprint(byCreator, own, byOwner);
     }
 
-    /** Returns the bytes that belong to no creator. The attributes are kept both encoded and decoded. */
-    private static long addObject(Map<KeyUser, Long> byCreator, TokenState state, ObjectHandle handle, int sign) {
-        StoredObject object = state.objects().get(handle);
-        if (object == null) {
-            return 0;
+    /** Returns the bytes that belong to no creator. */
+    private static long addObjects(Map<KeyUser, Long> byCreator, TokenState state, int sign) {
+        long rest =
+                (long) OBJECT_BYTES * state.objects().size() + state.counts().bytes();
+        for (var share : state.counts().byCreator().entrySet()) {
+            long bytes = (long) OBJECT_BYTES * share.getValue().objects()
+                    + share.getValue().bytes();
+            byCreator.merge(share.getKey(), sign * bytes, Long::sum);
+            rest -= bytes;
         }
-        long bytes = sign
-                * ((long) OBJECT_BYTES + object.bytes() + object.attributes().length());
-        Optional<UserAndTime> created = state.usage().of(handle).totals().created();
-        created.ifPresent(by -> byCreator.merge(by.user(), bytes, Long::sum));
-        return created.isPresent() ? 0 : bytes;
+        return sign * rest;
     }
 
     private static long recordBytes(TokenState state) {
@@ -92,7 +84,7 @@ public record TokenFootprint(Map<KeyUser, Long> byCreator, long ownBytes, Map<Ow
                                 + keys.devices().pending().size())
                         * DEVICE_KEY_BYTES
                 + (long) keys.parts().records().size() * PART_BYTES
-                + (long) state.encryptions().used().size() * ENCRYPTION_COUNT_BYTES;
+                + (long) state.encryptions().counts().size() * ENCRYPTION_COUNT_BYTES;
     }
 
     private static void addProcesses(Map<OwnerId, Long> byOwner, TokenState state, int sign) {

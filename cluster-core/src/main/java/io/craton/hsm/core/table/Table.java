@@ -41,6 +41,15 @@ public final class Table<K, V> extends AbstractMap<K, V> {
                 throw new IllegalArgumentException("table id " + id);
             }
         }
+
+        /** For a state that does not know its codec. Its table needs {@link #withValues} before it is stored. */
+        public static <K, V> Layout<K, V> ofKeys(int id, Function<K, byte[]> writeKey, Function<byte[], K> readKey) {
+            return new Layout<>(id, writeKey, readKey, _ -> withoutCodec(id), _ -> withoutCodec(id));
+        }
+
+        private static <T> T withoutCodec(int id) {
+            throw new IllegalStateException("table " + id + " has no codec");
+        }
     }
 
     private final Layout<K, V> layout;
@@ -76,6 +85,16 @@ public final class Table<K, V> extends AbstractMap<K, V> {
         return stored(layout, saved, size);
     }
 
+    /** The same content, with this codec for its values. */
+    public Table<K, V> withValues(Function<V, byte[]> write, Function<byte[], V> read) {
+        return new Table<>(
+                new Layout<>(layout.id(), layout.writeKey(), layout.readKey(), write, read), source, changes, size);
+    }
+
+    public Layout<K, V> layout() {
+        return layout;
+    }
+
     @Override
     public int size() {
         return size;
@@ -107,6 +126,19 @@ public final class Table<K, V> extends AbstractMap<K, V> {
     public Table<K, V> plus(K key, V value) {
         Octets stored = storedKey(key);
         return new Table<>(layout, source, changes.plus(stored, Optional.of(value)), has(stored) ? size : size + 1);
+    }
+
+    /** Like {@link #plus} without its read, for a key that is known to be absent. */
+    public Table<K, V> plusNew(K key, V value) {
+        return new Table<>(layout, source, changes.plus(storedKey(key), Optional.of(value)), size + 1);
+    }
+
+    public Table<K, V> plusAll(Map<K, V> more) {
+        Table<K, V> all = this;
+        for (Map.Entry<K, V> entry : more.entrySet()) {
+            all = all.plus(entry.getKey(), entry.getValue());
+        }
+        return all;
     }
 
     public Table<K, V> minus(K key) {

@@ -32,7 +32,8 @@ public final class DeviceDecisions {
             return Decision.unchanged();
         }
         int limit = it.session().isPresent() ? DeviceLedger.MAX_PENDING_FOR_SESSIONS : DeviceLedger.MAX_PENDING;
-        if (ledger.pending().size() >= limit) {
+        if (ledger.pending().size() >= limit
+                || ledger.pending().size() + ledger.live().size() >= DeviceLedger.MAX_KEYS) {
             return Decision.refused(Fault.DEVICE_MEMORY);
         }
         long due = clock.millis() + Math.clamp(it.patienceMillis(), 0, DeviceLedger.MAX_WORK.toMillis());

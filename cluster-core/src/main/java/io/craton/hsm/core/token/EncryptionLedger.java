@@ -1,29 +1,34 @@
 package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.catalog.Salt;
+import io.craton.hsm.core.catalog.TokenTable;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.table.Table;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.pcollections.PSortedMap;
-import org.pcollections.TreePMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Counts the AES-GCM encryptions reserved for each key of a token, across all nodes. Keys are identified by a
  * fingerprint of their value, so a copy or a re-import shares the count of the original. When there are too many keys,
- * the least used are evicted, and every unknown key is assumed to have the highest evicted count. A count can therefore
+ * the least used is evicted, and every unknown key is assumed to have the highest evicted count. A count can therefore
  * be too high, but never too low. Immutable.
  *
- * <p>The entry {@link #ANY_KEY} counts {@linkplain SharedBlock shared blocks}. It is added to the count of every key,
+ * <p>The entry {@link #ANY_KEY} counts shared blocks. It is added to the count of every key,
  * so the sum is an upper bound for the encryptions of a key from blocks of both kinds.
  *
- * @param used reserved encryptions by fingerprint; all are above {@code floor}
- * @param floor the count assumed for all other keys
+ * @param counts reserved encryptions by salted fingerprint
+ * @param byCount the fingerprints, by their count followed by their salted form
+ * @param floor the least count of every key
  */
-public record EncryptionLedger(PSortedMap<Octets, Long> used, long floor) {
-    public static final EncryptionLedger EMPTY = new EncryptionLedger(TreePMap.empty(), 0);
+public record EncryptionLedger(Salt salt, Table<Octets, Long> counts, Table<Octets, Octets> byCount, long floor) {
+    public static final EncryptionLedger EMPTY = empty(Salt.NONE);
 
     /** Stands for all keys in a reservation. No key has this fingerprint. */
     public static final Octets ANY_KEY = Octets.wrap(new byte[16]);
@@ -37,8 +42,29 @@ public record EncryptionLedger(PSortedMap<Octets, Long> used, long floor) {
      */
     private static final int REMAINDER_DIVISOR = 8;
 
-    /** The fraction (1/n) of the keys that is evicted at once. */
-    private static final int EVICTION_DIVISOR = 8;
+    static EncryptionLedger empty(Salt salt) {
+        return new EncryptionLedger(
+                salt,
+                TokenTable.ENCRYPTIONS.keyedBy(Octets::toByteArray, Octets::wrap),
+                TokenTable.ENCRYPTIONS_BY_COUNT.keyedBy(Octets::toByteArray, Octets::wrap),
+                0);
+    }
+
+    /** @param used reserved encryptions by fingerprint */
+    public static EncryptionLedger of(Map<Octets, Long> used, long floor) {
+        EncryptionLedger all = EMPTY.withFloor(floor);
+        for (var key : used.entrySet()) {
+            all = all.with(key.getKey(), key.getValue(), used.size());
+        }
+        return all;
+    }
+
+    /** Reads all counts above the floor, by fingerprint. */
+    public SortedMap<Octets, Long> used() {
+        SortedMap<Octets, Long> all = new TreeMap<>();
+        byCount.from(rank(floor + 1, Octets.EMPTY)).forEach(it -> all.put(it.getValue(), countIn(it.getKey())));
+        return all;
+    }
 
     /** Whether the operation invokes the authenticated encryption function. GMAC does so with an empty plaintext. ChaCha20 has the same limit, because its nonces are as short. */
     public static boolean isCounted(Operation operation, Mechanism mechanism) {
@@ -50,7 +76,7 @@ public record EncryptionLedger(PSortedMap<Octets, Long> used, long floor) {
     }
 
     public long usedBy(Octets key) {
-        return used.getOrDefault(key, floor);
+        return Math.max(floor, counts.find(hidden(key)).orElse(0L));
     }
 
     private long left(long count, long limit) {
@@ -68,9 +94,10 @@ public record EncryptionLedger(PSortedMap<Octets, Long> used, long floor) {
      */
     public Optional<List<Octets>> exhaustedKeys(long limit) {
         long ceiling = left(0, limit);
-        List<Octets> keys = used.entrySet().stream()
-                .filter(key -> key.getValue() >= ceiling)
-                .map(Map.Entry::getKey)
+        List<Octets> keys = byCount.from(rank(ceiling, Octets.EMPTY))
+                .limit(TokenLimits.MAX_EXHAUSTED_KEYS + 1)
+                .map(Map.Entry::getValue)
+                .sorted()
                 .toList();
         return floor < ceiling && keys.size() <= TokenLimits.MAX_EXHAUSTED_KEYS ? Optional.of(keys) : Optional.empty();
     }
@@ -97,23 +124,21 @@ public record EncryptionLedger(PSortedMap<Octets, Long> used, long floor) {
 
     /**
      * @param total the new, higher count of the key
-     * @param maxKeys the number of keys above which some are evicted
+     * @param maxKeys the number of keys above which one is evicted
      */
     public EncryptionLedger with(Octets key, long total, int maxKeys) {
-        EncryptionLedger next = new EncryptionLedger(used.plus(key, total), floor);
-        return next.used.size() > maxKeys ? next.withoutTheLeastUsed() : next;
+        Octets hidden = hidden(key);
+        Table<Octets, Octets> rest =
+                counts.find(hidden).map(it -> byCount.minus(rank(it, hidden))).orElse(byCount);
+        EncryptionLedger next =
+                new EncryptionLedger(salt, counts.plus(hidden, total), rest.plusNew(rank(total, hidden), key), floor);
+        return next.counts.size() > maxKeys ? next.withoutTheLeastUsed() : next;
     }
 
     /** A ledger in which no count is below that in this one or in {@code other}. */
     EncryptionLedger atLeast(EncryptionLedger other) {
-        EncryptionLedger next = this;
-        if (other.floor > floor) {
-            List<Octets> covered = used.keySet().stream()
-                    .filter(key -> usedBy(key) <= other.floor)
-                    .toList();
-            next = new EncryptionLedger(used.minusAll(covered), other.floor);
-        }
-        for (var key : other.used.entrySet()) {
+        EncryptionLedger next = withFloor(other.floor);
+        for (var key : other.used().entrySet()) {
             if (key.getValue() > next.usedBy(key.getKey())) {
                 next = next.with(key.getKey(), key.getValue(), TokenLimits.MAX_COUNTED_KEYS);
             }
@@ -122,15 +147,27 @@ public record EncryptionLedger(PSortedMap<Octets, Long> used, long floor) {
     }
 
     private EncryptionLedger withoutTheLeastUsed() {
-        long highest = used.values().stream()
-                .sorted()
-                .skip(used.size() / EVICTION_DIVISOR)
-                .findFirst()
-                .orElse(floor);
-        PSortedMap<Octets, Long> kept = TreePMap.empty();
-        for (var key : used.entrySet()) {
-            kept = key.getValue() > highest ? kept.plus(key.getKey(), key.getValue()) : kept;
-        }
-        return new EncryptionLedger(kept, highest);
+        Map.Entry<Octets, Octets> least = byCount.stream().findFirst().orElseThrow();
+        return new EncryptionLedger(salt, counts.minus(hidden(least.getValue())), byCount.minus(least.getKey()), floor)
+                .withFloor(countIn(least.getKey()));
+    }
+
+    private EncryptionLedger withFloor(long least) {
+        return new EncryptionLedger(salt, counts, byCount, Math.max(floor, least));
+    }
+
+    private Octets hidden(Octets key) {
+        return Octets.wrap(salt.hide(key.toByteArray()));
+    }
+
+    private static Octets rank(long count, Octets hidden) {
+        return Octets.wrap(ByteBuffer.allocate(Long.BYTES + hidden.length())
+                .putLong(count)
+                .put(hidden.toByteArray())
+                .array());
+    }
+
+    private static long countIn(Octets rank) {
+        return ByteBuffer.wrap(rank.toByteArray()).getLong();
     }
 }

@@ -14,7 +14,6 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -161,10 +160,7 @@ final class KeyStateDecisions {
 
     /** Without its attributes, the only other known relatives of a key are those that its last change covered. */
     private Stream<ObjectHandle> changedWith(ObjectHandle key) {
-        return states().of(key).last().stream()
-                .flatMap(last -> states().records().entrySet().stream()
-                        .filter(other -> other.getValue().last().equals(Optional.of(last)))
-                        .map(Map.Entry::getKey));
+        return states().of(key).last().stream().flatMap(states()::changedBy);
     }
 
     private static boolean isKey(Attributes object) {
@@ -175,7 +171,7 @@ final class KeyStateDecisions {
     static TokenState evolve(TokenState state, TokenEvent.KeyStatesChanged it) {
         KeyStates states = state.lifecycles().states().with(it.keys(), it.change(), it.effect());
         for (ObjectHandle key : it.keys()) {
-            if (state.object(key).isEmpty() && !states.destroyed().contains(key)) {
+            if (state.object(key).isEmpty() && !states.destroyed().containsKey(key)) {
                 states = states.without(key);
             }
         }
@@ -190,7 +186,7 @@ final class KeyStateDecisions {
         Duplicates known = state.lifecycles().duplicates();
         boolean isKnown = isBackup
                 ? Duplicates.isInBackup(object, known.backedUpTo())
-                : known.copied().contains(object);
+                : known.copied().containsKey(object);
         return isKnown
                 ? Decision.unchanged()
                 : Decision.accepted(new TokenEvent.Duplicated(object, isBackup), Result.NOTHING);

@@ -1,7 +1,6 @@
 package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.DueKeys;
@@ -14,12 +13,10 @@ import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
-import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.Duplicates;
-import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.limit.LimitStatus;
@@ -36,7 +33,6 @@ import io.craton.hsm.core.usage.UserAndTime;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -64,12 +60,6 @@ public final class KeyViews {
     private static final int VERSION_BYTES = 1_024;
 
     private static final int ATTRIBUTE_BYTES = 16;
-
-    /** Those that can be carried out come first, so the others do not block them. */
-    private static final int MAX_DUE = 512;
-
-    /** When to ask again while the nodes disagree about the time. */
-    private static final long UNAGREED_MILLIS = 10_000;
 
     private final TokenKeys keys;
     private final TokenState state;
@@ -109,7 +99,12 @@ public final class KeyViews {
                 keys.having(AttributeType.LABEL, Octets.wrap(it.name().getBytes(StandardCharsets.UTF_8)))
                         .map(Part::handle);
         };
-        List<ObjectHandle> found = named.filter(access::sees)
+        List<ObjectHandle> matches = named.limit(TokenKeys.MAX_MATCHES + 1).toList();
+        if (matches.size() > TokenKeys.MAX_MATCHES) {
+            return new KeyQuestion.Refused(KeyRefusal.AMBIGUOUS);
+        }
+        List<ObjectHandle> found = matches.stream()
+                .filter(access::sees)
                 .map(part -> selector instanceof KeySelector.WithHandle ? part : firstSeenWith(part))
                 .distinct()
                 .limit(2)
@@ -195,7 +190,7 @@ public final class KeyViews {
                         state.lifecycles().states().of(main.handle()),
                         validity.isDisabled() ? keys.validityWithoutHolds(main.handle()) : validity),
                 new KeyTotals(state.usage().of(main.handle()).totals().created(), used),
-                duplicates.copied().contains(main.handle()),
+                duplicates.copied().containsKey(main.handle()),
                 isInBackup(main, duplicates.backedUpTo())));
     }
 
@@ -259,8 +254,7 @@ public final class KeyViews {
 
     private KeyPage page(KeyQuestion.ListPage it) {
         String text = it.labelPart().toLowerCase(Locale.ROOT);
-        Iterator<ObjectHandle> rest =
-                state.objects().navigableKeySet().tailSet(it.after(), false).iterator();
+        Iterator<ObjectHandle> rest = keys.candidates(Attributes.NONE, it.after());
         List<Key> found = new ArrayList<>();
         ObjectHandle reached = it.after();
         long bytes = 0;
@@ -316,7 +310,7 @@ public final class KeyViews {
     }
 
     private SearchPage search(KeyQuestion.Search it) {
-        Iterator<ObjectHandle> rest = keys.withTerm(it.term(), it.after(), MAX_SCANNED + 1);
+        Iterator<ObjectHandle> rest = keys.withTerm(it.term(), it.after());
         List<SearchPage.Hit> hits = new ArrayList<>();
         ObjectHandle reached = it.after();
         long bytes = 0;
@@ -444,54 +438,10 @@ public final class KeyViews {
     }
 
     private DueKeys due() {
-        VersionLedger ledger = keys.versions();
-        List<VersionRecord> scheduled = ledger.scheduled().stream()
-                .flatMap(key -> ledger.of(key).stream())
-                .toList();
-        Stream<DueKeys.Due> rotations = scheduled.stream()
-                .filter(it -> it.dueMillis().filter(clock::hasReached).isPresent())
-                // The schedule of a disabled key rests, and is not overdue.
-                .filter(it -> state.lifecycles().states().of(it.key()).holds().isEmpty())
-                .map(it -> due(it.key(), false, obstacle(it.key())));
-        Stream<DueKeys.Due> deletions = ledger.deletions().entrySet().stream()
-                .filter(it -> clock.hasReached(it.getValue().dueMillis()))
-                .map(it -> {
-                    ObjectHandle newest = ledger.inSeries(it.getKey()).getLast().key();
-                    return due(newest, true, keys.obstacle(newest, it.getValue(), clock.epoch()));
-                });
-        Optional<Long> next = Stream.concat(
-                        scheduled.stream().flatMap(it -> it.dueMillis().stream()),
-                        ledger.deletions().values().stream().map(ScheduledDeletion::dueMillis))
-                .filter(due -> !clock.hasReached(due))
-                .min(Comparator.naturalOrder())
-                .map(due -> clock.isAgreed() ? due - clock.millis() : UNAGREED_MILLIS);
-        return new DueKeys(
-                token(),
-                Stream.concat(deletions, rotations)
-                        .sorted(Comparator.comparing(
-                                (DueKeys.Due it) -> it.obstacle().isPresent()))
-                        .limit(MAX_DUE)
-                        .toList(),
-                next);
-    }
-
-    private DueKeys.Due due(ObjectHandle main, boolean isDeletion, Optional<KeyRefusal> obstacle) {
-        String name = keys.partsOf(main).stream()
-                .flatMap(handle -> keys.part(handle).stream())
-                .map(part -> Printable.shortened(new String(part.label().toByteArray(), StandardCharsets.UTF_8)))
-                .filter(label -> !label.isEmpty())
+        DueScan scan = new DueScan(clock);
+        return Stream.generate(() -> scan.step(keys))
+                .flatMap(Optional::stream)
                 .findFirst()
-                .orElse("");
-        return new DueKeys.Due(main, name, isDeletion, obstacle);
-    }
-
-    private Optional<KeyRefusal> obstacle(ObjectHandle key) {
-        if (keys.inStage(key, Key.Stage.STAGED).isPresent()) {
-            return Optional.of(KeyRefusal.ALREADY_STAGED);
-        }
-        if (keys.stateOf(key, clock.millis()) != KeyState.ACTIVE) {
-            return Optional.of(KeyRefusal.WRONG_STATE);
-        }
-        return keys.part(key).isEmpty() ? Optional.of(KeyRefusal.NO_LOGIN) : Optional.empty();
+                .orElseThrow();
     }
 }

@@ -1,10 +1,8 @@
 package io.craton.hsm.core.token;
 
-import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
-import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.ObjectClass;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -21,12 +19,7 @@ public interface ObjectReader {
         }
 
         @Override
-        public Stream<ObjectHandle> candidates(AttributeType type, Octets value) {
-            return Stream.empty();
-        }
-
-        @Override
-        public Stream<ObjectHandle> candidates(ObjectClass objectClass, Octets publicKeyInfo) {
+        public Stream<ObjectHandle> candidates(List<Long> terms, ObjectHandle after) {
             return Stream.empty();
         }
 
@@ -39,14 +32,13 @@ public interface ObjectReader {
     /** Empty for a private object while the token lacks its data key. The object need not be stored yet. */
     Optional<Attributes> read(StoredObject object);
 
-    /**
-     * Includes every readable object with this CKA_LABEL or CKA_ID, oldest first. It may include others. For
-     * CKA_VENDOR_METADATA, the value is one of its terms, or the CKA_UNIQUE_ID.
-     */
-    Stream<ObjectHandle> candidates(AttributeType type, Octets value);
+    /** Includes every readable object after a handle that has one of these search terms, oldest first. */
+    Stream<ObjectHandle> candidates(List<Long> terms, ObjectHandle after);
 
-    /** Includes every readable object of a class with this public key, oldest first. It may include others. */
-    Stream<ObjectHandle> candidates(ObjectClass objectClass, Octets publicKeyInfo);
+    /** A new object with the terms by which {@link #candidates} finds it. */
+    default StoredObject indexed(StoredObject object) {
+        return object;
+    }
 
     /** A readable object with other attributes. */
     StoredObject withAttributes(StoredObject object, Attributes attributes);

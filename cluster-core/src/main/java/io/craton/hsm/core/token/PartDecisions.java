@@ -12,7 +12,6 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.usage.KeyUser;
-import io.craton.hsm.core.usage.UserAndTime;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -156,8 +155,7 @@ final class PartDecisions {
     /** Whether the creator of {@code added} may make one key of it and of the version that {@code existing} is in. */
     private boolean isEntitled(Part added, Part existing) {
         ObjectHandle handle = mainOf(existing.handle());
-        Optional<KeyUser> creator =
-                keys.state().usage().of(handle).totals().created().map(UserAndTime::user);
+        Optional<KeyUser> creator = keys.state().usage().creatorOf(handle);
         // Without the data key, the public key stands for its private key.
         Part main = keys.part(handle).orElse(existing);
         if (pins(added, main) && !permits(Set.of(Right.DESTROY), main.attributes())) {

@@ -13,9 +13,25 @@ import java.util.Optional;
  * @param isPrivate whether only a logged-in user sees it; both parts are then sealed under the token's data key
  * @param attributes encoded attributes, sealed if the object is private
  * @param material key material, always sealed; empty if there is none
+ * @param terms see {@link io.craton.hsm.core.catalog.SearchTerms#of}; empty for a session object
  */
 public record StoredObject(
-        ObjectHandle handle, Octets uid, boolean isPrivate, Octets attributes, Optional<SealedMaterial> material) {
+        ObjectHandle handle,
+        Octets uid,
+        boolean isPrivate,
+        Octets attributes,
+        Optional<SealedMaterial> material,
+        Octets terms) {
+    /** An object that no index finds. */
+    public StoredObject(
+            ObjectHandle handle, Octets uid, boolean isPrivate, Octets attributes, Optional<SealedMaterial> material) {
+        this(handle, uid, isPrivate, attributes, material, Octets.EMPTY);
+    }
+
+    public StoredObject withTerms(Octets changed) {
+        return new StoredObject(handle, uid, isPrivate, attributes, material, changed);
+    }
+
     /** The size of the attributes and the key material. */
     public int bytes() {
         return attributes.length() + material.map(SealedMaterial::length).orElse(0);

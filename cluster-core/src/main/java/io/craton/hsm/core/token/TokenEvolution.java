@@ -13,7 +13,6 @@ import io.craton.hsm.core.usage.UsageLedger;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /** Applies events to the state of a token. Never fails, because a persisted event must always apply. */
@@ -64,11 +63,7 @@ final class TokenEvolution {
             case TokenEvent.KeyEvent it -> keyChanged(state, it);
             case TokenEvent.ObjectsCreated it -> objectsCreated(state, it);
             case TokenEvent.ObjectChanged it ->
-                remember(
-                                state.withObjects(
-                                        state.objects().plus(it.object().handle(), it.object()), state.objectCounter()),
-                                it.cause(),
-                                Result.NOTHING)
+                remember(state.withObjects(List.of(it.object())), it.cause(), Result.NOTHING)
                         .restamped();
             case TokenEvent.ObjectDestroyed it ->
                 remember(without(state, List.of(it.object())), it.cause(), Result.NOTHING)
@@ -84,10 +79,9 @@ final class TokenEvolution {
         // The minimum PIN length stays, so that an SO cannot remove it.
         Identity identity = new Identity(
                 it.label(), it.serial(), PinRecord.fresh(it.soPin()), Optional.empty(), state.minPinBytes());
-        return new TokenState(
+        return TokenState.withoutObjects(
                 state.slot(),
                 Optional.of(identity),
-                TreePMap.empty(),
                 TreePMap.empty(),
                 Optional.empty(),
                 state.stamp() + 1,
@@ -195,8 +189,7 @@ final class TokenEvolution {
     private static TokenState keyChanged(TokenState state, TokenEvent.KeyEvent event) {
         KeyLifecycles keys = state.lifecycles();
         TokenState next = switch (event) {
-            case TokenEvent.PartsRecorded it ->
-                state.withLifecycles(keys.with(keys.parts().with(it.parts())));
+            case TokenEvent.PartsRecorded it -> state.withLifecycles(keys.withParts(it.parts()));
             case TokenEvent.PartsDestroyed it -> without(state, it.objects());
             case TokenEvent.KeyRotated it -> keyRotated(state, it);
             case TokenEvent.KeyStatesChanged it -> KeyStateDecisions.evolve(state, it);
@@ -219,12 +212,10 @@ final class TokenEvolution {
                 .map(StoredObject::handle)
                 .filter(handle -> !state.objects().containsKey(handle))
                 .toList();
-        TokenState next = stored(state, it.objects());
-        return next.withUsage(it.creator()
-                        .map(by -> next.usage().withCreated(created, by))
-                        .orElse(next.usage()))
-                .withLifecycles(
-                        next.lifecycles().with(next.lifecycles().versions().with(it.versions())));
+        UsageLedger usage =
+                it.creator().map(by -> state.usage().withCreated(created, by)).orElse(state.usage());
+        TokenState next = stored(state.withUsage(usage), it.objects());
+        return next.withLifecycles(next.lifecycles().withVersions(it.versions()));
     }
 
     private static TokenState without(TokenState state, List<ObjectHandle> destroyed) {
@@ -235,34 +226,32 @@ final class TokenEvolution {
                     .flatMap(StoredObject::deviceEntry)
                     .map(devices::withoutReference)
                     .orElse(devices);
-            rest = rest.withObjects(rest.objects().minus(object), rest.objectCounter())
-                    .withUsage(rest.usage().without(object))
+            rest = rest.withoutObject(object)
                     .withLifecycles(rest.lifecycles().without(object).with(devices));
         }
         return rest;
     }
 
     private static TokenState stored(TokenState state, List<StoredObject> written) {
-        PSortedMap<ObjectHandle, StoredObject> objects = state.objects();
         long counter = state.objectCounter();
         DeviceLedger devices = state.lifecycles().devices();
         for (StoredObject object : written) {
-            if (!objects.containsKey(object.handle())) {
-                devices = object.deviceEntry().map(devices::withReference).orElse(devices);
-            }
-            objects = objects.plus(object.handle(), object);
+            devices = object.deviceEntry()
+                    .filter(_ -> !state.objects().containsKey(object.handle()))
+                    .map(devices::withReference)
+                    .orElse(devices);
             counter = Math.max(counter, object.handle().value() >>> 1);
         }
-        return state.withObjects(objects, counter)
+        return state.withObjects(written)
+                .withObjectCounter(counter)
                 .withLifecycles(state.lifecycles().with(devices));
     }
 
     private static TokenState sealedAgain(TokenState state, TokenEvent.SealedAgain it) {
-        PSortedMap<ObjectHandle, StoredObject> objects = state.objects();
-        for (StoredObject object : it.objects()) {
-            objects = objects.containsKey(object.handle()) ? objects.plus(object.handle(), object) : objects;
-        }
-        return state.withObjects(objects, state.objectCounter())
+        List<StoredObject> objects = it.objects().stream()
+                .flatMap(object -> state.object(object.handle()).map(known -> object.withTerms(known.terms())).stream())
+                .toList();
+        return state.withObjects(objects)
                 .withLoginKey(state.loginKey().map(it.loginKey()::orElse))
                 .withUnattended(state.unattended()
                         .map(kept -> it.unattendedKey().map(kept::withDataKey).orElse(kept)));

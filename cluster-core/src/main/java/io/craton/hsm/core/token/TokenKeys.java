@@ -1,6 +1,7 @@
 package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.catalog.SearchTerms;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.Key.Part;
@@ -20,6 +21,7 @@ import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.core.usage.KeyUser;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -35,6 +37,14 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
     private static final Set<AttributeType> LIST_ATTRIBUTES =
             Set.of(AttributeType.CLASS, AttributeType.TOKEN, AttributeType.PRIVATE, AttributeType.CERTIFICATE_TYPE);
 
+    /** The most objects with one name or public key that a lookup reads. */
+    static final int MAX_MATCHES = 1_024;
+
+    /** A search that has this many candidates tries its other terms. */
+    private static final int MANY = 16;
+
+    private static final ObjectHandle START = new ObjectHandle(0);
+
     /** The object, if it exists and is readable. */
     public Optional<Part> part(ObjectHandle handle) {
         return state.object(handle).flatMap(reader::read).map(it -> new Part(handle, it));
@@ -44,42 +54,49 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
     Stream<Part> having(AttributeType type, Octets value) {
         return value.isEmpty()
                 ? Stream.empty()
-                : reader.candidates(type, value)
+                : candidates(Attributes.builder().put(type, value).build(), START, false)
                         .flatMap(handle -> part(handle).stream())
                         .filter(part -> part.bytes(type).equals(value));
     }
 
-    /** Includes the objects after a handle that have these attributes, oldest first. A label or ID avoids a scan. */
-    Iterator<ObjectHandle> candidates(Attributes wanted, ObjectHandle after) {
-        for (AttributeType type : List.of(AttributeType.LABEL, AttributeType.ID)) {
-            Octets value = wanted.bytes(type).orElse(Octets.EMPTY);
-            if (!value.isEmpty()) {
-                return reader.candidates(type, value)
-                        .filter(it -> it.compareTo(after) > 0)
-                        .iterator();
+    /** Includes the readable objects after a handle that have these attributes, oldest first. */
+    public Iterator<ObjectHandle> candidates(Attributes wanted, ObjectHandle after) {
+        return candidates(wanted, after, false).iterator();
+    }
+
+    /** @param onlyOthers whether only the parts of staged and previous versions are needed */
+    public Stream<ObjectHandle> candidates(Attributes wanted, ObjectHandle after, boolean onlyOthers) {
+        List<List<Long>> choices = SearchTerms.choices(wanted);
+        if (onlyOthers || choices.size() > 1) {
+            for (List<Long> terms : choices) {
+                List<ObjectHandle> first =
+                        reader.candidates(terms, after).limit(MANY).toList();
+                if (first.size() < MANY) {
+                    return first.stream();
+                }
             }
         }
-        return state.objects().navigableKeySet().tailSet(after, false).iterator();
+        if (onlyOthers) {
+            return versions().others().after(after).map(Map.Entry::getKey);
+        }
+        return choices.isEmpty()
+                ? state.objects().after(after).map(Map.Entry::getKey)
+                : reader.candidates(choices.getFirst(), after);
     }
 
-    /** Includes the first {@code limit} objects after a handle that a search for the term finds, oldest first. */
-    Iterator<ObjectHandle> withTerm(Octets term, ObjectHandle after, int limit) {
+    /** Includes the objects after a handle that a search for the term finds, oldest first. */
+    Iterator<ObjectHandle> withTerm(Octets term, ObjectHandle after) {
         return term.isEmpty()
                 ? candidates(Attributes.NONE, after)
-                : Stream.of(AttributeType.LABEL, AttributeType.VENDOR_METADATA)
-                        .flatMap(type -> reader.candidates(type, term)
-                                .filter(it -> it.compareTo(after) > 0)
-                                .limit(limit))
-                        .distinct()
-                        .sorted()
-                        .iterator();
+                : reader.candidates(SearchTerms.ofName(term), after).iterator();
     }
 
-    /** The readable objects of a class that state this public key; none for an empty value. */
+    /** The oldest readable objects of a class that state this public key; none for an empty value. */
     Stream<Part> withPublicKey(ObjectClass objectClass, Octets info) {
         return info.isEmpty()
                 ? Stream.empty()
-                : reader.candidates(objectClass, info)
+                : reader.candidates(List.of(SearchTerms.ofPublicKey(objectClass, info)), START)
+                        .limit(MAX_MATCHES)
                         .flatMap(handle -> part(handle).stream())
                         .filter(part -> part.is(objectClass)
                                 && part.bytes(AttributeType.PUBLIC_KEY_INFO).equals(info));
@@ -228,11 +245,7 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
 
     /** Whether the object belongs to a staged or previous version. */
     public boolean isOfOtherVersion(ObjectHandle object) {
-        return !versions().versions().isEmpty()
-                && versions()
-                        .of(mainOf(object))
-                        .filter(it -> it.stage() != Key.Stage.CURRENT)
-                        .isPresent();
+        return versions().others().containsKey(object);
     }
 
     /**
@@ -252,8 +265,10 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
      * @return {@link Long#MAX_VALUE} for every other object
      */
     public long hiddenFromMillis(ObjectHandle object) {
-        return recordOf(object)
-                .filter(it -> it.isCertificate() && isOfOtherVersion(object))
+        return Optional.of(object)
+                .filter(this::isOfOtherVersion)
+                .flatMap(this::recordOf)
+                .filter(PartRecord::isCertificate)
                 .map(it -> state.lifecycles().states().of(it.main()).validity())
                 .map(it -> it.recorded().mayBecome(KeyState.DEACTIVATED) ? it.endMillis() : Long.MIN_VALUE)
                 .orElse(Long.MAX_VALUE);
@@ -263,6 +278,7 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
     List<StoredObject> numbered(List<NewObject> objects) {
         return IntStream.range(0, objects.size())
                 .mapToObj(i -> objects.get(i).withHandle(ObjectHandle.ofToken(state.objectCounter() + 1 + i)))
+                .map(reader::indexed)
                 .toList();
     }
 

@@ -32,8 +32,8 @@ public final class TokenLimits {
     public static final int MAX_LABEL_BYTES = 32;
 
     public static final int MAX_SESSIONS = 16_384;
-    /** A token usually reaches its memory budget first. */
-    public static final int MAX_OBJECTS = 250_000;
+    /** Two million key pairs. A token can reach the budget of its group first. */
+    public static final int MAX_OBJECTS = 4_000_000;
 
     /** Maximum number of objects that one request creates. A key pair counts as two. */
     public static final int MAX_OBJECTS_AT_ONCE = 64;

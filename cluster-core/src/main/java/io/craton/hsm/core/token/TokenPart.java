@@ -12,7 +12,6 @@ import io.craton.hsm.core.lifecycle.Duplicates;
 import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.limit.LimitLedger;
 import io.craton.hsm.core.usage.KeyTotals;
-import io.craton.hsm.core.usage.UsageLedger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -25,7 +24,6 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
-import org.pcollections.TreePSet;
 
 /**
  * Some objects of a token, with what the token records about them. A token backup consists of such parts, and a restore
@@ -49,6 +47,7 @@ public record TokenPart(
 
     public TokenPart {
         objects = List.copyOf(objects);
+        lifecycles = lifecycles.withVersions(lifecycles.versions().versions().values());
     }
 
     /**
@@ -61,7 +60,7 @@ public record TokenPart(
                 .filter(object -> !omitted.contains(object.handle()))
                 .gather(batches())
                 .map(some -> select(token, some, List.of()));
-        Stream<TokenPart> destroyed = token.lifecycles().states().destroyed().stream()
+        Stream<TokenPart> destroyed = token.lifecycles().states().destroyed().keySet().stream()
                 .gather(Gatherers.windowFixed(MAX_OBJECTS))
                 .map(keys -> select(token, List.of(), keys));
         Stream<TokenPart> encryptions = token.encryptions().used().entrySet().stream()
@@ -70,7 +69,7 @@ public record TokenPart(
                         List.of(),
                         KeyLifecycles.EMPTY,
                         TreePMap.empty(),
-                        new EncryptionLedger(
+                        EncryptionLedger.of(
                                 TreePMap.from(counts.stream()
                                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue))),
                                 token.encryptions().floor())));
@@ -133,12 +132,12 @@ public record TokenPart(
                                 only(keys, all.versions().versions()).values(),
                                 all.versions(),
                                 UnaryOperator.identity()),
-                        new KeyStates(only(keys, all.states().records()), TreePSet.from(destroyed)),
-                        new LimitLedger(only(keys, all.limits().keys()), 0),
+                        KeyStates.EMPTY.plus(only(keys, all.states().records()), destroyed),
+                        LimitLedger.EMPTY.plus(only(keys, all.limits().keys())),
                         Duplicates.NONE,
                         DeviceLedger.EMPTY),
                 only(keys, token.usage().totals()),
-                new EncryptionLedger(TreePMap.empty(), token.encryptions().floor()));
+                EncryptionLedger.of(TreePMap.empty(), token.encryptions().floor()));
     }
 
     private static <V> PSortedMap<ObjectHandle, V> only(List<ObjectHandle> keys, Map<ObjectHandle, V> all) {
@@ -161,7 +160,12 @@ public record TokenPart(
         return new TokenPart(
                 objects.stream()
                         .map(it -> new StoredObject(
-                                number.apply(it.handle()), it.uid(), it.isPrivate(), it.attributes(), it.material()))
+                                number.apply(it.handle()),
+                                it.uid(),
+                                it.isPrivate(),
+                                it.attributes(),
+                                it.material(),
+                                it.terms()))
                         .toList(),
                 new KeyLifecycles(
                         PartLedger.EMPTY.with(lifecycles.parts().records().values().stream()
@@ -169,11 +173,10 @@ public record TokenPart(
                                         number.apply(it.part()), number.apply(it.main()), it.isCertificate()))
                                 .toList()),
                         versions(lifecycles.versions().versions().values(), lifecycles.versions(), number),
-                        new KeyStates(
+                        KeyStates.EMPTY.plus(
                                 renumbered(states.records(), number),
-                                TreePSet.from(
-                                        states.destroyed().stream().map(number).toList())),
-                        new LimitLedger(renumbered(lifecycles.limits().keys(), number), 0),
+                                states.destroyed().keySet().stream().map(number).toList()),
+                        LimitLedger.EMPTY.plus(renumbered(lifecycles.limits().keys(), number)),
                         Duplicates.NONE,
                         DeviceLedger.EMPTY),
                 renumbered(totals, number),
@@ -206,36 +209,20 @@ public record TokenPart(
      * uses since the backup are unknown, and no count of encryptions decreases.
      */
     public TokenState addedTo(TokenState token) {
-        PSortedMap<ObjectHandle, StoredObject> all = token.objects();
-        for (StoredObject object : objects) {
-            all = all.plus(object.handle(), object);
-        }
-        KeyLifecycles known = token.lifecycles();
-        UsageLedger usage = token.usage();
-        return token.withObjects(all, token.objectCounter())
+        KeyLifecycles keys = token.lifecycles()
+                .withParts(lifecycles.parts().records().values())
+                .withVersions(lifecycles.versions().versions().values());
+        // A repeated object keeps its creator, to whom it is charged.
+        List<ObjectHandle> known =
+                totals.keySet().stream().filter(token.objects()::containsKey).toList();
+        return token.withUsage(token.usage().withTotals(totals.minusAll(known)))
+                .withObjects(objects)
                 .withEncryptions(token.encryptions().atLeast(encryptions))
-                .withUsage(new UsageLedger(
-                        usage.totals().plusAll(totals),
-                        usage.histories(),
-                        usage.users(),
-                        usage.reporters(),
-                        usage.sweptDay()))
-                .withLifecycles(new KeyLifecycles(
-                        known.parts().with(lifecycles.parts().records().values()),
-                        known.versions().plus(lifecycles.versions()),
-                        new KeyStates(
-                                known.states()
-                                        .records()
-                                        .plusAll(lifecycles.states().records()),
-                                known.states()
-                                        .destroyed()
-                                        .plusAll(lifecycles.states().destroyed())),
-                        new LimitLedger(
-                                known.limits()
-                                        .keys()
-                                        .plusAll(lifecycles.limits().restored().keys()),
-                                known.limits().epoch()),
-                        known.duplicates(),
-                        known.devices()));
+                .withLifecycles(keys.with(keys.versions().withDeletionsOf(lifecycles.versions()))
+                        .with(keys.states()
+                                .plus(
+                                        lifecycles.states().records(),
+                                        lifecycles.states().destroyed().keySet()))
+                        .with(keys.limits().plus(lifecycles.limits().restored().keys())));
     }
 }

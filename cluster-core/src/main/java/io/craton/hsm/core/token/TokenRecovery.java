@@ -47,10 +47,9 @@ final class TokenRecovery {
      */
     static TokenState blanked(TokenState state) {
         KeyLifecycles left = state.lifecycles().afterInitialization();
-        return new TokenState(
+        return TokenState.withoutObjects(
                 state.slot(),
                 Optional.empty(),
-                TreePMap.empty(),
                 TreePMap.empty(),
                 Optional.empty(),
                 state.stamp() + 1,

@@ -59,7 +59,7 @@ public final class TokenRestore {
         return ObjectHandle.ofToken(counter + 1);
     }
 
-    /** A state beyond these limits could not be written as a snapshot. */
+    /** A forged backup must not take a token beyond its limits. */
     private static boolean fits(TokenState next, TokenPart part) {
         KeyLifecycles keys = next.lifecycles();
         return next.objects().size() <= TokenLimits.MAX_OBJECTS
@@ -83,10 +83,9 @@ public final class TokenRestore {
     }
 
     private static TokenState begun(TokenState blank, RequestId by, int handles) {
-        return new TokenState(
+        return TokenState.withoutObjects(
                 blank.slot(),
                 blank.identity(),
-                blank.objects(),
                 blank.applications(),
                 blank.loginKey(),
                 blank.stamp(),

@@ -2,6 +2,9 @@ package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.catalog.ObjectCatalog;
+import io.craton.hsm.core.catalog.Salt;
+import io.craton.hsm.core.catalog.TokenTable;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -11,19 +14,25 @@ import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyLifecycles;
+import io.craton.hsm.core.table.Table;
 import io.craton.hsm.core.token.Unattended.ApplicationPin;
+import io.craton.hsm.core.usage.ObjectCounts;
 import io.craton.hsm.core.usage.UsageLedger;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
  * The replicated state of the token in one slot. Immutable; only {@link TokenMachine#evolve} creates new states.
+ * What grows with the number of objects is in {@link Table}s, so reading it may block on the disk (ADR 53).
  *
  * @param identity empty until the token is initialised
+ * @param catalog follows from the objects, like {@code counts}
  * @param loginKey the data key, sealed under a secret that is not replicated and under the cluster key; present exactly
  *     while an application is logged in
  * @param stamp increased by every event that revokes something from lease holders
@@ -36,7 +45,9 @@ import org.pcollections.TreePMap;
 public record TokenState(
         SlotId slot,
         Optional<Identity> identity,
-        PSortedMap<ObjectHandle, StoredObject> objects,
+        Table<ObjectHandle, StoredObject> objects,
+        ObjectCatalog catalog,
+        ObjectCounts counts,
         PSortedMap<ApplicationId, ApplicationState> applications,
         Optional<Octets> loginKey,
         long stamp,
@@ -89,19 +100,53 @@ public record TokenState(
 
     /** A slot whose token was never initialised. */
     public static TokenState blank(SlotId slot) {
-        return new TokenState(
+        return blank(slot, Salt.NONE);
+    }
+
+    /** The same, for a state that will be stored. */
+    public static TokenState blank(SlotId slot, Salt salt) {
+        return withoutObjects(
                 slot,
                 Optional.empty(),
-                TreePMap.empty(),
                 TreePMap.empty(),
                 Optional.empty(),
                 1,
                 0,
                 0,
                 Optional.empty(),
-                EncryptionLedger.EMPTY,
+                EncryptionLedger.empty(salt),
                 UsageLedger.EMPTY,
                 KeyLifecycles.EMPTY);
+    }
+
+    /** A state that gets its objects from {@link #withObjects}. */
+    public static TokenState withoutObjects(
+            SlotId slot,
+            Optional<Identity> identity,
+            PSortedMap<ApplicationId, ApplicationState> applications,
+            Optional<Octets> loginKey,
+            long stamp,
+            long sessionCounter,
+            long objectCounter,
+            Optional<Initialization> initialization,
+            EncryptionLedger encryptions,
+            UsageLedger usage,
+            KeyLifecycles lifecycles) {
+        return new TokenState(
+                slot,
+                identity,
+                TokenTable.OBJECTS.byHandle(),
+                ObjectCatalog.empty(encryptions.salt()),
+                ObjectCounts.NONE,
+                applications,
+                loginKey,
+                stamp,
+                sessionCounter,
+                objectCounter,
+                initialization,
+                encryptions,
+                usage,
+                lifecycles);
     }
 
     public Optional<ApplicationState> application(ApplicationId id) {
@@ -114,7 +159,7 @@ public record TokenState(
     }
 
     public Optional<StoredObject> object(ObjectHandle handle) {
-        return Optional.ofNullable(objects.get(handle));
+        return objects.find(handle);
     }
 
     /** Whether the session is open and belongs to the application. */
@@ -253,19 +298,7 @@ public record TokenState(
     }
 
     TokenState with(Identity changed) {
-        return new TokenState(
-                slot,
-                Optional.of(changed),
-                objects,
-                applications,
-                loginKey,
-                stamp,
-                sessionCounter,
-                objectCounter,
-                initialization,
-                encryptions,
-                usage,
-                lifecycles);
+        return copy(it -> it.identity = Optional.of(changed));
     }
 
     TokenState with(ApplicationId id, ApplicationState application) {
@@ -273,132 +306,107 @@ public record TokenState(
     }
 
     TokenState withApplications(PSortedMap<ApplicationId, ApplicationState> changed) {
-        TokenState next = new TokenState(
-                slot,
-                identity,
-                objects,
-                changed,
-                loginKey,
-                stamp,
-                sessionCounter,
-                objectCounter,
-                initialization,
-                encryptions,
-                usage,
-                lifecycles);
+        TokenState next = copy(it -> it.applications = changed);
         return next.somebodyIsLoggedIn() ? next : next.withLoginKey(Optional.empty());
     }
 
     TokenState withLoginKey(Optional<Octets> key) {
-        return new TokenState(
-                slot,
-                identity,
-                objects,
-                applications,
-                key,
-                stamp,
-                sessionCounter,
-                objectCounter,
-                initialization,
-                encryptions,
-                usage,
-                lifecycles);
+        return copy(it -> it.loginKey = key);
     }
 
-    TokenState withObjects(PSortedMap<ObjectHandle, StoredObject> changed, long counter) {
-        return new TokenState(
-                slot,
-                identity,
-                changed,
-                applications,
-                loginKey,
-                stamp,
-                sessionCounter,
-                counter,
-                initialization,
-                encryptions,
-                usage,
-                lifecycles);
+    /** Adds or replaces objects. Their creators must be recorded first. */
+    public TokenState withObjects(Collection<StoredObject> written) {
+        return copy(it -> written.forEach(it::put));
+    }
+
+    /** Also drops its statistics. */
+    TokenState withoutObject(ObjectHandle handle) {
+        return copy(it -> object(handle).ifPresent(it::remove));
+    }
+
+    TokenState withObjectCounter(long counter) {
+        return copy(it -> it.objectCounter = counter);
     }
 
     TokenState withSessionCounter(long counter) {
-        return new TokenState(
-                slot,
-                identity,
-                objects,
-                applications,
-                loginKey,
-                stamp,
-                counter,
-                objectCounter,
-                initialization,
-                encryptions,
-                usage,
-                lifecycles);
+        return copy(it -> it.sessionCounter = counter);
     }
 
     /** Increases the stamp, which marks part of the lease holders' caches as stale. */
     TokenState restamped() {
-        return new TokenState(
-                slot,
-                identity,
-                objects,
-                applications,
-                loginKey,
-                stamp + 1,
-                sessionCounter,
-                objectCounter,
-                initialization,
-                encryptions,
-                usage,
-                lifecycles);
+        return copy(it -> it.stamp++);
     }
 
     TokenState withEncryptions(EncryptionLedger changed) {
-        return new TokenState(
-                slot,
-                identity,
-                objects,
-                applications,
-                loginKey,
-                stamp,
-                sessionCounter,
-                objectCounter,
-                initialization,
-                changed,
-                usage,
-                lifecycles);
+        return copy(it -> it.encryptions = changed);
     }
 
     TokenState withUsage(UsageLedger changed) {
-        return new TokenState(
-                slot,
-                identity,
-                objects,
-                applications,
-                loginKey,
-                stamp,
-                sessionCounter,
-                objectCounter,
-                initialization,
-                encryptions,
-                changed,
-                lifecycles);
+        return copy(it -> it.usage = changed);
     }
 
     TokenState withLifecycles(KeyLifecycles changed) {
+        return copy(it -> it.lifecycles = changed);
+    }
+
+    private TokenState copy(Consumer<Draft> change) {
+        Draft it = new Draft();
+        change.accept(it);
         return new TokenState(
                 slot,
-                identity,
-                objects,
-                applications,
-                loginKey,
-                stamp,
-                sessionCounter,
-                objectCounter,
+                it.identity,
+                it.objects,
+                it.catalog,
+                it.counts,
+                it.applications,
+                it.loginKey,
+                it.stamp,
+                it.sessionCounter,
+                it.objectCounter,
                 initialization,
-                encryptions,
-                usage,
-                changed);
+                it.encryptions,
+                it.usage,
+                it.lifecycles);
+    }
+
+    /** The next state while it is being changed. */
+    private final class Draft {
+        Optional<Identity> identity = identity();
+        Table<ObjectHandle, StoredObject> objects = objects();
+        ObjectCatalog catalog = catalog();
+        ObjectCounts counts = counts();
+        PSortedMap<ApplicationId, ApplicationState> applications = applications();
+        Optional<Octets> loginKey = loginKey();
+        long stamp = stamp();
+        long sessionCounter = sessionCounter();
+        long objectCounter = objectCounter();
+        EncryptionLedger encryptions = encryptions();
+        UsageLedger usage = usage();
+        KeyLifecycles lifecycles = lifecycles();
+
+        void put(StoredObject object) {
+            ObjectHandle handle = object.handle();
+            Optional<StoredObject> before = objects.find(handle);
+            objects = before.isPresent() ? objects.plus(handle, object) : objects.plusNew(handle, object);
+            catalog = catalog.with(handle, before.map(StoredObject::terms).orElse(Octets.EMPTY), object.terms());
+            before.ifPresent(it -> count(it, -1));
+            count(object, 1);
+        }
+
+        void remove(StoredObject object) {
+            count(object, -1);
+            objects = objects.minus(object.handle());
+            catalog = catalog.with(object.handle(), object.terms(), Octets.EMPTY);
+            usage = usage.without(object.handle());
+        }
+
+        private void count(StoredObject object, int sign) {
+            counts = counts.plus(
+                    sign,
+                    object.isPrivate(),
+                    object.material().isPresent(),
+                    object.bytes(),
+                    usage.creatorOf(object.handle()));
+        }
     }
 }

@@ -1,11 +1,15 @@
 package io.craton.hsm.core.usage;
 
+import io.craton.hsm.core.catalog.HandleIndex;
+import io.craton.hsm.core.catalog.TokenTable;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.table.Table;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.pcollections.PSortedMap;
@@ -16,24 +20,58 @@ import org.pcollections.TreePMap;
  * most one entry for each object.
  *
  * @param histories only of keys that also have totals
+ * @param byLastDay the keys with a history, by the day of their last use
  * @param users the uses of all keys, including session keys and destroyed keys
  * @param reporters the latest report of each run of a node, so that none is counted twice
- * @param sweptDay the day on which old histories were last looked for
  */
 public record UsageLedger(
-        PSortedMap<ObjectHandle, KeyTotals> totals,
-        PSortedMap<ObjectHandle, KeyHistory> histories,
+        Table<ObjectHandle, KeyTotals> totals,
+        Table<ObjectHandle, KeyHistory> histories,
+        HandleIndex byLastDay,
         PSortedMap<KeyUser, DailyCounts> users,
-        PSortedMap<String, LatestReport> reporters,
-        int sweptDay) {
-    public static final UsageLedger EMPTY =
-            new UsageLedger(TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), 0);
+        PSortedMap<String, LatestReport> reporters) {
+    public static final UsageLedger EMPTY = withoutKeys(TreePMap.empty(), TreePMap.empty());
 
     public record LatestReport(long sequence, long atMillis) {}
 
+    public static UsageLedger withoutKeys(
+            PSortedMap<KeyUser, DailyCounts> users, PSortedMap<String, LatestReport> reporters) {
+        return new UsageLedger(
+                TokenTable.TOTALS.byHandle(),
+                TokenTable.HISTORIES.byHandle(),
+                TokenTable.HISTORIES_BY_DAY.index(),
+                users,
+                reporters);
+    }
+
     public KeyStatistics of(ObjectHandle key) {
         return new KeyStatistics(
-                key, totals.getOrDefault(key, KeyTotals.NONE), histories.getOrDefault(key, KeyHistory.NONE));
+                key,
+                totals.find(key).orElse(KeyTotals.NONE),
+                histories.find(key).orElse(KeyHistory.NONE));
+    }
+
+    public Optional<KeyUser> creatorOf(ObjectHandle object) {
+        return totals.find(object).flatMap(KeyTotals::created).map(UserAndTime::user);
+    }
+
+    public UsageLedger withTotals(Map<ObjectHandle, KeyTotals> more) {
+        return with(totals.plusAll(more));
+    }
+
+    private UsageLedger with(Table<ObjectHandle, KeyTotals> changed) {
+        return new UsageLedger(changed, histories, byLastDay, users, reporters);
+    }
+
+    /** @param history empty to drop it */
+    public UsageLedger withHistory(ObjectHandle key, Optional<KeyHistory> history) {
+        Function<KeyHistory, Long> lastDay = it -> (long) it.days().lastDay();
+        return new UsageLedger(
+                totals,
+                history.map(it -> histories.plus(key, it)).orElseGet(() -> histories.minus(key)),
+                byLastDay.moved(key, histories.find(key).map(lastDay), history.map(lastDay)),
+                users,
+                reporters);
     }
 
     /** Whether the report has been counted already. */
@@ -44,15 +82,15 @@ public record UsageLedger(
 
     public UsageLedger withCreated(List<ObjectHandle> objects, UserAndTime by) {
         KeyTotals created = new KeyTotals(Optional.of(by), Optional.empty());
-        PSortedMap<ObjectHandle, KeyTotals> next = totals;
+        Table<ObjectHandle, KeyTotals> next = totals;
         for (ObjectHandle object : objects) {
             next = next.plus(object, created);
         }
-        return new UsageLedger(next, histories, users, reporters, sweptDay);
+        return with(next);
     }
 
     public UsageLedger without(ObjectHandle object) {
-        return new UsageLedger(totals.minus(object), histories.minus(object), users, reporters, sweptDay);
+        return with(totals.minus(object)).withHistory(object, Optional.empty());
     }
 
     /** @param exists whether the token has this object; a key may be destroyed before its last uses are reported */
@@ -60,11 +98,11 @@ public record UsageLedger(
         PSortedMap<String, LatestReport> next = withRoom(
                         reporters, report.reporter(), UsageLimits.MAX_REPORTERS, LatestReport::atMillis)
                 .plus(report.reporter(), new LatestReport(report.sequence(), report.latestMillis()));
-        UsageLedger ledger = new UsageLedger(totals, histories, users, next, sweptDay);
+        UsageLedger ledger = new UsageLedger(totals, histories, byLastDay, users, next);
         for (UsageReport.Entry entry : report.entries()) {
             ledger = ledger.withUser(entry.count());
             if (exists.test(entry.key())) {
-                ledger = ledger.swept(entry.count().last().day()).withKey(entry.key(), entry.count());
+                ledger = ledger.withKey(entry.key(), entry.count());
             }
         }
         return ledger;
@@ -76,33 +114,30 @@ public record UsageLedger(
         return new UsageLedger(
                 totals,
                 histories,
+                byLastDay,
                 withRoom(users, user, UsageLimits.MAX_USERS, DailyCounts::lastDay)
                         .plus(user, days),
-                reporters,
-                sweptDay);
+                reporters);
     }
 
     private UsageLedger withKey(ObjectHandle key, UseCount count) {
         KeyStatistics known = of(key);
+        UsageLedger counted = with(totals.plus(key, known.totals().plus(count)));
         boolean hasRoom = histories.size() < UsageLimits.MAX_HISTORIES || histories.containsKey(key);
-        return new UsageLedger(
-                totals.plus(key, known.totals().plus(count)),
-                hasRoom ? histories.plus(key, known.history().plus(count)) : histories,
-                users,
-                reporters,
-                sweptDay);
+        return (hasRoom
+                        ? Optional.of(counted)
+                        : counted.withoutUnused(count.last().day()))
+                .map(it -> it.withHistory(key, Optional.of(known.history().plus(count))))
+                .orElse(counted);
     }
 
-    /** At the limit, drops the histories of keys that are no longer in use. Visits them at most once a day. */
-    private UsageLedger swept(int today) {
-        if (histories.size() < UsageLimits.MAX_HISTORIES || today == sweptDay || today == sweptDay - 1) {
-            return this;
-        }
-        List<ObjectHandle> unused = histories.entrySet().stream()
-                .filter(entry -> entry.getValue().days().lastDay() <= today - UsageLimits.MAX_DAYS)
-                .map(Map.Entry::getKey)
-                .toList();
-        return new UsageLedger(totals, histories.minusAll(unused), users, reporters, today);
+    /** Drops the history of one key that is no longer in use. Empty if there is none. */
+    private Optional<UsageLedger> withoutUnused(int today) {
+        return byLastDay
+                .after(HandleIndex.Entry.START)
+                .findFirst()
+                .filter(oldest -> oldest.group() <= today - UsageLimits.MAX_DAYS)
+                .map(oldest -> withHistory(oldest.member(), Optional.empty()));
     }
 
     /** Removes the oldest entry if {@code key} would otherwise exceed the limit. */

@@ -43,9 +43,9 @@ final class KeyStateRecordsTest {
 
     @Test
     void readsBackWhatItWrote() {
-        assertThat(state.lifecycles().states().destroyed()).containsExactly(DESTROYED);
+        assertThat(state.lifecycles().states().destroyed()).containsOnlyKeys(DESTROYED);
         assertThat(TokenStateCodec.decode(TokenStateCodec.encode(state))).isEqualTo(state);
-        assertThat(TokenStateParts.decode(TokenStateParts.encode(state))).isEqualTo(state);
+        assertThat(StoredToken.recovered(state)).isEqualTo(state);
     }
 
     @ParameterizedTest

@@ -33,6 +33,6 @@ final class RotationRecordsTest {
     @Test
     void readsBackWhatItWrote() {
         assertThat(TokenStateCodec.decode(TokenStateCodec.encode(state))).isEqualTo(state);
-        assertThat(TokenStateParts.decode(TokenStateParts.encode(state))).isEqualTo(state);
+        assertThat(StoredToken.recovered(state)).isEqualTo(state);
     }
 }

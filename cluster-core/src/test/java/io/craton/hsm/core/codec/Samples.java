@@ -172,54 +172,61 @@ final class Samples {
             new TokenEvent.HoldChanged(List.of(OBJECT.handle()), KeyHold.MINIMUM_VERSION, true),
             new TokenEvent.KeyRequestDone(CAUSE, List.of(OBJECT.handle())));
 
-    static final TokenState TOKEN_STATE = new TokenState(
-            SLOT,
-            Optional.of(new TokenState.Identity(
-                    "täst",
-                    "0123456789abcdef",
-                    PinRecord.fresh(WRAPPED),
-                    Optional.of(new PinRecord(
-                            WRAPPED, 10, TreePMap.singleton(OTHER.owner(), 4), TokenLimits.MAX_PIN_TRIES_OF_OWNER)),
-                    0)),
-            objects(OBJECT, object(ObjectHandle.ofToken(6), false)),
-            TreePMap.<ApplicationId, ApplicationState>empty()
-                    .plus(
-                            OTHER,
-                            new ApplicationState(
-                                    Optional.empty(),
-                                    false,
-                                    TreePSet.empty(),
-                                    TreePMap.empty(),
-                                    results(),
-                                    0,
-                                    TreePMap.empty()))
-                    .plus(
-                            APPLICATION,
-                            new ApplicationState(
-                                    Optional.of(Role.USER),
-                                    false,
-                                    TreePSet.of("node1", "node2"),
-                                    TreePMap.<SessionHandle, Boolean>empty()
-                                            .plus(SESSION, true)
-                                            .plus(SessionHandle.of(SLOT, 2), false),
-                                    results(),
-                                    40,
-                                    TreePMap.<Long, ContextLogin>empty()
-                                            .plus(
-                                                    3L,
-                                                    new ContextLogin(SESSION, OBJECT.handle(), 1_000, Optional.empty()))
-                                            .plus(
-                                                    4L,
-                                                    new ContextLogin(
-                                                            SESSION, OBJECT.handle(), 2_000, Optional.of(DIGEST))))),
-            Optional.of(Octets.ofHex("10c1")),
-            12,
-            7,
-            6,
-            Optional.of(new TokenState.Initialization(new RequestId(OTHER, 1), Optional.empty())),
-            new EncryptionLedger(TreePMap.<Octets, Long>empty().plus(FINGERPRINT, 768L), 256),
-            UsageLedger.EMPTY,
-            KeyLifecycles.EMPTY);
+    static final TokenState TOKEN_STATE = TokenState.withoutObjects(
+                    SLOT,
+                    Optional.of(new TokenState.Identity(
+                            "täst",
+                            "0123456789abcdef",
+                            PinRecord.fresh(WRAPPED),
+                            Optional.of(new PinRecord(
+                                    WRAPPED,
+                                    10,
+                                    TreePMap.singleton(OTHER.owner(), 4),
+                                    TokenLimits.MAX_PIN_TRIES_OF_OWNER)),
+                            0)),
+                    TreePMap.<ApplicationId, ApplicationState>empty()
+                            .plus(
+                                    OTHER,
+                                    new ApplicationState(
+                                            Optional.empty(),
+                                            false,
+                                            TreePSet.empty(),
+                                            TreePMap.empty(),
+                                            results(),
+                                            0,
+                                            TreePMap.empty()))
+                            .plus(
+                                    APPLICATION,
+                                    new ApplicationState(
+                                            Optional.of(Role.USER),
+                                            false,
+                                            TreePSet.of("node1", "node2"),
+                                            TreePMap.<SessionHandle, Boolean>empty()
+                                                    .plus(SESSION, true)
+                                                    .plus(SessionHandle.of(SLOT, 2), false),
+                                            results(),
+                                            40,
+                                            TreePMap.<Long, ContextLogin>empty()
+                                                    .plus(
+                                                            3L,
+                                                            new ContextLogin(
+                                                                    SESSION, OBJECT.handle(), 1_000, Optional.empty()))
+                                                    .plus(
+                                                            4L,
+                                                            new ContextLogin(
+                                                                    SESSION,
+                                                                    OBJECT.handle(),
+                                                                    2_000,
+                                                                    Optional.of(DIGEST))))),
+                    Optional.of(Octets.ofHex("10c1")),
+                    12,
+                    7,
+                    6,
+                    Optional.of(new TokenState.Initialization(new RequestId(OTHER, 1), Optional.empty())),
+                    EncryptionLedger.of(TreePMap.<Octets, Long>empty().plus(FINGERPRINT, 768L), 256),
+                    UsageLedger.EMPTY,
+                    KeyLifecycles.EMPTY)
+            .withObjects(List.of(OBJECT, object(ObjectHandle.ofToken(6), false)));
 
     static final StoredObject SESSION_OBJECT = object(ObjectHandle.ofSession(SESSION, 2), true);
 

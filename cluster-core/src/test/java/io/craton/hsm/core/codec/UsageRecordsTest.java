@@ -4,23 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.core.Golden;
-import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.id.ObjectHandle;
-import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UsageLedger;
-import io.craton.hsm.core.usage.UsageLimits;
 import io.craton.hsm.core.usage.UsageReport;
 import io.craton.hsm.core.usage.UseCount;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +36,7 @@ final class UsageRecordsTest {
     void readsBackWhatItWrote() {
         assertThat(state.usage().histories()).isNotEmpty();
         assertThat(TokenStateCodec.decode(TokenStateCodec.encode(state))).isEqualTo(state);
-        assertThat(TokenStateParts.decode(TokenStateParts.encode(state))).isEqualTo(state);
+        assertThat(StoredToken.recovered(state)).isEqualTo(state);
     }
 
     @Test
@@ -57,25 +51,9 @@ final class UsageRecordsTest {
     }
 
     @Test
-    void writesManyStatisticsInPartsOfBoundedSize() {
-        UserAndTime by = new UserAndTime(new KeyUser("€".repeat(UsageLimits.MAX_NAME_CHARACTERS), false), 1);
-        TokenState large = state;
-        for (int number = 10; number < 7_000; number++) {
-            ObjectHandle handle = ObjectHandle.ofToken(number);
-            StoredObject object = new StoredObject(handle, Samples.OBJECT.uid(), false, Octets.EMPTY, Optional.empty());
-            large = TokenMachine.evolve(large, new TokenEvent.ObjectsCreated(Samples.CAUSE, List.of(object), by));
-        }
-
-        List<Supplier<byte[]>> parts = TokenStateParts.encode(large);
-
-        assertThat(parts).hasSizeGreaterThan(3).allMatch(part -> part.get().length <= TokenStateParts.PART_BYTES);
-        assertThat(TokenStateParts.decode(parts)).isEqualTo(large);
-    }
-
-    @Test
     void refusesStatisticsOfAnObjectThatDoesNotExist() {
-        byte[] withoutObjects = TokenStateCodec.withoutObjects(
-                        state, state.usage().totals().keySet())
+        byte[] withoutObjects = TokenStateCodec.toProto(state).toBuilder()
+                .clearObjects()
                 .build()
                 .toByteArray();
 

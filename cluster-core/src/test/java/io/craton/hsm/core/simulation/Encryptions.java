@@ -1,8 +1,8 @@
 package io.craton.hsm.core.simulation;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.limit.SharedBlock;
 import io.craton.hsm.core.token.EncryptionLedger;
-import io.craton.hsm.core.token.SharedBlock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.codec.TokenEventCodec;
-import io.craton.hsm.core.codec.TokenStateParts;
 import io.craton.hsm.core.device.Arrangement;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.device.DeviceEntry;
@@ -92,8 +91,7 @@ final class DeviceDecisionsTest {
     /** Decoding derives the live keys from the objects, so this also finds a wrong count. */
     @AfterEach
     void survivesASnapshot() {
-        assertThat(TokenStateParts.decode(TokenStateParts.encode(token.state())))
-                .isEqualTo(token.state());
+        assertThat(token.restarted()).isEqualTo(token.state());
     }
 
     @Test

@@ -105,7 +105,7 @@ final class EncryptionLedgerTest {
 
     @Test
     void hasNoSharedBlockIfExhaustedKeysAreUnknownOrTooMany() {
-        assertThat(new EncryptionLedger(EncryptionLedger.EMPTY.used(), 10_000).exhaustedKeys(10_000))
+        assertThat(EncryptionLedger.of(EncryptionLedger.EMPTY.used(), 10_000).exhaustedKeys(10_000))
                 .isEmpty();
 
         EncryptionLedger ledger = EncryptionLedger.EMPTY;

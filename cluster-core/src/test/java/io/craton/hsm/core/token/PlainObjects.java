@@ -7,6 +7,8 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -34,13 +36,8 @@ public record PlainObjects(TokenState state) implements ObjectReader {
     }
 
     @Override
-    public Stream<ObjectHandle> candidates(AttributeType type, Octets value) {
-        return state.objects().keySet().stream();
-    }
-
-    @Override
-    public Stream<ObjectHandle> candidates(ObjectClass objectClass, Octets publicKeyInfo) {
-        return state.objects().keySet().stream();
+    public Stream<ObjectHandle> candidates(List<Long> terms, ObjectHandle after) {
+        return state.objects().after(after).map(Map.Entry::getKey);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.codec.StoredToken;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
@@ -26,6 +27,7 @@ final class TokenBuilder {
 
     static final Octets INPUT = Octets.wrap(new byte[32]);
 
+    private final StoredToken stored = new StoredToken();
     private long sequence;
     private TokenState state = TokenState.blank(SLOT);
 
@@ -58,12 +60,19 @@ final class TokenBuilder {
         return state;
     }
 
+    TokenState restarted() {
+        state = stored.saved(state);
+        return stored.restarted(state);
+    }
+
     Cause next(ApplicationId application) {
         return cause(application, ++sequence);
     }
 
     TokenBuilder evolve(TokenEvent event) {
         state = TokenMachine.evolve(state, event);
+        // Decisions about keys then read a mix of stored records and later changes.
+        state = event instanceof TokenEvent.KeyEvent ? stored.saved(state) : state;
         return this;
     }
 

@@ -33,6 +33,7 @@ import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.usage.UsageReport;
 import io.craton.hsm.core.usage.UseCount;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -306,10 +307,12 @@ final class TokenMachineTableTest {
                 addVersion(requester(Optional.empty()), 1, Staging.NEVER, 2));
         changes.put(
                 "complete the newest version",
-                new KeyCommand.Apply(by, state.objects().lastKey(), new KeyChange.CompleteRotation(0, false)));
+                new KeyCommand.Apply(
+                        by, Collections.max(state.objects().keySet()), new KeyChange.CompleteRotation(0, false)));
         changes.put(
                 "schedule rotation of the newest version",
-                new KeyCommand.Apply(by, state.objects().lastKey(), new KeyChange.SetSchedule(1_000, 0, false, 0)));
+                new KeyCommand.Apply(
+                        by, Collections.max(state.objects().keySet()), new KeyChange.SetSchedule(1_000, 0, false, 0)));
         changes.put("remove schedule", new KeyCommand.Apply(by, PUBLIC_OBJECT, new KeyChange.RemoveSchedule()));
         Map<String, TokenCommand> commands = new LinkedHashMap<>();
         changes.forEach(

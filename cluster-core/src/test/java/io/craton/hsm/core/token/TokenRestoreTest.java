@@ -120,8 +120,8 @@ class TokenRestoreTest {
         Octets other = Octets.ofHex("02".repeat(16));
         EncryptionLedger now = EncryptionLedger.EMPTY.with(COUNTED, 900, 10).with(other, 50, 10);
 
-        EncryptionLedger merged = now.atLeast(new EncryptionLedger(TreePMap.singleton(COUNTED, 512L), 100));
+        EncryptionLedger merged = now.atLeast(EncryptionLedger.of(TreePMap.singleton(COUNTED, 512L), 100));
 
-        assertThat(merged).isEqualTo(new EncryptionLedger(TreePMap.singleton(COUNTED, 900L), 100));
+        assertThat(merged).isEqualTo(EncryptionLedger.of(TreePMap.singleton(COUNTED, 900L), 100));
     }
 }

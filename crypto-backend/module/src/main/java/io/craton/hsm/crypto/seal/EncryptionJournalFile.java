@@ -115,7 +115,7 @@ final class EncryptionJournalFile implements AutoCloseable {
             source.get(fingerprint);
             used = used.plus(Octets.wrap(fingerprint), source.getLong());
         }
-        return new EncryptionLedger(used, ByteBuffer.wrap(content).getLong(MAGIC.length));
+        return EncryptionLedger.of(used, ByteBuffer.wrap(content).getLong(MAGIC.length));
     }
 
     /** Ignores out-of-range counts, which come from the damage or from the footer. */
@@ -130,21 +130,19 @@ final class EncryptionJournalFile implements AutoCloseable {
         for (Octets key : damaged.used().keySet()) {
             all = all.plus(key, TokenLimits.MAX_ENCRYPTIONS);
         }
-        return new EncryptionLedger(all, most);
+        return EncryptionLedger.of(all, most);
     }
 
     /** Writes the counts and syncs them to disk. */
     void write(EncryptionLedger ledger) throws IOException {
-        int end = HEADER_BYTES + ledger.used().size() * ENTRY_BYTES;
+        Map<Octets, Long> used = ledger.used();
+        int end = HEADER_BYTES + used.size() * ENTRY_BYTES;
         ByteBuffer content = ByteBuffer.allocate(end + FOOTER_BYTES)
                 .put(MAGIC)
                 .putLong(ledger.floor())
-                .putLong(ledger.used().values().stream()
-                        .mapToLong(Long::longValue)
-                        .max()
-                        .orElse(0))
-                .putInt(ledger.used().size());
-        for (Map.Entry<Octets, Long> key : ledger.used().entrySet()) {
+                .putLong(used.values().stream().mapToLong(Long::longValue).max().orElse(0))
+                .putInt(used.size());
+        for (Map.Entry<Octets, Long> key : used.entrySet()) {
             content.put(key.getKey().toByteArray()).putLong(key.getValue());
         }
         content.put(tag(content.array(), end));

@@ -197,7 +197,7 @@ class EncryptionJournalTest {
             many = many.plus(fingerprint(key), 1024L + key);
         }
         try (EncryptionJournalFile file = EncryptionJournalFile.open(path)) {
-            file.write(new EncryptionLedger(many, 0));
+            file.write(EncryptionLedger.of(many, 0));
             long size = Files.size(path);
             EncryptionJournal journal = new EncryptionJournal(file);
             assertThat(allowance(journal, -1).take()).isNull();

@@ -56,9 +56,10 @@ final class LeaseKeeper {
         }
     }
 
+    /** A late reply still extends the lease, so a busy leader does not stop the signers. */
     private void renew(EdgeToken token) {
         long asked = System.nanoTime();
-        var _ = ask(token, LeaseTerms.RENEWAL).whenComplete((reply, failure) -> {
+        var _ = ask(token, LeaseTerms.DURATION).whenComplete((reply, failure) -> {
             if (reply instanceof TokenReply.Renewed renewed) {
                 token.renewed(renewed, asked);
             } else if (failure != null) {

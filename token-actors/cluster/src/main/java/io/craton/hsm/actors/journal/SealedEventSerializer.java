@@ -1,24 +1,18 @@
 package io.craton.hsm.actors.journal;
 
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.codec.SerializerInParts;
 import io.craton.hsm.core.codec.SessionEventCodec;
 import io.craton.hsm.core.codec.SessionStateCodec;
 import io.craton.hsm.core.codec.TokenEventCodec;
 import io.craton.hsm.core.codec.TokenStateCodec;
-import io.craton.hsm.core.codec.TokenStateParts;
 import io.craton.hsm.core.session.SessionEvent;
 import io.craton.hsm.core.session.SessionState;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenState;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.function.BiFunction;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.serialization.SerializerWithStringManifest;
@@ -27,7 +21,7 @@ import org.apache.pekko.serialization.SerializerWithStringManifest;
  * Serializes events and snapshots: encodes them and seals them under the cluster key, bound to their manifest. Errors
  * name only the manifest. A large token snapshot is sealed in parts, each bound to its position in that snapshot.
  */
-public final class SealedEventSerializer extends SerializerWithStringManifest implements SerializerInParts {
+public final class SealedEventSerializer extends SerializerWithStringManifest {
     /** Must never change: it is stored in every persisted record. */
     private static final int IDENTIFIER = 7301;
 
@@ -107,33 +101,6 @@ public final class SealedEventSerializer extends SerializerWithStringManifest im
                 .open(Octets.wrap(sealed), context(context))
                 .orElseThrow(() -> new IllegalStateException("a persisted " + context
                         + " cannot be decrypted: wrong cluster key, or the data was modified"));
-    }
-
-    @Override
-    public List<Supplier<byte[]>> toParts(Object value, UUID snapshot) {
-        if (!(value instanceof TokenState state)) {
-            return List.of();
-        }
-        List<Supplier<byte[]>> parts = TokenStateParts.encode(state);
-        return parts.size() == 1 ? List.of() : boundToPosition(parts, manifest(state), snapshot, this::seal);
-    }
-
-    @Override
-    public Object fromParts(List<Supplier<byte[]>> parts, String manifest, UUID snapshot) {
-        if (!manifest.equals(TOKEN_STATE)) {
-            throw new IllegalArgumentException("a persisted " + manifest + " cannot have parts");
-        }
-        return TokenStateParts.decode(boundToPosition(parts, manifest, snapshot, this::open));
-    }
-
-    private static List<Supplier<byte[]>> boundToPosition(
-            List<Supplier<byte[]>> parts, String manifest, UUID snapshot, BiFunction<byte[], String, byte[]> change) {
-        List<Supplier<byte[]>> changed = new ArrayList<>();
-        for (Supplier<byte[]> part : parts) {
-            String place = manifest + ", part " + (changed.size() + 1) + " of " + parts.size() + " of " + snapshot;
-            changed.add(() -> change.apply(part.get(), place));
-        }
-        return changed;
     }
 
     private PersistedType<?> typeOf(Object value) {

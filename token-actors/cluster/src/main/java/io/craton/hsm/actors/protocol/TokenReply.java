@@ -31,8 +31,6 @@ import java.util.Optional;
 
 /** A reply from a token actor. */
 public sealed interface TokenReply extends ClusterMessage {
-    /** The most handles in one {@link Found}, which is one message between nodes. */
-    int MAX_FOUND = 16_384;
 
     record Answer(Result result) implements TokenReply {}
 
@@ -56,6 +54,9 @@ public sealed interface TokenReply extends ClusterMessage {
 
     /** Like {@link Found}, with the terms on which the node may use and cache the handles. */
     record LeasedSearch(List<ObjectHandle> objects, SearchGrant grant) implements TokenReply {}
+
+    /** The positions that one step of a long search has found. The next step begins after the handle {@code reached}. */
+    record FoundSoFar(List<ObjectHandle> objects, ObjectHandle reached) implements TokenReply {}
 
     record SessionFacts(boolean readWrite, Optional<Role> login, long term, long stamp) implements TokenReply {}
 

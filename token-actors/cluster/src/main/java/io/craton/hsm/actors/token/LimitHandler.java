@@ -169,7 +169,7 @@ final class LimitHandler {
             return decision;
         }
         SortedMap<ObjectHandle, KeyLimits> limits = new TreeMap<>();
-        UnaryOperator<StoredObject> moved = object -> vault.peek(object, state)
+        UnaryOperator<StoredObject> moved = object -> vault.attributes(object, state)
                 .filter(attributes -> attributes.has(AttributeType.VENDOR_USAGE_LIMITS))
                 .map(attributes -> {
                     limits.put(object.handle(), KeyLimits.of(attributes));

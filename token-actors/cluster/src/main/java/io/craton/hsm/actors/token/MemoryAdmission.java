@@ -18,10 +18,8 @@ import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.UnattendedChange;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -69,8 +67,8 @@ final class MemoryAdmission {
         for (TokenEvent event : events) {
             after = TokenMachine.evolve(after, event);
         }
-        Set<ObjectHandle> changed = changed(state, events);
-        TokenFootprint growth = TokenFootprint.between(state, after, changed);
+
+        TokenFootprint growth = TokenFootprint.between(state, after);
         if (events.stream().noneMatch(MemoryAdmission::mayBeRefused)) {
             charges.add(growth);
         } else if (mustWait(growth, again)) {
@@ -79,7 +77,7 @@ final class MemoryAdmission {
             return Optional.of(Decision.refused(Fault.DEVICE_MEMORY));
         }
         if (!mayWrite.test(events)) {
-            charges.add(TokenFootprint.between(after, state, changed));
+            charges.add(TokenFootprint.between(after, state));
             return Optional.empty();
         }
         return Optional.of(decision);
@@ -117,28 +115,6 @@ final class MemoryAdmission {
                 || event instanceof TokenEvent.AllSessionsClosed
                 || event instanceof TokenEvent.PinTryCounted
                 || event instanceof TokenEvent.UnattendedChanged it && it.change() instanceof UnattendedChange.PinSet;
-    }
-
-    private static Set<ObjectHandle> changed(TokenState before, List<TokenEvent> events) {
-        Set<ObjectHandle> changed = new HashSet<>();
-        for (TokenEvent event : events) {
-            written(event).forEach(object -> changed.add(object.handle()));
-            if (event instanceof TokenEvent.ObjectDestroyed it) {
-                changed.add(it.object());
-            } else if (event instanceof TokenEvent.KeyEvent it) {
-                changed.addAll(it.destroyed());
-            } else if (dropsAllObjects(event)) {
-                changed.addAll(before.objects().keySet());
-            }
-        }
-        return changed;
-    }
-
-    private static boolean dropsAllObjects(TokenEvent event) {
-        return event instanceof TokenEvent.TokenInitialized
-                || event instanceof TokenEvent.TokenBlanked
-                || event instanceof TokenEvent.Restoring it
-                        && (it.step() instanceof RestoreStep.Begin || it.step() instanceof RestoreStep.Cancel);
     }
 
     private static List<StoredObject> written(TokenEvent event) {

@@ -3,12 +3,11 @@ package io.craton.hsm.actors.token;
 import io.craton.hsm.actors.seal.LoginKeys;
 import io.craton.hsm.actors.seal.SealContext;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.catalog.SearchTerms;
 import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.ObjectReader;
@@ -22,11 +21,12 @@ import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.DataKey;
 import io.craton.hsm.crypto.seal.Purpose;
 import io.craton.hsm.crypto.seal.Sealer;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +35,11 @@ import org.jspecify.annotations.Nullable;
  * only while an application is logged in or the token is unattended. Owned by the token actor; not thread-safe.
  */
 final class ObjectVault implements AutoCloseable {
+    /** One request reads the same few objects many times. Larger objects are not kept. */
+    private static final int MAX_OPENED = 64;
+
+    private static final int MAX_OPENED_BYTES = 4 * 1024;
+
     private enum Part {
         ATTRIBUTES,
         MATERIAL
@@ -44,16 +49,11 @@ final class ObjectVault implements AutoCloseable {
     private final Sealer transit;
     private final Sealer publicObjects;
     private final LoginKeys loginKeys;
-    private final Map<ObjectHandle, Opened> opened = new HashMap<>();
-    private final ObjectIndex index = new ObjectIndex();
-    private final PublicKeyIndex publicKeys = new PublicKeyIndex();
-    private final TermIndex terms = new TermIndex();
-    private boolean publicIndexed;
-    private boolean privateIndexed;
+    private final LinkedHashMap<Octets, Opened> opened = new LinkedHashMap<>();
     private @Nullable DataKey dataKey;
     private @Nullable Octets openedFrom;
 
-    private record Opened(StoredObject stored, Attributes attributes) {}
+    private record Opened(Octets stored, Attributes attributes) {}
 
     ObjectVault(SlotId slot, ClusterKey clusterKey, LoginKeys loginKeys) {
         this.slot = slot;
@@ -100,60 +100,25 @@ final class ObjectVault implements AutoCloseable {
 
     /** The object's attributes; empty for a private object without the data key. */
     Optional<Attributes> attributes(StoredObject object, TokenState state) {
-        Optional<Attributes> read = peek(object, state);
-        Opened known = opened.get(object.handle());
-        if (read.isPresent() && (known == null || known.stored() != object)) {
-            forget(object.handle());
-            opened.put(object.handle(), new Opened(object, read.get()));
-            index.add(object.handle(), read.get());
-            publicKeys.add(object.handle(), read.get());
-            terms.add(object.handle(), read.get());
-        }
-        return read;
-    }
-
-    /** Like {@link #attributes}, without adding to the index: the object may belong to a change that is not written. */
-    Optional<Attributes> peek(StoredObject object, TokenState state) {
         follow(state);
-        Opened known = opened.get(object.handle());
-        if (known != null && known.stored() == object) {
-            return Optional.of(known.attributes());
-        }
         if (object.isPrivate() && dataKey == null) {
             return Optional.empty();
         }
-        byte[] encoded = object.isPrivate()
-                ? openKept(object.attributes(), object)
-                : object.attributes().toByteArray();
-        return Optional.of(AttributesCodec.decode(encoded));
-    }
-
-    private void forget(ObjectHandle handle) {
-        Opened known = opened.remove(handle);
-        if (known != null) {
-            index.remove(handle, known.attributes());
-            publicKeys.remove(handle, known.attributes());
-            terms.remove(handle, known.attributes());
+        Opened known = opened.get(object.uid());
+        if (known != null && known.stored().equals(object.attributes())) {
+            return Optional.of(known.attributes());
         }
-    }
-
-    /** The readable objects that can match {@code wanted}, or empty if no index applies. */
-    Optional<NavigableSet<ObjectHandle>> candidates(Attributes wanted, TokenState state) {
-        if (!ObjectIndex.helpsWith(wanted)) {
-            return Optional.empty();
+        Attributes read = AttributesCodec.decode(
+                object.isPrivate()
+                        ? openKept(object.attributes(), object)
+                        : object.attributes().toByteArray());
+        if (object.attributes().length() <= MAX_OPENED_BYTES) {
+            opened.putLast(object.uid(), new Opened(object.attributes(), read));
         }
-        indexAll(state);
-        return Optional.of(index.candidates(wanted));
-    }
-
-    /** Opens every object the first time in a term, and the first time after the token got its data key. */
-    private void indexAll(TokenState state) {
-        follow(state);
-        if (!publicIndexed || dataKey != null && !privateIndexed) {
-            state.objects().values().forEach(object -> attributes(object, state));
-            publicIndexed = true;
-            privateIndexed = dataKey != null;
+        if (opened.size() > MAX_OPENED) {
+            opened.pollFirstEntry();
         }
+        return Optional.of(read);
     }
 
     /** The keys of the token in this state. */
@@ -170,21 +135,20 @@ final class ObjectVault implements AutoCloseable {
 
         @Override
         public Optional<Attributes> read(StoredObject object) {
-            return peek(object, state);
+            return attributes(object, state);
         }
 
         @Override
-        public Stream<ObjectHandle> candidates(AttributeType type, Octets value) {
-            indexAll(state);
-            return type == AttributeType.VENDOR_METADATA
-                    ? terms.candidates(value)
-                    : index.candidates(Attributes.builder().put(type, value).build()).stream();
+        public Stream<ObjectHandle> candidates(List<Long> terms, ObjectHandle after) {
+            List<Long> all =
+                    new ArrayList<>(state.objects().size() > state.counts().privateObjects() ? terms : List.of());
+            dataKey(state).ifPresent(key -> terms.forEach(term -> all.add(key.blind(term))));
+            return state.catalog().having(all, after);
         }
 
         @Override
-        public Stream<ObjectHandle> candidates(ObjectClass objectClass, Octets publicKeyInfo) {
-            indexAll(state);
-            return publicKeys.candidates(objectClass, publicKeyInfo);
+        public StoredObject indexed(StoredObject object) {
+            return read(object).map(it -> object.withTerms(terms(object, it))).orElse(object);
         }
 
         @Override
@@ -193,62 +157,17 @@ final class ObjectVault implements AutoCloseable {
         }
     }
 
-    /**
-     * Updates the cache with the events that led to {@code state}. Call it before they are written, so that the next
-     * decision of the same write finds them. The actor answers nothing until then, and stops if the write fails.
-     */
+    /** The object must be readable. */
+    private Octets terms(StoredObject object, Attributes attributes) {
+        return SearchTerms.of(
+                attributes, object.isPrivate() ? Objects.requireNonNull(dataKey)::blind : LongUnaryOperator.identity());
+    }
+
+    /** The data key of a token that is attended again must not wait for the next read. */
     void happened(List<TokenEvent> events, TokenState state) {
-        for (TokenEvent event : events) {
-            switch (event) {
-                case TokenEvent.ObjectsCreated it -> it.objects().forEach(object -> reopen(object.handle(), state));
-                case TokenEvent.ObjectChanged it -> reopen(it.object().handle(), state);
-                case TokenEvent.KeyEvent it -> {
-                    it.written().forEach(object -> reopen(object.handle(), state));
-                    it.destroyed().forEach(this::forget);
-                }
-                // Otherwise a search would find a stale entry, and change the index that it is reading.
-                case TokenEvent.SealedAgain it -> it.objects().forEach(object -> reopen(object.handle(), state));
-                case TokenEvent.ObjectDestroyed it -> forget(it.object());
-                // The data key of a token that is attended again must not wait for the next read.
-                case TokenEvent.UnattendedChanged _ -> follow(state);
-                case TokenEvent.TokenInitialized _, TokenEvent.TokenBlanked _, TokenEvent.Restoring _ -> forgetAll();
-                case TokenEvent.PinTryCounted _,
-                        TokenEvent.PinTryFailed _,
-                        TokenEvent.PinProved _,
-                        TokenEvent.LoggedIn _,
-                        TokenEvent.LoggedOut _,
-                        TokenEvent.LoggedInForUse _,
-                        TokenEvent.LoginSpent _,
-                        TokenEvent.LockedOut _,
-                        TokenEvent.PinSet _,
-                        TokenEvent.PinUnlocked _,
-                        TokenEvent.TokenConfigured _,
-                        TokenEvent.SessionOpened _,
-                        TokenEvent.SessionClosed _,
-                        TokenEvent.AllSessionsClosed _,
-                        TokenEvent.ApplicationAttached _,
-                        TokenEvent.ApplicationDetached _,
-                        TokenEvent.ApplicationEvicted _,
-                        TokenEvent.SessionEvicted _,
-                        TokenEvent.EncryptionsReserved _,
-                        TokenEvent.UsesReported _ -> {
-                    // No object changes. Access to private objects is checked when they are read.
-                }
-            }
+        if (events.stream().anyMatch(TokenEvent.UnattendedChanged.class::isInstance)) {
+            follow(state);
         }
-    }
-
-    /** The next search opens every object again. */
-    private void forgetAll() {
-        List.copyOf(opened.keySet()).forEach(this::forget);
-        publicIndexed = false;
-        privateIndexed = false;
-    }
-
-    /** An object that cannot be opened now, or was destroyed in the same write, is only removed from the cache. */
-    private void reopen(ObjectHandle handle, TokenState state) {
-        forget(handle);
-        var _ = state.object(handle).flatMap(object -> attributes(object, state));
     }
 
     /** The object's key material, sealed for transit to a lease holder. */
@@ -267,7 +186,8 @@ final class ObjectVault implements AutoCloseable {
         Octets kept = object.isPrivate()
                 ? keeper(true).seal(encoded, context(object.uid(), Part.ATTRIBUTES))
                 : Octets.wrap(encoded);
-        return new StoredObject(object.handle(), object.uid(), object.isPrivate(), kept, object.material());
+        return new StoredObject(
+                object.handle(), object.uid(), object.isPrivate(), kept, object.material(), terms(object, attributes));
     }
 
     /** Loads or drops the data key to match the state. Dropping it also drops the private attributes opened with it. */
@@ -319,13 +239,7 @@ final class ObjectVault implements AutoCloseable {
 
     @Override
     public void close() {
-        opened.values().stream()
-                .map(Opened::stored)
-                .filter(StoredObject::isPrivate)
-                .map(StoredObject::handle)
-                .toList()
-                .forEach(this::forget);
-        privateIndexed = false;
+        opened.clear();
         openedFrom = null;
         if (dataKey != null) {
             dataKey.close();

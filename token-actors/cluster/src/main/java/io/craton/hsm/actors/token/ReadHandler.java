@@ -14,6 +14,7 @@ import io.craton.hsm.core.token.TokenState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -27,6 +28,9 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 final class ReadHandler {
     private static final Duration CHECK_AGAIN = Duration.ofMillis(500);
 
+    /** Answers in steps that are under way. Nodes repeat slow requests, which must not pile up. */
+    private static final int MAX_SCANS = 4;
+
     private final ActorContext<TokenMessage> context;
     private final Consensus consensus;
     private final int group;
@@ -36,6 +40,7 @@ final class ReadHandler {
     private final Revocations revocations;
     private final SearchLeases searches;
     private final SearchPace pace = new SearchPace();
+    private int scans;
 
     ReadHandler(
             ActorContext<TokenMessage> context,
@@ -74,6 +79,9 @@ final class ReadHandler {
                         now -> it.replyTo().tell(reader.session(now, it)));
             case TokenMessage.LeaseObject it -> lease(state, it);
             case TokenMessage.LeaseKeyState it -> lease(it);
+            case TokenMessage.AskAboutKeys it
+            when it.query() instanceof KeyQuestion.ListDue && it.by().session().isEmpty() ->
+                inSteps(reader.due(), it.replyTo());
             case TokenMessage.AskAboutKeys it -> keys(it);
             case TokenMessage.LookUp it ->
                 it.by().session().ifPresentOrElse(session -> lookUp(state, it, session), () -> keys(it.search()));
@@ -84,6 +92,7 @@ final class ReadHandler {
             case TokenMessage.RenewLease it ->
                 whileLeadingForVoter(
                         it.node(), it.replyTo(), now -> it.replyTo().tell(reader.renew(now, it)));
+            case TokenMessage.ReadBusiest it -> inSteps(administration.busiest(it), it.replyTo());
             case TokenMessage.Administrative it ->
                 whileLeading(now -> it.replyTo().tell(administration.answer(now, it)));
         }
@@ -155,6 +164,29 @@ final class ReadHandler {
             whenGone(shown, now -> paced(it.application(), it.replyTo(), () -> searched(now, it, true)));
         } else if (!revocations.defers(shown, () -> context.getSelf().tell(it))) {
             paced(it.application(), it.replyTo(), () -> searched(state, it, false));
+        }
+    }
+
+    /** Repeats a step until it has the reply. Other messages are handled in between. */
+    private void inSteps(Function<TokenState, Optional<TokenReply>> step, ActorRef<TokenReply> replyTo) {
+        whileLeading(now -> {
+            if (scans == MAX_SCANS) {
+                askAgain(replyTo);
+            } else {
+                scans++;
+                nextStep(now, step, replyTo);
+            }
+        });
+    }
+
+    private void nextStep(
+            TokenState state, Function<TokenState, Optional<TokenReply>> step, ActorRef<TokenReply> replyTo) {
+        Optional<TokenReply> reply = step.apply(state);
+        if (reply.isPresent()) {
+            scans--;
+            replyTo.tell(reply.get());
+        } else {
+            context.getSelf().tell(new TokenMessage.Internal.Continue(now -> nextStep(now, step, replyTo)));
         }
     }
 

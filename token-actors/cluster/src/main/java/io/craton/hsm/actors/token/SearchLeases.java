@@ -84,7 +84,7 @@ final class SearchLeases {
         TokenState before = state;
         for (TokenEvent event : events) {
             TokenState after = TokenMachine.evolve(before, event);
-            topics.addAll(SearchTopics.ofChange(before, event, after, object -> vault.peek(object, state)));
+            topics.addAll(SearchTopics.ofChange(before, event, after, object -> vault.attributes(object, state)));
             before = after;
         }
         return topics;

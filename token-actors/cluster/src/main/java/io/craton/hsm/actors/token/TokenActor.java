@@ -2,6 +2,7 @@ package io.craton.hsm.actors.token;
 
 import io.craton.hsm.actors.crypto.PinScheduler;
 import io.craton.hsm.actors.device.DeviceReconciler;
+import io.craton.hsm.actors.journal.SealedRecords;
 import io.craton.hsm.actors.journal.TokenJournal;
 import io.craton.hsm.actors.memory.GroupMemory;
 import io.craton.hsm.actors.protocol.TokenMessage;
@@ -45,12 +46,13 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
+import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.SnapshotCompleted;
+import org.apache.pekko.persistence.typed.SnapshotFailed;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 import org.jspecify.annotations.Nullable;
 
@@ -65,8 +67,6 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
 
     /** No further change joins a write with this many bytes of objects. The journal has room for the largest on top. */
     private static final int MAX_BATCH_BYTES = 256 * 1024;
-    /** Older events are deleted once per this many events. */
-    private static final int CLEAN_EVERY = 5_000;
 
     private static final Duration ORPHAN_INTERVAL = Duration.ofSeconds(30);
 
@@ -109,7 +109,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     private final DeviceReconciler reconciler;
     private final LoginSecretKeeper loginSecret;
     private final Resealer resealer;
-    private final SnapshotPace snapshots = new SnapshotPace();
+    private final TokenSnapshots snapshots;
     private final Deque<Pending> pending = new ArrayDeque<>();
     private final GroupMemory budgets;
 
@@ -176,6 +176,10 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                 environment.time(),
                 context.getSelf(),
                 context.getSystem().ignoreRef());
+        this.snapshots = new TokenSnapshots(new SealedRecords(
+                environment.consensus(),
+                environment.clusterKey(),
+                persistenceId().id()));
         this.orphans = new Orphans(sinceNanos);
         this.resealer = new Resealer(environment.clusterKey());
         timers.startTimerWithFixedDelay(TokenMessage.Internal.FindOrphans.FIND_ORPHANS, ORPHAN_INTERVAL);
@@ -183,7 +187,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
 
     @Override
     public TokenState emptyState() {
-        return TokenState.blank(slot);
+        return TokenSnapshots.blank(slot);
     }
 
     @Override
@@ -194,9 +198,8 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     @Override
     public EventHandler<TokenState, TokenEvent> eventHandler() {
         return (state, event) -> {
-            TokenState after = TokenMachine.evolve(state, event);
+            TokenState after = snapshots.evolve(state, event);
             ended.addAll(EndedSessions.of(state, event, after));
-            snapshots.applied(event);
             return after;
         };
     }
@@ -212,26 +215,23 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     }
 
     @Override
-    public RetentionCriteria retentionCriteria() {
-        return RetentionCriteria.snapshotEvery(CLEAN_EVERY, 2).withDeleteEventsOnSnapshot();
+    public SnapshotAdapter<TokenState> snapshotAdapter() {
+        return snapshots;
     }
 
     @Override
     public boolean shouldSnapshot(TokenState state, TokenEvent event, long sequenceNumber) {
-        return snapshots.isDue(state, event, sequenceNumber, memory().objectBytes());
+        return snapshots.isDue(event);
     }
 
     @Override
     public SignalHandler<TokenState> signalHandler() {
         return newSignalHandlerBuilder()
                 .onSignal(RecoveryCompleted.instance(), this::recovered)
-                .onSignal(SnapshotCompleted.class, (_, it) -> {
-                    if (snapshots.compacts()) {
-                        environment
-                                .consensus()
-                                .compactLater(
-                                        persistenceId().id(), it.metadata().sequenceNr());
-                    }
+                .onSignal(SnapshotCompleted.class, (_, _) -> snapshots.saved())
+                .onSignal(SnapshotFailed.class, (_, it) -> {
+                    // It may still take effect, so only a recovery shows which records are stored.
+                    throw new IllegalStateException("a snapshot of slot " + slot.value() + " failed", it.failure());
                 })
                 .onSignal(PostStop.instance(), _ -> {
                     pins.close();

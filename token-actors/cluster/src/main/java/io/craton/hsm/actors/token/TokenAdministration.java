@@ -28,6 +28,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Answers operators' queries about a token. Owned by the token actor, which has confirmed its leadership; not
@@ -59,8 +60,14 @@ final class TokenAdministration {
             case TokenMessage.ListApplications it -> applications(state, it);
             case TokenMessage.ListSessions it -> sessions(state, it);
             case TokenMessage.ReadStatistics it -> new UsageReader(vault).statistics(state, it);
-            case TokenMessage.ReadBusiest it -> new UsageReader(vault).busiest(state, it);
+            case TokenMessage.ReadBusiest _ -> throw new IllegalArgumentException("answered in steps");
         };
+    }
+
+    /** See {@link UsageReader#busiest}. */
+    Function<TokenState, Optional<TokenReply>> busiest(TokenMessage.ReadBusiest it) {
+        UsageReader usage = new UsageReader(vault);
+        return state -> usage.busiest(shown(state), it);
     }
 
     /** The objects of an unfinished restore must not be counted or listed. */
@@ -69,12 +76,10 @@ final class TokenAdministration {
     }
 
     private TokenDetails inspect(TokenState state) {
-        int keys = (int) state.objects().values().stream()
-                .filter(object -> object.material().isPresent())
-                .count();
+
         return new TokenDetails(
                 describe(state),
-                keys,
+                state.counts().keys(),
                 status(state, Role.USER),
                 status(state, Role.SECURITY_OFFICER),
                 LimitWarnings.of(state.lifecycles().limits(), key -> name(state, key)),
@@ -103,7 +108,7 @@ final class TokenAdministration {
         Optional<StoredObject> object = state.object(key);
         return new KeyName(
                 key,
-                object.flatMap(it -> vault.peek(it, state))
+                object.flatMap(it -> vault.attributes(it, state))
                         .map(attributes -> ObjectName.of(attributes).label())
                         .orElse(""),
                 object.map(StoredObject::isPrivate).orElse(true));
@@ -130,9 +135,7 @@ final class TokenAdministration {
         return new TokenDescription(
                 reader.viewOf(state),
                 state.objects().size(),
-                (int) state.objects().values().stream()
-                        .filter(StoredObject::isPrivate)
-                        .count(),
+                state.counts().privateObjects(),
                 state.applications().size(),
                 (int) state.applications().values().stream()
                         .filter(app -> app.login().isPresent())

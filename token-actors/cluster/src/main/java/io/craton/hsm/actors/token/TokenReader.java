@@ -23,11 +23,11 @@ import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.token.ContextLogins;
 import io.craton.hsm.core.token.Decision;
+import io.craton.hsm.core.token.DueScan;
 import io.craton.hsm.core.token.EncryptionLedger;
 import io.craton.hsm.core.token.KeyCommand;
 import io.craton.hsm.core.token.KeyViews;
@@ -43,11 +43,10 @@ import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.TokenState.Identity;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -217,17 +216,12 @@ final class TokenReader {
         }
         TokenKeys keys = vault.keys(state);
         long now = clock().millis();
-        int limit = Math.clamp(it.limit(), 1, TokenReply.MAX_FOUND);
+
         Predicate<ObjectHandle> isOffered =
                 object -> now < keys.hiddenFromMillis(object) && !keys.isLeftOutOfList(object, it.wanted());
         Predicate<Key.Part> isShown =
                 object -> (showsRetired || isOffered.test(object.handle())) && isGranted.test(object);
-        return new TokenReply.Found(candidates(keys, it.wanted(), it.after())
-                .filter(position -> matching(keys, it, FoundObjects.handleAt(position))
-                        .filter(isShown)
-                        .isPresent())
-                .limit(limit)
-                .toList());
+        return SearchStep.take(keys, it, isUser(state, it.application()), isShown);
     }
 
     /** Whether a search result has a certificate that time alone will remove from it, so that no node may cache it. */
@@ -235,32 +229,6 @@ final class TokenReader {
         TokenKeys keys = vault.keys(state);
         return found.stream()
                 .anyMatch(object -> keys.hiddenFromMillis(FoundObjects.handleAt(object)) != Long.MAX_VALUE);
-    }
-
-    /** The positions of the objects that can match, in the order of {@link FoundObjects}. */
-    private Stream<ObjectHandle> candidates(TokenKeys keys, Attributes wanted, ObjectHandle after) {
-        TokenState state = keys.state();
-        Attributes indexed = VersionLabels.namesVersion(wanted)
-                ? wanted.toBuilder().remove(AttributeType.LABEL).build()
-                : wanted;
-        NavigableSet<ObjectHandle> all =
-                vault.candidates(indexed, state).orElseGet(() -> state.objects().navigableKeySet());
-        Stream<ObjectHandle> rest = all.tailSet(after, false).stream();
-        if (state.lifecycles().versions().versions().isEmpty()) {
-            return rest;
-        }
-        return Stream.concat(
-                rest.filter(handle -> !keys.isOfOtherVersion(handle)),
-                all.stream()
-                        .filter(keys::isOfOtherVersion)
-                        .map(FoundObjects::ofOtherVersion)
-                        .filter(position -> position.compareTo(after) > 0));
-    }
-
-    private Optional<Key.Part> matching(TokenKeys keys, TokenMessage.FindObjects it, ObjectHandle handle) {
-        return seenBy(it.application(), handle, keys.state())
-                .filter(attributes -> keys.matches(handle, attributes, it.wanted()))
-                .map(attributes -> new Key.Part(handle, attributes));
     }
 
     TokenReply renew(TokenState state, TokenMessage.RenewLease it) {
@@ -274,6 +242,13 @@ final class TokenReader {
 
     TokenReply keys(TokenState state, TokenMessage.AskAboutKeys it) {
         return new TokenReply.KeysRead(new KeyViews(vault.keys(state), it.by(), clock()).answer(it.query()));
+    }
+
+    /** See {@link DueScan#step}. */
+    Function<TokenState, Optional<TokenReply>> due() {
+        DueScan scan = new DueScan(clock());
+        return state ->
+                scan.step(vault.keys(state)).map(due -> new TokenReply.KeysRead(new KeyQuestion.DueListed(due)));
     }
 
     /** Empty unless exactly one object is found. */

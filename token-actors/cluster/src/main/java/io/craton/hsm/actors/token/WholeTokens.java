@@ -84,8 +84,7 @@ public final class WholeTokens {
                                 state.slot(),
                                 System.nanoTime() + STEP_TIMEOUT.toNanos(),
                                 replyTo -> new TokenMessage.Change(
-                                        new TokenCommand.Duplicate(
-                                                state.objects().lastKey(), true),
+                                        new TokenCommand.Duplicate(ObjectHandle.ofToken(state.objectCounter()), true),
                                         replyTo))
                         instanceof TokenReply.Answer;
     }

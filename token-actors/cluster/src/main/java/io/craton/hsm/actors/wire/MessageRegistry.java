@@ -203,6 +203,7 @@ public final class MessageRegistry {
             new Entry(255, TokenReply.ReservedForAnyKey.class),
             new Entry(256, TokenReply.LeasedSearch.class),
             new Entry(257, SearchGrant.class),
+            new Entry(258, TokenReply.FoundSoFar.class),
             new Entry(260, TokenView.class),
             new Entry(261, TokenView.PinStanding.class),
             new Entry(271, TokenCommand.ReportUses.class),

@@ -62,19 +62,19 @@ class ResealerTest {
         for (StoredObject object : more) {
             objects = objects.plus(object.handle(), object);
         }
-        return new TokenState(
-                SLOT,
-                blank.identity(),
-                objects,
-                blank.applications(),
-                Optional.of(key.sealer(Purpose.LOGIN).seal(key(7), SealContext.ofLoginKey(SLOT))),
-                1,
-                0,
-                OBJECTS,
-                Optional.empty(),
-                blank.encryptions(),
-                UsageLedger.EMPTY,
-                KeyLifecycles.EMPTY);
+        return TokenState.withoutObjects(
+                        SLOT,
+                        blank.identity(),
+                        blank.applications(),
+                        Optional.of(key.sealer(Purpose.LOGIN).seal(key(7), SealContext.ofLoginKey(SLOT))),
+                        1,
+                        0,
+                        OBJECTS,
+                        Optional.empty(),
+                        blank.encryptions(),
+                        UsageLedger.EMPTY,
+                        KeyLifecycles.EMPTY)
+                .withObjects(objects.values());
     }
 
     private static void replace(ClusterKey key) throws IOException {

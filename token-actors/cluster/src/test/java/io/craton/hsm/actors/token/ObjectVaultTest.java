@@ -5,25 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.actors.seal.LoginKeys;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.codec.AttributesCodec;
+import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
-import io.craton.hsm.core.usage.UsageLedger;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.LoginSecrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.pcollections.TreePMap;
 
 class ObjectVaultTest {
     private static final SlotId SLOT = new SlotId(3);
@@ -31,16 +28,18 @@ class ObjectVaultTest {
             Attributes.builder().put(AttributeType.LABEL, Octets.ofHex("61")).build();
 
     @Test
-    void searchesResealedObjectsWithoutChangingTheIndexThatItReads() {
+    void findsResealedObjects() {
         try (ClusterKey key = ClusterKey.of(new byte[ClusterKey.BYTES]);
                 ObjectVault vault =
                         new ObjectVault(SLOT, key, new LoginKeys(SLOT, key, LoginSecrets.inMemory(), _ -> {}))) {
-            TokenState before = state(objects());
+            TokenState before = TokenState.blank(SLOT)
+                    .withObjects(objects().stream()
+                            .map(vault.keys(TokenState.blank(SLOT)).reader()::indexed)
+                            .toList());
             assertThat(search(vault, before)).hasSize(3);
 
             TokenEvent resealed = new TokenEvent.SealedAgain(objects(), Optional.empty(), Optional.empty());
             TokenState after = TokenMachine.evolve(before, resealed);
-            vault.happened(List.of(resealed), after);
 
             assertThat(search(vault, after)).hasSize(3);
         }
@@ -48,7 +47,9 @@ class ObjectVaultTest {
 
     private static List<Attributes> search(ObjectVault vault, TokenState state) {
         List<Attributes> found = new ArrayList<>();
-        for (ObjectHandle handle : vault.candidates(LABELLED, state).orElseThrow()) {
+        for (ObjectHandle handle : vault.keys(state)
+                .candidates(LABELLED, FoundObjects.START, false)
+                .toList()) {
             vault.attributes(state.object(handle).orElseThrow(), state).ifPresent(found::add);
         }
         return found;
@@ -60,22 +61,5 @@ class ObjectVaultTest {
                 .mapToObj(number -> new StoredObject(
                         ObjectHandle.ofToken(number), Octets.wrap(new byte[16]), false, attributes, Optional.empty()))
                 .toList();
-    }
-
-    private static TokenState state(List<StoredObject> objects) {
-        TokenState blank = TokenState.blank(SLOT);
-        return new TokenState(
-                SLOT,
-                blank.identity(),
-                TreePMap.from(objects.stream().collect(Collectors.toMap(StoredObject::handle, object -> object))),
-                blank.applications(),
-                Optional.empty(),
-                1,
-                0,
-                objects.size(),
-                Optional.empty(),
-                blank.encryptions(),
-                UsageLedger.EMPTY,
-                KeyLifecycles.EMPTY);
     }
 }

@@ -397,6 +397,7 @@ class TravellingMessagesTest {
                         Optional.of("t"))),
                 new TokenReply.Slots(List.of(new SlotId(0), new SlotId(255))),
                 new TokenReply.Found(List.of(OBJECT)),
+                new TokenReply.FoundSoFar(List.of(OBJECT), OBJECT),
                 new TokenReply.LeasedSearch(List.of(OBJECT), new SearchGrant(4, -7, true, List.of(1L, 1L << 40))),
                 new TokenReply.SessionFacts(true, Optional.of(Role.USER), 4, 21),
                 new TokenReply.SessionFacts(false, Optional.empty(), 4, 21),
@@ -465,7 +466,7 @@ class TravellingMessagesTest {
                         .toList(),
                 Optional.of(DEVICE)));
         List<ObjectHandle> page = new ArrayList<>();
-        for (int i = 1; i <= TokenReply.MAX_FOUND; i++) {
+        for (int i = 1; i <= SearchStep.MAX_OBJECTS; i++) {
             page.add(ObjectHandle.ofToken(Long.MAX_VALUE / 2 - i));
         }
         assertTravels(new TokenReply.Found(List.copyOf(page)));

@@ -3,7 +3,7 @@ package io.craton.hsm.actors.edge.operation;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.core.token.SharedBlock;
+import io.craton.hsm.core.limit.SharedBlock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

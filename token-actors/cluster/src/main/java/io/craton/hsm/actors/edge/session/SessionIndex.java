@@ -1,6 +1,5 @@
 package io.craton.hsm.actors.edge.session;
 
-import io.craton.hsm.actors.token.ObjectIndex;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.token.StoredObject;

@@ -374,6 +374,7 @@ public final class SessionService {
                     TokenReply.Slots _,
                     TokenReply.Viewed _,
                     TokenReply.Found _,
+                    TokenReply.FoundSoFar _,
                     TokenReply.LeasedSearch _,
                     TokenReply.SessionFacts _,
                     TokenReply.Attached _,

@@ -17,11 +17,12 @@ import io.craton.hsm.core.lease.SearchCache;
 import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.token.Requester;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** Searches token objects, in this node's {@link SearchCache} if possible and otherwise at the leader. Thread-safe. */
@@ -38,7 +39,7 @@ public final class TokenSearch {
     Outcome<List<ObjectHandle>> find(Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
         return findsRetired(call)
                 ? findGranted(call, session, wanted, after, limit)
-                : inPages(after, limit, (last, size) -> page(call, session, wanted, last, size));
+                : inSteps(after, limit, (last, size) -> page(call, session, wanted, last, size));
     }
 
     /** Operators also find the certificates of deactivated versions, which cached results lack. */
@@ -51,7 +52,7 @@ public final class TokenSearch {
             Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
         SlotId slot = session.handle().slot();
         List<String> grants = Requester.grantsOf(call.access().policy(), slot);
-        return inPages(
+        return inSteps(
                 after,
                 limit,
                 (last, size) -> tokens.ask(
@@ -64,25 +65,54 @@ public final class TokenSearch {
                                 findsRetired(call))));
     }
 
-    private static Outcome<List<ObjectHandle>> inPages(
-            ObjectHandle after, int limit, BiFunction<ObjectHandle, Integer, TokenReply> pages) {
-        List<ObjectHandle> found = new ArrayList<>();
-        while (true) {
-            ObjectHandle last = found.isEmpty() ? after : found.getLast();
-            int page = Math.min(limit - found.size(), TokenReply.MAX_FOUND);
-            switch (pages.apply(last, page)) {
-                case TokenReply.Found(List<ObjectHandle> more) -> {
-                    found.addAll(more);
-                    if (more.size() < page || found.size() == limit) {
-                        return Outcome.done(found);
-                    }
-                }
-                case TokenReply.Refusal(Fault fault) -> {
-                    return Outcome.refused(fault);
-                }
-                case TokenReply other -> throw SessionService.unexpected(other);
+    /**
+     * Looks at each object once, so that a rotation between two steps neither hides nor repeats one. The page on which
+     * the current versions end must therefore go back for the other versions that earlier pages have passed.
+     */
+    static Outcome<List<ObjectHandle>> inSteps(
+            ObjectHandle after, int limit, BiFunction<ObjectHandle, Integer, TokenReply> steps) {
+        return pass(after, limit, steps).flatMap(found -> {
+            if (after.equals(FoundObjects.START)
+                    || FoundObjects.isOfOtherVersion(after)
+                    || (found.size() == limit && !FoundObjects.isOfOtherVersion(found.getLast()))) {
+                return Outcome.done(found);
             }
+            return pass(FoundObjects.ofOtherVersion(FoundObjects.START), limit, steps)
+                    .map(others -> Stream.concat(
+                                    found.stream(),
+                                    others.stream()
+                                            .filter(it ->
+                                                    FoundObjects.handleAt(it).compareTo(after) <= 0))
+                            .sorted()
+                            .limit(limit)
+                            .toList());
+        });
+    }
+
+    private static Outcome<List<ObjectHandle>> pass(
+            ObjectHandle after, int limit, BiFunction<ObjectHandle, Integer, TokenReply> steps) {
+        boolean onlyOthers = FoundObjects.isOfOtherVersion(after);
+        TreeSet<ObjectHandle> found = new TreeSet<>();
+        int missing = limit;
+        TokenReply reply = steps.apply(after, missing);
+        while (reply instanceof TokenReply.FoundSoFar(List<ObjectHandle> more, ObjectHandle reached)) {
+            for (ObjectHandle position : more) {
+                missing -= FoundObjects.isOfOtherVersion(position) == onlyOthers ? 1 : 0;
+                found.add(position);
+                if (found.size() > limit) {
+                    found.pollLast();
+                }
+            }
+            reply = steps.apply(onlyOthers ? FoundObjects.ofOtherVersion(reached) : reached, missing);
         }
+        return switch (reply) {
+            case TokenReply.Found(List<ObjectHandle> last) -> {
+                found.addAll(last);
+                yield Outcome.done(FoundObjects.page(List.copyOf(found), limit));
+            }
+            case TokenReply.Refusal(Fault fault) -> Outcome.refused(fault);
+            case TokenReply other -> throw SessionService.unexpected(other);
+        };
     }
 
     private TokenReply page(Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
@@ -124,6 +154,8 @@ public final class TokenSearch {
             }
             boolean wantsToCache = cache.missed(search);
             return ask(needsLease, wantsToCache, deadlineNanos)
+                    // No lease covers the first step of a long search, so it needs the leadership check.
+                    .filter(reply -> needsLease || !(reply instanceof TokenReply.FoundSoFar))
                     .or(() -> ask(true, wantsToCache, deadlineNanos))
                     .orElseThrow(() -> new IllegalStateException("the leader did not confirm its leadership"));
         }

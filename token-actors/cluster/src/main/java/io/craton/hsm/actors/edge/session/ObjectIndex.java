@@ -1,4 +1,4 @@
-package io.craton.hsm.actors.token;
+package io.craton.hsm.actors.edge.session;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -13,10 +13,10 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * Indexes objects by CKA_LABEL and CKA_ID, the attributes that applications search by. Only a prefix of long values is
+ * Indexes session objects by CKA_LABEL and CKA_ID, which applications search by. Only a prefix of long values is
  * indexed, to bound memory. Not thread-safe.
  */
-public final class ObjectIndex {
+final class ObjectIndex {
     private static final List<AttributeType> INDEXED = List.of(AttributeType.LABEL, AttributeType.ID);
 
     private static final int INDEXED_BYTES = 256;
@@ -25,12 +25,12 @@ public final class ObjectIndex {
 
     private final Map<Key, NavigableSet<ObjectHandle>> handles = new HashMap<>();
 
-    public static boolean helpsWith(Attributes wanted) {
+    static boolean helpsWith(Attributes wanted) {
         return INDEXED.stream().anyMatch(wanted::has);
     }
 
     /** The part of {@code attributes} that the index uses. */
-    public static Attributes indexedValues(Attributes attributes) {
+    static Attributes indexedValues(Attributes attributes) {
         Attributes.Builder values = Attributes.builder();
         keys(attributes).forEach(key -> values.put(key.type(), key.beginning()));
         return values.build();
@@ -46,14 +46,14 @@ public final class ObjectIndex {
         return value.length() <= INDEXED_BYTES ? value : Octets.copyOf(value.toByteArray(), 0, INDEXED_BYTES);
     }
 
-    public void add(ObjectHandle handle, Attributes attributes) {
+    void add(ObjectHandle handle, Attributes attributes) {
         keys(attributes)
                 .forEach(key ->
                         handles.computeIfAbsent(key, _ -> new TreeSet<>()).add(handle));
     }
 
     /** @param attributes the attributes that the object was added with */
-    public void remove(ObjectHandle handle, Attributes attributes) {
+    void remove(ObjectHandle handle, Attributes attributes) {
         keys(attributes)
                 .forEach(key -> handles.computeIfPresent(key, (_, others) -> {
                     others.remove(handle);
@@ -62,7 +62,7 @@ public final class ObjectIndex {
     }
 
     /** The objects that match the most selective indexed value in {@code wanted}, which must have at least one. */
-    public NavigableSet<ObjectHandle> candidates(Attributes wanted) {
+    NavigableSet<ObjectHandle> candidates(Attributes wanted) {
         return keys(wanted).stream()
                 .map(key -> handles.getOrDefault(key, Collections.emptyNavigableSet()))
                 .min(Comparator.comparingInt(NavigableSet::size))

@@ -1,12 +1,12 @@
-package io.craton.hsm.core.token;
+package io.craton.hsm.core.limit;
 
 import io.craton.hsm.core.Octets;
 import java.util.Collection;
 import java.util.Set;
 
 /**
- * A block of AES-GCM encryptions that one node may perform with <em>each</em> key of a token, because the {@link
- * EncryptionLedger} has charged it to all keys. It serves any number of short-lived keys without a reservation for each.
+ * A block of AES-GCM encryptions that one node may perform with <em>each</em> key of a token, because the encryption
+ * ledger has charged it to all keys. It serves any number of short-lived keys without a reservation for each.
  *
  * <p>Keys share a fixed number of counters, chosen by fingerprint. A counter includes all encryptions of its keys and
  * never exceeds the size of the block, so no key does, however often its value is imported again. Not thread-safe.
@@ -28,7 +28,7 @@ public final class SharedBlock {
     private final short[] used = new short[COUNTERS];
     private long total;
 
-    /** @param exhausted see {@link EncryptionLedger#exhaustedKeys} */
+    /** @param exhausted the keys that this block would take over their limit */
     public SharedBlock(long size, Collection<Octets> exhausted) {
         this.size = Math.clamp(size, 0, Short.MAX_VALUE);
         this.exhausted = Set.copyOf(exhausted);

@@ -1,4 +1,4 @@
-package io.craton.hsm.actors.token;
+package io.craton.hsm.actors.edge.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

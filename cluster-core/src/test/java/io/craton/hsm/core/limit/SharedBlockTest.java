@@ -1,9 +1,9 @@
-package io.craton.hsm.core.token;
+package io.craton.hsm.core.limit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.token.SharedBlock.Grant;
+import io.craton.hsm.core.limit.SharedBlock.Grant;
 import java.util.Collections;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -35,7 +35,7 @@ final class SharedBlockTest {
 
     @Test
     void servesFourMillionKeysThatEncryptOnce() {
-        SharedBlock block = new SharedBlock(TokenLimits.MIN_ENCRYPTION_BLOCK, List.of());
+        SharedBlock block = new SharedBlock(256, List.of());
         RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(7);
         int granted = 0;
         while (!block.needsReplacement()) {

@@ -1,0 +1,103 @@
+package io.craton.hsm.core.catalog;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.ObjectMetadata;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The short digests by which objects are indexed. Different values can have the same term, so a search checks the
+ * objects that it finds.
+ */
+public final class SearchTerms {
+    /** The ordinal is part of stored terms. */
+    private enum Kind {
+        ID,
+        LABEL,
+        PUBLIC_KEY,
+        TRUSTED,
+        UNWRAPPING,
+        CLASS
+    }
+
+    /** Of the terms of one object: one of each kind, its unique ID, and those of its metadata. */
+    public static final int MAX_BYTES = Long.BYTES * (Kind.values().length + 1 + ObjectMetadata.MAX_TERMS);
+
+    private SearchTerms() {}
+
+    /**
+     * The terms that are stored with an object.
+     *
+     * @param blind a keyed hash for a private object, whose label must not be guessable without the token's data key
+     */
+    public static Octets of(Attributes object, LongUnaryOperator blind) {
+        long[] terms = Stream.concat(
+                        choices(object).stream().flatMap(List::stream), ObjectMetadata.of(object).terms().stream())
+                .mapToLong(blind::applyAsLong)
+                .toArray();
+        ByteBuffer all = ByteBuffer.allocate(terms.length * Long.BYTES);
+        all.asLongBuffer().put(terms);
+        return Octets.wrap(all.array());
+    }
+
+    static List<Long> decode(Octets terms) {
+        ByteBuffer all = ByteBuffer.wrap(terms.toByteArray());
+        return IntStream.range(0, terms.length() / Long.BYTES)
+                .mapToObj(i -> all.getLong(i * Long.BYTES))
+                .distinct()
+                .toList();
+    }
+
+    /** The ways to search for a template, the most selective first. Every match has a term of each of these lists. */
+    public static List<List<Long>> choices(Attributes wanted) {
+        List<List<Long>> choices = new ArrayList<>();
+        Optional<ObjectClass> objectClass = wanted.objectClass();
+        value(wanted, AttributeType.UNIQUE_ID).ifPresent(it -> choices.add(List.of(ObjectMetadata.term(it))));
+        value(wanted, AttributeType.ID).ifPresent(it -> choices.add(List.of(term(Kind.ID, 0, it))));
+        value(wanted, AttributeType.LABEL).ifPresent(it -> choices.add(List.of(term(Kind.LABEL, 0, it))));
+        value(wanted, AttributeType.PUBLIC_KEY_INFO)
+                .ifPresent(info -> choices.add(objectClass
+                        .map(Stream::of)
+                        .orElseGet(() -> Stream.of(ObjectClass.values()))
+                        .map(it -> ofPublicKey(it, info))
+                        .toList()));
+        if (wanted.flag(AttributeType.TRUSTED)) {
+            choices.add(List.of(term(Kind.TRUSTED, 0, Octets.EMPTY)));
+        }
+        if (wanted.flag(AttributeType.UNWRAP) && objectClass.equals(Optional.of(ObjectClass.PRIVATE_KEY))) {
+            choices.add(List.of(term(Kind.UNWRAPPING, 0, Octets.EMPTY)));
+        }
+        objectClass.ifPresent(it -> choices.add(List.of(term(Kind.CLASS, it.id(), Octets.EMPTY))));
+        return choices;
+    }
+
+    /** The terms of a value that may be a label, a unique ID or a name in the metadata. */
+    public static List<Long> ofName(Octets name) {
+        return List.of(term(Kind.LABEL, 0, name), ObjectMetadata.term(name));
+    }
+
+    /** Includes the class, because anyone can create many public keys with the value of one private key. */
+    public static long ofPublicKey(ObjectClass objectClass, Octets info) {
+        return term(Kind.PUBLIC_KEY, objectClass.id(), info);
+    }
+
+    private static Optional<Octets> value(Attributes attributes, AttributeType type) {
+        return attributes.bytes(type).filter(it -> !it.isEmpty());
+    }
+
+    private static long term(Kind kind, long number, Octets value) {
+        return ObjectMetadata.term(Octets.wrap(ByteBuffer.allocate(1 + Long.BYTES + value.length())
+                .put((byte) kind.ordinal())
+                .putLong(number)
+                .put(value.toByteArray())
+                .array()));
+    }
+}

@@ -1,0 +1,30 @@
+package io.craton.hsm.core.codec;
+
+import io.craton.hsm.core.table.MemoryRecords;
+import io.craton.hsm.core.table.RecordChanges;
+import io.craton.hsm.core.token.TokenState;
+
+/** The snapshots of one token, with their records on the heap. */
+public final class StoredToken {
+    private MemoryRecords records = MemoryRecords.EMPTY;
+
+    /** What a new leader reads from the first snapshot of this state. */
+    public static TokenState recovered(TokenState state) {
+        return new StoredToken().restarted(state);
+    }
+
+    /** The state with which the actor continues after a snapshot. */
+    public TokenState saved(TokenState state) {
+        records = records.with(RecordChanges.of(TokenRecords.tables(state)));
+        return TokenRecords.rebased(state, records);
+    }
+
+    public TokenState restarted(TokenState state) {
+        byte[] head = TokenRecords.head(saved(state));
+        return TokenRecords.read(head, records);
+    }
+
+    public MemoryRecords records() {
+        return records;
+    }
+}

@@ -1,0 +1,71 @@
+package io.craton.hsm.actors.token;
+
+import io.craton.hsm.actors.protocol.TokenMessage;
+import io.craton.hsm.actors.protocol.TokenReply;
+import io.craton.hsm.core.hsm.FoundObjects;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.VersionLabels;
+import io.craton.hsm.core.token.StoredObject;
+import io.craton.hsm.core.token.TokenKeys;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** As much of a search as the token actor does at once, which takes a few milliseconds. */
+final class SearchStep {
+    static final int MAX_OBJECTS = 256;
+    private static final int MAX_BYTES = 1 << 20;
+
+    private SearchStep() {}
+
+    /**
+     * Reads objects in the order of their handles. After the position of a staged or previous version it finds only
+     * such versions, and after any other position all matches with a higher handle.
+     */
+    static TokenReply take(
+            TokenKeys keys, TokenMessage.FindObjects search, boolean asUser, Predicate<Key.Part> isShown) {
+        Attributes wanted = search.wanted();
+        boolean onlyOthers = FoundObjects.isOfOtherVersion(search.after());
+        ObjectHandle reached = FoundObjects.handleAt(search.after());
+        Iterator<ObjectHandle> rest =
+                keys.candidates(indexed(wanted), reached, onlyOthers).iterator();
+        List<ObjectHandle> found = new ArrayList<>();
+        int limit = Math.max(1, search.limit());
+        int missing = limit;
+        long bytes = 0;
+        for (int read = 0; missing > 0 && rest.hasNext(); read++) {
+            if (read == MAX_OBJECTS || bytes >= MAX_BYTES) {
+                return new TokenReply.FoundSoFar(List.copyOf(found), reached);
+            }
+            reached = rest.next();
+            StoredObject object = keys.state().object(reached).orElseThrow();
+            bytes += object.bytes();
+            boolean isOther = keys.isOfOtherVersion(reached);
+            if ((isOther || !onlyOthers) && (asUser || !object.isPrivate()) && matches(keys, object, wanted, isShown)) {
+                found.add(isOther ? FoundObjects.ofOtherVersion(reached) : reached);
+                missing -= isOther == onlyOthers ? 1 : 0;
+            }
+        }
+        return new TokenReply.Found(found.stream().sorted().limit(limit).toList());
+    }
+
+    /** Together with an ID, a label also finds the versions that have it with a suffix. */
+    private static Attributes indexed(Attributes wanted) {
+        return VersionLabels.namesVersion(wanted)
+                ? wanted.toBuilder().remove(AttributeType.LABEL).build()
+                : wanted;
+    }
+
+    private static boolean matches(
+            TokenKeys keys, StoredObject object, Attributes wanted, Predicate<Key.Part> isShown) {
+        return keys.reader()
+                .read(object)
+                .filter(it ->
+                        keys.matches(object.handle(), it, wanted) && isShown.test(new Key.Part(object.handle(), it)))
+                .isPresent();
+    }
+}

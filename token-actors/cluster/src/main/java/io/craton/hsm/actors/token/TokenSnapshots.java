@@ -1,0 +1,96 @@
+package io.craton.hsm.actors.token;
+
+import io.craton.hsm.actors.journal.SealedRecords;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.catalog.Salt;
+import io.craton.hsm.core.codec.TokenRecords;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.limit.LimitEvent;
+import io.craton.hsm.core.table.RecordSnapshot;
+import io.craton.hsm.core.token.RestoreStep;
+import io.craton.hsm.core.token.TokenEvent;
+import io.craton.hsm.core.token.TokenMachine;
+import io.craton.hsm.core.token.TokenPart;
+import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.crypto.random.ModuleRandom;
+import org.apache.pekko.persistence.typed.SnapshotAdapter;
+
+/**
+ * Moves the changes of a token from the heap to its records (ADR 53). Snapshots are frequent and small, which bounds the
+ * heap, the pause of the actor and a new leader's replay. Owned by the token actor; not thread-safe.
+ */
+final class TokenSnapshots implements SnapshotAdapter<TokenState> {
+    /** A snapshot is due after this much work, counted in bytes. A larger head raises it to its own size. */
+    static final int WORK_BYTES = 1 << 20;
+
+    /** The work of an event, and of each object that it concerns, besides the bytes of the objects that it contains. */
+    static final int UNIT_BYTES = 2 * 1024;
+
+    private final SealedRecords records;
+    private long workBytes;
+    private int headBytes;
+    private boolean isJustSaved;
+
+    TokenSnapshots(SealedRecords records) {
+        this.records = records;
+    }
+
+    /** The state of a slot that has no snapshot. */
+    static TokenState blank(SlotId slot) {
+        byte[] salt = new byte[Salt.BYTES];
+        ModuleRandom.fill(salt);
+        return TokenState.blank(slot, new Salt(Octets.wrap(salt)));
+    }
+
+    /** Call for every event, also during recovery. Pekko lets only an event replace the state that was saved. */
+    TokenState evolve(TokenState state, TokenEvent event) {
+        TokenState before = isJustSaved ? TokenRecords.rebased(state, records.source()) : state;
+        isJustSaved = false;
+        workBytes += (1L + concerned(state, event)) * UNIT_BYTES + MemoryAdmission.writtenBytes(event);
+        return TokenMachine.evolve(before, event);
+    }
+
+    private static int concerned(TokenState state, TokenEvent event) {
+        return switch (event) {
+            case TokenEvent.ObjectsCreated it -> it.objects().size();
+            case TokenEvent.UsesReported it -> it.report().entries().size();
+            case TokenEvent.LimitsChanged(LimitEvent.EpochBegan _) ->
+                state.lifecycles().limits().keys().size();
+            case TokenEvent.KeyEvent it -> it.revoked().size();
+            case TokenEvent.Restoring(var _, RestoreStep.Add(TokenPart part)) ->
+                part.objects().size()
+                        + part.lifecycles().states().destroyed().size()
+                        + part.encryptions().counts().size();
+            // The snapshot deletes their records.
+            case TokenEvent.TokenInitialized _, TokenEvent.TokenBlanked _, TokenEvent.Restoring _ ->
+                state.objects().size();
+            case TokenEvent _ -> 1;
+        };
+    }
+
+    /** Whether to take a snapshot after the write that contains this event. */
+    boolean isDue(TokenEvent event) {
+        return workBytes >= Math.max(WORK_BYTES, headBytes)
+                || (event instanceof TokenEvent.SealedAgain it && it.isEmpty());
+    }
+
+    @Override
+    public Object toJournal(TokenState state) {
+        byte[] head = TokenRecords.head(state);
+        headBytes = head.length;
+        return records.snapshot(head, TokenRecords.tables(state));
+    }
+
+    @Override
+    public TokenState fromJournal(Object snapshot) {
+        byte[] head = records.load((RecordSnapshot) snapshot);
+        headBytes = head.length;
+        return TokenRecords.read(head, records.source());
+    }
+
+    void saved() {
+        records.saved();
+        workBytes = 0;
+        isJustSaved = true;
+    }
+}
