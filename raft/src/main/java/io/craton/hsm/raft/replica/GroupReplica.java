@@ -22,9 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
@@ -34,7 +32,6 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
-import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
 import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
@@ -67,6 +64,7 @@ public final class GroupReplica implements AutoCloseable {
     private final RaftServer.Division division;
     private final JournalStateMachine machine;
     private final ReplicaHealth health;
+    private final ReplicaSnapshots snapshots;
     private final Recoveries recoveries;
     private final GroupMembers members;
     private final LeadershipTracker tracker;
@@ -94,6 +92,7 @@ public final class GroupReplica implements AutoCloseable {
         this.division = server.getDivision(raftGroup);
         this.machine = machine;
         this.health = health;
+        this.snapshots = new ReplicaSnapshots(group, division, machine);
         this.recoveries = recoveries;
         this.members = new GroupMembers(division, member -> followers.progress(raftGroup, member));
         this.tracker = new LeadershipTracker(group, this::leadership);
@@ -305,24 +304,12 @@ public final class GroupReplica implements AutoCloseable {
         }
     }
 
+    ReplicaSnapshots snapshots() {
+        return snapshots;
+    }
+
     void takeSnapshot(Duration deadline) throws IOException {
-        SnapshotManagementRequest request = SnapshotManagementRequest.newCreate(
-                client, self, raftGroup, callIds.incrementAndGet(), deadline.toMillis(), 1);
-        try {
-            RaftClientReply reply =
-                    server.snapshotManagementAsync(request).get(deadline.toMillis(), TimeUnit.MILLISECONDS);
-            if (!reply.isSuccess()) {
-                throw refused(reply);
-            }
-        } catch (ExecutionException e) {
-            throw Failures.journal(e.getCause());
-        } catch (TimeoutException e) {
-            throw new JournalException.Unavailable(
-                    "no snapshot of " + group + " within " + deadline.toSeconds() + " s");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new JournalException.Unavailable("interrupted while a snapshot of " + group + " was taken");
-        }
+        snapshots.take(deadline);
     }
 
     GroupStatus status() {

@@ -107,15 +107,15 @@ final class RatisConfiguration {
 
     private static void snapshots(RaftProperties p, RaftSettings settings) {
         long threshold = settings.snapshotThreshold();
-        RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(p, true);
+        // Ratis would take them on the thread that applies entries. ReplicaSnapshots reads the threshold.
+        RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(p, false);
         RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(p, threshold);
-        RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(p, false);
-        RaftServerConfigKeys.Snapshot.setCreationGap(p, 1);
-        RaftServerConfigKeys.Snapshot.setRetentionFileNum(p, 2);
         // A follower that lags by fewer entries catches up from the log and needs no snapshot.
         RaftServerConfigKeys.Log.setPurgePreservationLogNum(p, Math.min(PRESERVED_ENTRIES, threshold / 2));
         RaftServerConfigKeys.Log.setPurgeGap(p, (int) Math.min(256, Math.max(1, threshold / 4)));
         RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(p, true);
+        // A chunk waits behind seven others, and one that times out makes the whole transfer begin again.
+        GrpcConfigKeys.Server.setInstallSnapshotRequestTimeout(p, millis(LogRetention.SILENCE.toMillis()));
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(p, SizeInBytes.valueOf("4MB"));
     }
 

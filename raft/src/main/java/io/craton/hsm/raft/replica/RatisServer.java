@@ -45,7 +45,6 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -63,9 +62,6 @@ final class RatisServer implements AutoCloseable {
 
     /** The wait for a replica that another thread is closing. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
-
-    /** Timeout of a snapshot request. A request that times out is repeated later. */
-    private static final long SNAPSHOT_MILLIS = 60_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(RatisServer.class);
 
@@ -411,14 +407,11 @@ final class RatisServer implements AutoCloseable {
         }
 
         @Override
-        public void snapshotDue() {
-            var _ = server.snapshotManagementAsync(SnapshotManagementRequest.newCreate(
-                            ClientId.randomId(), server.getId(), raftGroup, 0, SNAPSHOT_MILLIS))
-                    .whenComplete((reply, failure) -> {
-                        if (failure != null) {
-                            LOG.warn("{}: the snapshot failed: {}", group, failure.toString());
-                        }
-                    });
+        public void applied(int bytes) {
+            GroupReplica replica = replicas.get(group);
+            if (replica != null) {
+                replica.snapshots().applied(bytes);
+            }
         }
     }
 }

@@ -24,7 +24,7 @@ record SnapshotCopy(GroupReplica replica) {
         }
         long end = System.nanoTime() + deadline.toNanos();
         replica.takeSnapshot(deadline);
-        // Ratis takes no snapshot of a group with only one entry. A new group gets its second within a second.
+        // A new group has nothing in its database yet. It gets an entry within a second.
         while (replica.machine().getLatestSnapshot() == null) {
             if (System.nanoTime() - end > 0) {
                 throw new JournalException.Unavailable(

@@ -9,9 +9,7 @@ import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongConsumer;
@@ -19,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
@@ -33,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * it. A directory is renamed to its final name only after it is synced, so every directory with such a name is
  * complete.
  *
- * <p>Ratis reads the latest snapshot from several threads. Only one thread at a time publishes, reloads and cleans up.
+ * <p>Thread-safe. Snapshots are built one at a time, while entries are applied.
  */
 final class CheckpointStorage implements StateMachineStorage {
     static final String MD5_SUFFIX = MD5FileUtil.MD5_SUFFIX;
@@ -41,7 +40,7 @@ final class CheckpointStorage implements StateMachineStorage {
     private static final String ASIDE = ".tmp";
 
     /** Name prefix of the directories in which Ratis receives snapshots. */
-    private static final String RECEIVED = "snapshot-";
+    static final String RECEIVED = "snapshot-";
 
     private static final Pattern NAME = Pattern.compile("checkpoint\\.(\\d{1,18})_(\\d{1,18})");
 
@@ -50,13 +49,19 @@ final class CheckpointStorage implements StateMachineStorage {
     private @Nullable Path scratch;
     private volatile @Nullable Checkpoint latest;
 
-    /** Table files are immutable, so their digest is computed only once. */
-    private final Map<String, Known> knownTables = new HashMap<>();
+    private final Object building = new Object();
 
-    private record Known(long size, MD5Hash md5) {}
+    /** Replaced for each install, so that a snapshot begun before it is dropped. Null during one. Guarded by this. */
+    private @Nullable Object period = new Object();
+
+    private volatile boolean closed;
 
     /** A snapshot and its directory. */
-    record Checkpoint(Path directory, SnapshotInfo info) {}
+    record Checkpoint(Path directory, SnapshotInfo info) {
+        long bytes() {
+            return info.getFiles().stream().mapToLong(FileInfo::getFileSize).sum();
+        }
+    }
 
     CheckpointStorage(Disk disk) {
         this.disk = disk;
@@ -102,8 +107,33 @@ final class CheckpointStorage implements StateMachineStorage {
         }
     }
 
-    /** Syncs received snapshots before Ratis moves them into place. */
-    void syncReceived() throws IOException {
+    /** Leaves the directory to Ratis until {@link #endInstall}. */
+    void beginInstall() throws IOException {
+        syncReceived();
+        synchronized (this) {
+            period = null;
+        }
+    }
+
+    synchronized void endInstall() {
+        period = new Object();
+    }
+
+    private synchronized @Nullable Object period() {
+        return period;
+    }
+
+    /** Ends the snapshot that is being built, and waits until it has let go of the files. */
+    void close() {
+        closed = true;
+        synchronized (building) {
+            synchronized (this) {
+                period = null;
+            }
+        }
+    }
+
+    private void syncReceived() throws IOException {
         for (Path entry : Disk.entries(Objects.requireNonNull(scratch))) {
             if (entry.getFileName().toString().startsWith(RECEIVED)) {
                 disk.syncAll(entry);
@@ -131,43 +161,82 @@ final class CheckpointStorage implements StateMachineStorage {
         return known == null ? null : known.info();
     }
 
-    /** Takes a checkpoint of the store and makes it the latest snapshot; does nothing if there is one of this index. */
-    void publish(JournalStore store, TermIndex at) throws IOException {
-        Path home = Objects.requireNonNull(directory);
-        Path published = home.resolve("checkpoint." + at.getTerm() + "_" + at.getIndex());
-        if (!Files.exists(published)) {
-            Path building = Objects.requireNonNull(scratch).resolve("checkpoint-" + at.getIndex());
+    /** Makes a checkpoint of the store the latest snapshot, unless there is one of its last entry. */
+    void publish(JournalStore store) throws IOException {
+        synchronized (building) {
+            Object begun = period();
+            if (begun == null || store.applied().index() <= latestIndex()) {
+                return;
+            }
+            Path draft = Objects.requireNonNull(scratch).resolve("checkpoint");
             try {
-                build(store, building, at);
-                disk.createDirectories(home);
-                disk.move(building, published);
+                putInPlace(draft, build(store, draft), begun);
             } catch (IOException e) {
-                discard(building, e);
+                discard(draft, e);
                 throw e;
             }
         }
+    }
+
+    private synchronized void putInPlace(Path draft, AppliedMark at, Object begun) throws IOException {
+        if (!begun.equals(period)) {
+            disk.delete(draft);
+            return;
+        }
+        Path home = Objects.requireNonNull(directory);
+        Path published = home.resolve("checkpoint." + at.term() + "_" + at.index());
+        disk.createDirectories(home);
+        disk.move(draft, published);
         latest = read(published);
     }
 
+    long latestIndex() {
+        return latest().map(it -> it.info().getIndex()).orElse(RaftLog.INVALID_LOG_INDEX);
+    }
+
     /** The files are checked first: a digest of a damaged file would vouch for the damage, on other nodes too. */
-    private void build(JournalStore store, Path building, TermIndex at) throws IOException {
-        disk.delete(building);
-        disk.createDirectories(Disk.parent(building));
-        store.checkpoint(building);
-        if (DatabaseFiles.contents(building).applied().index() != at.getIndex()) {
+    private AppliedMark build(JournalStore store, Path draft) throws IOException {
+        disk.delete(draft);
+        disk.createDirectories(Disk.parent(draft));
+        long before = store.applied().index();
+        store.checkpoint(draft);
+        AppliedMark at = DatabaseFiles.contents(draft).applied();
+        if (at.index() < before) {
             throw new DamagedException("the manifest of the database is incomplete");
         }
-        for (Path file : Disk.files(building)) {
-            disk.sync(file);
-            MD5FileUtil.saveMD5File(file.toFile(), md5(file));
+        for (Path file : Disk.files(draft)) {
+            if (closed) {
+                throw new IOException("the replica is closed");
+            }
+            if (!linkedDigest(file)) {
+                disk.sync(file);
+                MD5Hash md5 = digest(file);
+                if (file.toString().endsWith(DatabaseFiles.TABLE_SUFFIX)) {
+                    DatabaseFiles.verifyTable(file);
+                }
+                MD5FileUtil.saveMD5File(file.toFile(), md5);
+            }
         }
-        disk.sync(building);
+        disk.sync(draft);
+        return at;
+    }
+
+    /** A table that the latest snapshot links too is not read again, so a snapshot costs only what has changed. */
+    private boolean linkedDigest(Path file) throws IOException {
+        Path known =
+                latest().map(it -> it.directory().resolve(file.getFileName())).orElse(null);
+        if (known == null || !Files.exists(known) || !Files.isSameFile(known, file) || storedDigest(known) == null) {
+            return false;
+        }
+        String name = file.getFileName() + MD5_SUFFIX;
+        Files.createLink(file.resolveSibling(name), known.resolveSibling(name));
+        return true;
     }
 
     /** Deletes an unfinished snapshot, so that it does not keep a full disk full. */
-    private void discard(Path building, IOException cause) {
+    private void discard(Path draft, IOException cause) {
         try {
-            disk.delete(building);
+            disk.delete(draft);
         } catch (IOException e) {
             cause.addSuppressed(e);
         }
@@ -233,32 +302,17 @@ final class CheckpointStorage implements StateMachineStorage {
 
     @Override
     public void cleanupOldSnapshots(@Nullable SnapshotRetentionPolicy policy) throws IOException {
-        int keep = policy == null ? 0 : policy.getNumSnapshotsRetained();
-        if (keep > 0) {
-            for (Path old : checkpoints().stream().skip(keep).toList()) {
+        if (policy != null && policy.getNumSnapshotsRetained() > 0) {
+            keepLatest(policy.getNumSnapshotsRetained());
+        }
+    }
+
+    synchronized void keepLatest(int count) throws IOException {
+        if (period != null) {
+            for (Path old : checkpoints().stream().skip(count).toList()) {
                 disk.delete(old);
             }
         }
-    }
-
-    private MD5Hash md5(Path file) throws IOException {
-        String name = file.getFileName().toString();
-        long size = Files.size(file);
-        Known known = knownTables.get(name);
-        if (known != null && known.size() == size) {
-            return known.md5();
-        }
-        MD5Hash md5 = digest(file);
-        if (name.endsWith(DatabaseFiles.TABLE_SUFFIX)) {
-            DatabaseFiles.verifyTable(file);
-            knownTables.put(name, new Known(size, md5));
-        }
-        return md5;
-    }
-
-    /** Clears the cached digests: after an install, table numbers may be reused for different content. */
-    void clearDigests() {
-        knownTables.clear();
     }
 
     private static Checkpoint read(Path checkpoint) throws IOException {

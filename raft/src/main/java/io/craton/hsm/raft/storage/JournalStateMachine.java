@@ -40,9 +40,6 @@ import org.slf4j.LoggerFactory;
  * already contains are skipped.
  */
 public final class JournalStateMachine extends BaseStateMachine {
-    /** A snapshot is taken after this many bytes of entries, so that the log can be purged. */
-    static final long SNAPSHOT_BYTES = 32L << 20;
-
     private static final Logger LOG = LoggerFactory.getLogger(JournalStateMachine.class);
 
     private final GroupId group;
@@ -54,9 +51,6 @@ public final class JournalStateMachine extends BaseStateMachine {
     private final IndexWaiters waiters =
             new IndexWaiters(() -> getLastAppliedTermIndex().getIndex());
 
-    /** Bytes of entries applied since the last snapshot; only on the applying thread. */
-    private long appliedBytes;
-
     /**
      * Set when an entry could not be applied; all later ones are then refused. Throwing at Ratis instead would leave its
      * thread spinning forever if the replica is already being closed.
@@ -67,6 +61,7 @@ public final class JournalStateMachine extends BaseStateMachine {
     private volatile @Nullable Path logDirectory;
     private volatile AppliedMark mark = AppliedMark.NONE;
     private final List<Runnable> changeListeners = new CopyOnWriteArrayList<>();
+    private volatile long recoveredIndex;
     private volatile long lastChange = AppliedMark.NONE.index();
 
     public JournalStateMachine(GroupId group, String clusterName, Path databaseDirectory, Disk disk, ReplicaHost host) {
@@ -123,6 +118,7 @@ public final class JournalStateMachine extends BaseStateMachine {
         store = opened;
         opened.onDamage(host::damaged);
         mark = opened.applied();
+        recoveredIndex = mark.index();
         lastChange = mark.index();
         if (latest.isPresent()) {
             TermIndex at = latest.get().info().getTermIndex();
@@ -160,13 +156,13 @@ public final class JournalStateMachine extends BaseStateMachine {
     public void verifyFiles(LongConsumer pace) throws IOException {
         VoteFiles.check(logDirectory());
         DatabaseFiles.verify(databaseDirectory, pace);
+        var _ = new LogCheck(logDirectory(), disk).verify(checkpoints.latestIndex(), mark.index(), pace);
+        // Last, because a large snapshot of a busy group is deleted before it has been read.
         Optional<CheckpointStorage.Checkpoint> latest = checkpoints.latest();
         // While it is paused, Ratis replaces the snapshot with one from the leader.
         if (latest.isPresent() && getLifeCycle().getCurrentState() != LifeCycle.State.PAUSED) {
             CheckpointStorage.verify(latest.get(), pace);
         }
-        long snapshot = checkpoints.latest().map(it -> it.info().getIndex()).orElse(RaftLog.INVALID_LOG_INDEX);
-        var _ = new LogCheck(logDirectory(), disk).verify(snapshot, mark.index(), pace);
     }
 
     /** Opens the replica in these directories without Ratis. */
@@ -229,7 +225,7 @@ public final class JournalStateMachine extends BaseStateMachine {
         }
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
         waiters.wake(entry.getIndex());
-        count(entry.getStateMachineLogEntry().getLogData().size());
+        host.applied(entry.getStateMachineLogEntry().getLogData().size());
         ByteString reply = UnsafeByteOperations.unsafeWrap(JournalCodec.encodeReply(outcomes));
         return CompletableFuture.completedFuture(Message.valueOf(reply));
     }
@@ -268,15 +264,6 @@ public final class JournalStateMachine extends BaseStateMachine {
             var _ = apply(entry);
         }
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
-    }
-
-    /** Ratis triggers snapshots by the number of entries. Entries can be large, so bytes are counted too. */
-    private void count(int bytes) {
-        long before = appliedBytes;
-        appliedBytes += bytes;
-        if (before / SNAPSHOT_BYTES != appliedBytes / SNAPSHOT_BYTES) {
-            host.snapshotDue();
-        }
     }
 
     private List<JournalResult> apply(LogEntryProto entry) {
@@ -326,23 +313,28 @@ public final class JournalStateMachine extends BaseStateMachine {
         return waiters.reached(index);
     }
 
+    /** Any thread may call this, and Ratis never does. Returns the index of the latest snapshot, or -1. */
     @Override
     public long takeSnapshot() throws IOException {
-        TermIndex at = getLastAppliedTermIndex();
-        if (halted || at.getIndex() < 0 || at.getIndex() < mark.index()) {
+        if (halted || getLastAppliedTermIndex().getIndex() < recoveredIndex) {
             return RaftLog.INVALID_LOG_INDEX; // still skipping entries that the database contains
         }
-        AppliedMark snapshotMark = mark.at(at.getTerm(), at.getIndex());
-        store().write(new Mutations(store()), snapshotMark);
-        mark = snapshotMark;
         try {
-            checkpoints.publish(store(), at);
+            checkpoints.publish(store());
         } catch (DamagedException e) {
             host.damaged(String.valueOf(e.getMessage()));
             throw e;
         }
-        appliedBytes = 0;
-        return at.getIndex();
+        return checkpoints.latestIndex();
+    }
+
+    public void keepSnapshots(int count) throws IOException {
+        checkpoints.keepLatest(count);
+    }
+
+    /** The size of the latest snapshot. */
+    public long snapshotBytes() {
+        return checkpoints.latest().map(CheckpointStorage.Checkpoint::bytes).orElse(0L);
     }
 
     /** The number of snapshots on disk. */
@@ -368,7 +360,7 @@ public final class JournalStateMachine extends BaseStateMachine {
     @Override
     public void pause() {
         try {
-            checkpoints.syncReceived();
+            checkpoints.beginInstall();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -380,11 +372,11 @@ public final class JournalStateMachine extends BaseStateMachine {
     @Override
     public void reinitialize() throws IOException {
         checkpoints.reload();
-        checkpoints.clearDigests();
         CheckpointStorage.Checkpoint installed =
                 checkpoints.latest().orElseThrow(() -> new IOException("no snapshot was installed for " + group));
         load(installed);
         setLastAppliedTermIndex(installed.info().getTermIndex());
+        checkpoints.endInstall();
         getLifeCycle().transition(LifeCycle.State.STARTING);
         getLifeCycle().transition(LifeCycle.State.RUNNING);
         waiters.wake(installed.info().getIndex());
@@ -429,6 +421,7 @@ public final class JournalStateMachine extends BaseStateMachine {
     @Override
     public void close() throws IOException {
         super.close();
+        checkpoints.close();
         JournalStore opened = store;
         if (opened != null) {
             opened.close();

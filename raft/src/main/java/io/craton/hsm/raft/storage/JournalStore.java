@@ -36,7 +36,7 @@ import org.rocksdb.WriteOptions;
  * database's {@link AppliedMark} after a crash. Installing a snapshot replaces the whole database under the write lock;
  * all other access holds the read lock.
  *
- * <p>Any thread may read. Only the thread that applies entries may write, create checkpoints or replace the database.
+ * <p>Any thread may read and create checkpoints. Only the thread that applies entries may write or replace the database.
  */
 public final class JournalStore implements StoredBytes, AutoCloseable {
     private static final String INCOMING = ".new";
@@ -316,8 +316,8 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
     }
 
     /**
-     * Creates a checkpoint of this database in {@code target}, which must not exist. The write buffer is flushed first,
-     * so everything in the checkpoint is also durable here.
+     * Creates a checkpoint of this database in {@code target}, which must not exist. Writes go on meanwhile, so
+     * only its own {@link AppliedMark} tells how far it reaches.
      */
     void checkpoint(Path target) throws IOException {
         lock.readLock().lock();

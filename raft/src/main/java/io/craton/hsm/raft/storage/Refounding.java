@@ -160,7 +160,7 @@ public final class Refounding {
             store.write(nextEpoch, store.applied().at(at.getTerm(), at.getIndex()));
             CheckpointStorage snapshots = new CheckpointStorage(Disk.REAL);
             snapshots.init(Disk.parent(current).resolve("sm"), scratch(group));
-            snapshots.publish(store, at);
+            snapshots.publish(store);
         }
         writeMembers(current, at);
         VoteFiles.writeVote(current, at.getTerm(), "");

@@ -16,8 +16,8 @@ public interface ReplicaHost {
     /** A file of the replica is damaged. */
     void damaged(String reason);
 
-    /** The log has grown enough to take a snapshot and purge it. */
-    void snapshotDue();
+    /** An entry of this size was applied. */
+    void applied(int bytes);
 
     /** For a replica that is opened without a server. */
     ReplicaHost NONE = new ReplicaHost() {
@@ -42,7 +42,7 @@ public interface ReplicaHost {
         }
 
         @Override
-        public void snapshotDue() {
+        public void applied(int bytes) {
             // The code that opened the replica decides when to take snapshots.
         }
     };

@@ -1,11 +1,13 @@
 package io.craton.hsm.raft.transport;
 
+import io.craton.hsm.raft.storage.IncomingSnapshot;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +19,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ProtoUtils;
@@ -29,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * majority, and might never send it to this follower again.
  *
  * <p>Here, a request that repeats or replaces entries waits until all earlier requests are written. Requests that
- * continue the log do not wait. Thread-safe.
+ * continue the log do not wait. Snapshots pass through {@link IncomingSnapshot}. Thread-safe.
  */
 public final class OrderedAppends implements InvocationHandler {
     /** The leader repeats a request that fails after this time. */
@@ -37,6 +40,7 @@ public final class OrderedAppends implements InvocationHandler {
 
     private final RaftServer server;
     private final Map<RaftGroupId, Writes> groups = new ConcurrentHashMap<>();
+    private final Map<RaftGroupId, IncomingSnapshot> snapshots = new ConcurrentHashMap<>();
 
     private OrderedAppends(RaftServer server) {
         this.server = server;
@@ -55,11 +59,24 @@ public final class OrderedAppends implements InvocationHandler {
                 && arguments[0] instanceof AppendEntriesRequestProto request) {
             return request.getEntriesCount() == 0 ? server.appendEntriesAsync(request) : append(request);
         }
+        if (arguments != null && arguments[0] instanceof InstallSnapshotRequestProto request) {
+            return install(request);
+        }
         try {
             return method.invoke(server, arguments);
         } catch (InvocationTargetException e) {
             throw e.getTargetException();
         }
+    }
+
+    private Object install(InstallSnapshotRequestProto request) throws IOException {
+        RaftGroupId group = ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
+        Path temporary = server.getDivision(group)
+                .getRaftStorage()
+                .getStorageDir()
+                .getTmpDir()
+                .toPath();
+        return snapshots.computeIfAbsent(group, _ -> new IncomingSnapshot()).receive(server, temporary, request);
     }
 
     private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {

@@ -144,7 +144,7 @@ class RaftRecoveryTest {
     private static String content(RaftNode node) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            SortedMap<byte[], byte[]> content = node.replica(G1).store().scan(new byte[0]);
+            SortedMap<byte[], byte[]> content = node.replica(G1).store().range(new byte[0], new byte[] {-1});
             content.remove(new byte[] {'a'});
             content.forEach((key, value) -> {
                 digest.update((key.length + " " + value.length + " ").getBytes(UTF_8));

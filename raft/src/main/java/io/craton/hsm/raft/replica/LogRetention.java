@@ -1,0 +1,39 @@
+package io.craton.hsm.raft.replica;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * What a leader keeps for followers that are behind. It keeps its log for as long as that is less to send than a
+ * snapshot. A follower that receives data faster than the group writes it therefore catches up, whatever the size.
+ *
+ * @param neededIndex the first entry that a follower lacks
+ * @param isSending whether a follower is receiving a snapshot, which must not be deleted
+ */
+record LogRetention(long neededIndex, boolean isSending) {
+    static final LogRetention NONE = new LogRetention(Long.MAX_VALUE, false);
+
+    /** Ratis has about 100 bytes on the heap for each entry of its log. */
+    static final long MAX_ENTRIES = 500_000;
+
+    /** A follower that is silent for this long is not receiving a snapshot. */
+    static final Duration SILENCE = Duration.ofSeconds(15);
+
+    record Follower(long nextIndex, long silentMillis) {}
+
+    record Log(long startIndex, long entries, long bytes) {}
+
+    static LogRetention of(Log log, long snapshotBytes, List<Follower> followers) {
+        if (log.bytes() > snapshotBytes || log.entries() > MAX_ENTRIES) {
+            return NONE;
+        }
+        // The entry before the next one is needed too, for its term.
+        long firstServed = log.startIndex() == 0 ? 0 : log.startIndex() + 1;
+        long needed = followers.stream()
+                .filter(it -> it.nextIndex() >= firstServed || it.silentMillis() < SILENCE.toMillis())
+                .mapToLong(Follower::nextIndex)
+                .min()
+                .orElse(Long.MAX_VALUE);
+        return new LogRetention(needed, needed < firstServed);
+    }
+}

@@ -1,0 +1,61 @@
+package io.craton.hsm.raft.storage;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.server.RaftServer;
+
+/**
+ * Tends the files of the snapshot that one replica receives. Ratis would keep those of every interrupted transfer, and
+ * syncing gigabytes at the end would take longer than the leader waits. Thread-safe.
+ */
+public final class IncomingSnapshot {
+    private final Set<Path> synced = new HashSet<>();
+    private String current = "";
+
+    /** Passes a chunk to Ratis, which stores it under {@code temporary}. */
+    public synchronized InstallSnapshotReplyProto receive(
+            RaftServer server, Path temporary, InstallSnapshotRequestProto request) throws IOException {
+        var chunk = request.getSnapshotChunk();
+        String name = CheckpointStorage.RECEIVED + chunk.getRequestId();
+        if (chunk.getRequestIndex() > 0 && !name.equals(current)) {
+            throw new IOException("another snapshot is being received");
+        }
+        InstallSnapshotReplyProto reply = server.installSnapshot(request);
+        if (reply.getResult() != InstallSnapshotResult.SUCCESS
+                && reply.getResult() != InstallSnapshotResult.ALREADY_INSTALLED) {
+            return reply;
+        }
+        if (chunk.getRequestIndex() == 0) {
+            current = name;
+            synced.clear();
+        }
+        for (Path entry : Disk.entries(temporary)) {
+            String found = entry.getFileName().toString();
+            if (found.equals(current)) {
+                syncComplete(entry);
+            } else if (found.startsWith(CheckpointStorage.RECEIVED)) {
+                Disk.REAL.delete(entry);
+            }
+        }
+        return reply;
+    }
+
+    /** Ratis writes the digest of a file after its last chunk. */
+    private void syncComplete(Path received) throws IOException {
+        for (Path checkpoint : Disk.entries(received)) {
+            for (Path file : Disk.entries(checkpoint)) {
+                if (!synced.contains(file)
+                        && Files.exists(file.resolveSibling(file.getFileName() + CheckpointStorage.MD5_SUFFIX))) {
+                    Disk.REAL.sync(file);
+                    synced.add(file);
+                }
+            }
+        }
+    }
+}
