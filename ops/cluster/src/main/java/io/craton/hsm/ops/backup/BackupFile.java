@@ -52,6 +52,7 @@ public final class BackupFile {
     /** Writes the backup atomically and durably, with mode 0600. */
     static void write(Path target, Manifest manifest, Path directory, ClusterKey key) throws IOException {
         byte[] contents = manifest.encode();
+        BackupProgress progress = new BackupProgress("writing", bytes(directory));
         PrivateFile.Content archive = out -> {
             ZipOutputStream zip = new ZipOutputStream(out);
             // Encrypted data does not compress.
@@ -60,7 +61,7 @@ public final class BackupFile {
             put(zip, CODE, key.authenticate(Purpose.BACKUP, contents));
             for (String name : manifest.files().keySet()) {
                 zip.putNextEntry(new ZipEntry(name));
-                Files.copy(directory.resolve(name), zip);
+                progress.add(Files.copy(directory.resolve(name), zip));
                 zip.closeEntry();
             }
             zip.finish();
@@ -79,6 +80,7 @@ public final class BackupFile {
             DirectoryStore.createPrivate(directory);
             Path decrypted = directory.resolve("archive.zip");
             try {
+                BackupProgress.announce("decrypting", Files.size(backup));
                 decrypt(backup, key, decrypted);
                 // As a stream, because ZipFile would first load a directory of any size that the file declares.
                 try (ZipInputStream zip =
@@ -89,6 +91,7 @@ public final class BackupFile {
                         name.get().require(manifest);
                     }
                     extract(zip, backup, manifest, directory);
+                    BackupProgress.announce("checking", Files.size(backup));
                     SnapshotCheck.checkAll(directory, manifest.tokenGroups());
                     return manifest;
                 }
@@ -154,6 +157,7 @@ public final class BackupFile {
             throws IOException, BackupException {
         TreeMap<String, String> missing = new TreeMap<>(manifest.files());
         long room = Files.size(backup);
+        BackupProgress progress = new BackupProgress("unpacking", room);
         for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
             String expected = missing.remove(entry.getName());
             if (expected == null) {
@@ -165,6 +169,7 @@ public final class BackupFile {
             try (OutputStream out = new DigestOutputStream(Files.newOutputStream(target), digest)) {
                 room -= copy(zip, out, room);
             }
+            progress.add(Files.size(target));
             if (room == 0 || !HexFormat.of().formatHex(digest.digest()).equals(expected)) {
                 throw new BackupException("the file " + entry.getName() + " in " + backup + " is damaged");
             }
@@ -184,6 +189,13 @@ public final class BackupFile {
             copied += read;
         }
         return copied;
+    }
+
+    /** The size of all files under {@code directory}. */
+    static long bytes(Path directory) throws IOException {
+        return files(directory).stream()
+                .mapToLong(file -> file.toFile().length())
+                .sum();
     }
 
     private static List<Path> files(Path directory) throws IOException {

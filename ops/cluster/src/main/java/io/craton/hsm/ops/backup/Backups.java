@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 
 /** Creates backups of a running node, one at a time, and stores them. Thread-safe. */
 public final class Backups {
-    private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration SNAPSHOT_TIMEOUT = Duration.ofMinutes(2);
 
     /** A request waits this long for a backup that is in progress, such as a scheduled one. */
     private static final Duration TURN_TIMEOUT = Duration.ofSeconds(10);
@@ -138,6 +138,7 @@ public final class Backups {
         try {
             Path snapshots = work.resolve("groups");
             List<Position> groups = raft.copySnapshots(snapshots, SNAPSHOT_TIMEOUT);
+            DataDiskReserve.requireRoomToWork(work, BackupFile.bytes(snapshots));
             Manifest manifest = new Manifest(
                     Manifest.FORMAT,
                     cluster,

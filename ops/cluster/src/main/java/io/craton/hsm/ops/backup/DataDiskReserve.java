@@ -12,7 +12,17 @@ final class DataDiskReserve {
 
     private static final int DISK_DIVISOR = 20;
 
+    /** Work files up to this size may use the reserve, so that a node with a full disk can still expire backups. */
+    private static final long SMALL_BYTES = 64L << 20;
+
     private DataDiskReserve() {}
+
+    /** As {@link #requireRoom}, for files that are deleted when a backup has been made or verified. */
+    static void requireRoomToWork(Path directory, long bytes) throws IOException {
+        if (bytes > SMALL_BYTES) {
+            requireRoom(directory, bytes);
+        }
+    }
 
     /** @throws IOException with a message for operators, if this many more bytes would use the reserve */
     static void requireRoom(Path directory, long bytes) throws IOException {

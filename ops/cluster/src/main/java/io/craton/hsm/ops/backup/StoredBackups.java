@@ -82,6 +82,12 @@ public final class StoredBackups {
             try {
                 DirectoryStore.createPrivate(scratch);
                 Path copy = scratch.resolve(name.toString());
+                long bytes = store.list(cluster).stream()
+                        .filter(it -> it.name().equals(name))
+                        .mapToLong(Entry::bytes)
+                        .sum();
+                // The copy, the decrypted archive and its files.
+                DataDiskReserve.requireRoomToWork(scratch, 3 * bytes);
                 store.copy(name, copy);
                 Manifest manifest = BackupFile.unpack(copy, key, scratch.resolve("unpacked"));
                 verified.add(name);

@@ -1,6 +1,7 @@
 package io.craton.hsm.formats.file;
 
 import java.io.BufferedOutputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -40,7 +41,7 @@ public final class PrivateFile {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         try {
             try (FileChannel channel = FileChannel.open(written, StandardOpenOption.WRITE);
-                    OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel))) {
+                    OutputStream out = new BufferedOutputStream(new Syncing(channel))) {
                 content.writeTo(out);
                 out.flush();
                 channel.force(true);
@@ -48,6 +49,29 @@ public final class PrivateFile {
             Directories.move(written, absolute);
         } finally {
             Files.deleteIfExists(written);
+        }
+    }
+
+    /** Syncs a large file as it grows. One sync of gigabytes would delay all other syncs on the disk. */
+    private static final class Syncing extends FilterOutputStream {
+        private static final long STEP_BYTES = 8L << 20;
+
+        private final FileChannel channel;
+        private long unsyncedBytes;
+
+        Syncing(FileChannel channel) {
+            super(Channels.newOutputStream(channel));
+            this.channel = channel;
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            out.write(bytes, offset, length);
+            unsyncedBytes += length;
+            if (unsyncedBytes >= STEP_BYTES) {
+                channel.force(false);
+                unsyncedBytes = 0;
+            }
         }
     }
 }

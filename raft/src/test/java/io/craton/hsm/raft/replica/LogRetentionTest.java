@@ -1,0 +1,31 @@
+package io.craton.hsm.raft.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class LogRetentionTest {
+    private static final long BYTES = 1 << 30;
+    private static final long SILENT = LogRetention.SILENCE.toMillis();
+
+    private static LogRetention of(long entries, long bytes, long nextIndex, long silentMillis) {
+        return LogRetention.of(
+                new LogRetention.Log(100, entries, bytes),
+                BYTES,
+                List.of(new LogRetention.Follower(nextIndex, silentMillis)));
+    }
+
+    @Test
+    void keepsTheLogForAnAbsentFollowerWhileThatIsCheaperThanASnapshot() {
+        assertThat(of(LogRetention.MAX_ENTRIES, BYTES, 101, SILENT)).isEqualTo(new LogRetention(101, false));
+        assertThat(of(LogRetention.MAX_ENTRIES + 1, BYTES, 101, SILENT)).isEqualTo(LogRetention.NONE);
+        assertThat(of(LogRetention.MAX_ENTRIES, BYTES + 1, 101, SILENT)).isEqualTo(LogRetention.NONE);
+    }
+
+    @Test
+    void keepsTheSnapshotOnlyWhileItsReceiverAnswers() {
+        assertThat(of(10, 10, 100, SILENT - 1).isSending()).isTrue();
+        assertThat(of(10, 10, 100, SILENT)).isEqualTo(LogRetention.NONE);
+    }
+}
