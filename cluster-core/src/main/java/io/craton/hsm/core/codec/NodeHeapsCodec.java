@@ -17,8 +17,10 @@ public final class NodeHeapsCodec {
     public static byte[] encode(NodeHeaps heaps) {
         NodeHeapsProto.Builder proto = NodeHeapsProto.newBuilder().setVersion(VERSION);
         heaps.bytes()
-                .forEach((node, bytes) ->
-                        proto.addNodes(NodeHeapProto.newBuilder().setNode(node).setBytes(bytes)));
+                .forEach((node, size) -> proto.addNodes(NodeHeapProto.newBuilder()
+                        .setNode(node)
+                        .setBytes(size.heapBytes())
+                        .setDiskBytes(size.diskBytes())));
         return Check.readable(proto.build(), NodeHeapsCodec::read, MAX_BYTES, WHAT);
     }
 
@@ -29,11 +31,14 @@ public final class NodeHeapsCodec {
     private static NodeHeaps read(NodeHeapsProto proto) {
         Check.version(proto.getVersion(), VERSION, WHAT);
         Check.known(proto);
-        PSortedMap<String, Long> heaps = TreePMap.empty();
+        PSortedMap<String, NodeHeaps.Size> heaps = TreePMap.empty();
         for (NodeHeapProto node : proto.getNodesList()) {
             Check.known(node);
             heaps = heaps.plus(
-                    SharedRecords.node(node.getNode()), Check.within(1, Long.MAX_VALUE, node.getBytes(), "heap"));
+                    SharedRecords.node(node.getNode()),
+                    new NodeHeaps.Size(
+                            Check.within(1, Long.MAX_VALUE, node.getBytes(), "heap"),
+                            Check.within(1, Long.MAX_VALUE, node.getDiskBytes(), "disk")));
         }
         return new NodeHeaps(heaps);
     }

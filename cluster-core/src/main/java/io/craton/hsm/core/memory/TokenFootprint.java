@@ -9,16 +9,20 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * An estimate of the heap that a token takes on its leader, or of how much a change adds to it. All numbers are bytes,
+ * An estimate of the disk and the heap that a token takes, or of how much a change adds. All numbers are bytes,
  * and negative where a change frees memory. It is computed from the state alone, so every leader gets the same result.
  *
- * @param byCreator the objects, by the application or operator that created them
- * @param ownBytes counters, statistics and states of keys, and objects without a known creator
+ * @param byCreator the stored objects, by the application or operator that created them
+ * @param ownBytes the stored counters, statistics and states of keys, and objects without a known creator
+ * @param heapBytes what the leader keeps on its heap, except the processes
  * @param byOwner the processes with their sessions, logins and results
  */
-public record TokenFootprint(Map<KeyUser, Long> byCreator, long ownBytes, Map<OwnerId, Long> byOwner) {
-    /** The decoded attributes of an object, its entries in the maps and the index, and its totals. */
-    private static final int OBJECT_BYTES = 2 * 1024;
+public record TokenFootprint(Map<KeyUser, Long> byCreator, long ownBytes, long heapBytes, Map<OwnerId, Long> byOwner) {
+    /** The key and the seal of an object's record, its entries in the index, and its totals. */
+    private static final int OBJECT_BYTES = 512;
+
+    /** The changes between two snapshots. */
+    private static final long UNSAVED_BYTES = 1 << 20;
 
     private static final int ENCRYPTION_COUNT_BYTES = 160;
 
@@ -54,7 +58,7 @@ public record TokenFootprint(Map<KeyUser, Long> byCreator, long ownBytes, Map<Ow
         }
         byCreator.values().removeIf(bytes -> bytes == 0);
         byOwner.values().removeIf(bytes -> bytes == 0);
-        return new TokenFootprint(byCreator, own, byOwner);
+        return new TokenFootprint(byCreator, own, heapBytes(after) - heapBytes(before), byOwner);
     }
 
     /** Returns the bytes that belong to no creator. */
@@ -70,19 +74,25 @@ public record TokenFootprint(Map<KeyUser, Long> byCreator, long ownBytes, Map<Ow
         return sign * rest;
     }
 
+    private static long heapBytes(TokenState state) {
+        long records = (long) state.usage().users().size()
+                + state.unattended().map(it -> it.pins().size()).orElse(0);
+        long stored =
+                (long) OBJECT_BYTES * state.objects().size() + state.counts().bytes();
+        return records * RECORD_BYTES
+                + (long) state.lifecycles().devices().pending().size() * DEVICE_KEY_BYTES
+                + Math.min(UNSAVED_BYTES, 2 * stored);
+    }
+
     private static long recordBytes(TokenState state) {
         KeyLifecycles keys = state.lifecycles();
         long records = (long) state.usage().histories().size()
-                + state.usage().users().size()
-                + state.unattended().map(it -> it.pins().size()).orElse(0)
                 + keys.states().records().size()
                 + keys.limits().keys().size()
                 + keys.versions().versions().size()
                 + keys.versions().deletions().size();
         return records * RECORD_BYTES
-                + (long) (keys.devices().live().size()
-                                + keys.devices().pending().size())
-                        * DEVICE_KEY_BYTES
+                + (long) keys.devices().live().size() * DEVICE_KEY_BYTES
                 + (long) keys.parts().records().size() * PART_BYTES
                 + (long) state.encryptions().counts().size() * ENCRYPTION_COUNT_BYTES;
     }
@@ -98,7 +108,7 @@ public record TokenFootprint(Map<KeyUser, Long> byCreator, long ownBytes, Map<Ow
         return PROCESS_BYTES + entries * ENTRY_BYTES;
     }
 
-    /** Everything except the processes. */
+    /** What is stored in records. */
     public long objectBytes() {
         return ownBytes + byCreator.values().stream().mapToLong(Long::longValue).sum();
     }

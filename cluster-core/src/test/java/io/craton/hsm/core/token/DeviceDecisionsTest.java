@@ -194,7 +194,7 @@ final class DeviceDecisionsTest {
     void boundsChargesAndPagesItsKeys() {
         intend("500a");
         store("500a");
-        long bytes = TokenFootprint.of(token.state()).ownBytes();
+        long bytes = TokenFootprint.of(token.state()).heapBytes();
         token.evolve(new TokenEvent.DeviceLedgerChanged(
                 Optional.of(LUNA),
                 IntStream.range(1, DeviceLedger.MAX_PENDING)
@@ -204,7 +204,7 @@ final class DeviceDecisionsTest {
 
         assertThat(intend("last")).isInstanceOf(Decision.Accepted.class);
         assertThat(intend("more")).isEqualTo(Decision.refused(Fault.DEVICE_MEMORY));
-        assertThat(TokenFootprint.of(token.state()).ownBytes() - bytes).isGreaterThan(100L * DeviceLedger.MAX_PENDING);
+        assertThat(TokenFootprint.of(token.state()).heapBytes() - bytes).isGreaterThan(100L * DeviceLedger.MAX_PENDING);
         int listed = 0;
         for (Optional<String> after = Optional.of(""); after.isPresent(); ) {
             DeviceLedger.Page page = ledger().page(LUNA, after.get());

@@ -84,13 +84,13 @@ final class UnattendedDecisionsTest {
 
     @Test
     void limitsAndChargesThePinsOfApplications() {
-        long before = TokenFootprint.of(token.state()).ownBytes();
+        long before = TokenFootprint.of(token.state()).heapBytes();
         for (int i = 0; i < TokenLimits.MAX_APPLICATION_PINS; i++) {
             token.changed(ownPin(owner(i)));
         }
 
         assertThat(change(ownPin(APP.owner()))).isEqualTo(Decision.refused(Fault.DEVICE_MEMORY));
-        assertThat(TokenFootprint.of(token.state()).ownBytes() - before)
+        assertThat(TokenFootprint.of(token.state()).heapBytes() - before)
                 .isGreaterThan(512L * TokenLimits.MAX_APPLICATION_PINS);
         token.changed(ownPin(owner(0))).changed(new UnattendedChange.PinRevoked(owner(1), "app"));
         assertThat(TokenStateCodec.decode(TokenStateCodec.encode(token.state())))

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +29,7 @@ public final class RecordPurge {
     private static final long NEVER = Long.MAX_VALUE;
 
     private static final Duration SNAPSHOT_DEADLINE = Duration.ofSeconds(30);
+    private static final Duration SLOW_SCAN = Duration.ofSeconds(1);
 
     /** Number of filler entries written at once: half a megabyte, which takes a few syncs. */
     private static final int FILLER_BATCH = 50;
@@ -41,6 +43,9 @@ public final class RecordPurge {
 
     /** The replacement count of the database that {@link #cleanSince} refers to. */
     private int replacements;
+
+    private SortedMap<String, OutdatedRecords> scanned = new TreeMap<>();
+    private long nextScanNanos = System.nanoTime();
 
     /** Readers that may still see outdated records, and count as a snapshot. Null while the journal has any. */
     private @Nullable Set<StoredRecords.Pinned> earlierPins;
@@ -72,7 +77,7 @@ public final class RecordPurge {
     public Remaining step() throws IOException {
         JournalStateMachine machine = replica.machine();
         int replacementsBefore = machine.store().replacements();
-        SortedMap<String, OutdatedRecords> journal = machine.store().outdated(outdated);
+        SortedMap<String, OutdatedRecords> journal = scan(replacementsBefore != replacements);
         if (!journal.isEmpty() || replacementsBefore != replacements) {
             cleanSince = NEVER;
             earlierPins = null;
@@ -99,6 +104,17 @@ public final class RecordPurge {
             replica.takeSnapshot(SNAPSHOT_DEADLINE);
         }
         return new Remaining(journal, snapshots, entries);
+    }
+
+    /** Reads the whole database. A large one is read at most a tenth of the time. */
+    private SortedMap<String, OutdatedRecords> scan(boolean isReplaced) {
+        long begin = System.nanoTime();
+        if (isReplaced || begin - nextScanNanos >= 0) {
+            scanned = replica.store().outdated(outdated);
+            long took = System.nanoTime() - begin;
+            nextScanNanos = took > SLOW_SCAN.toNanos() ? begin + 10 * took : begin;
+        }
+        return scanned;
     }
 
     /**

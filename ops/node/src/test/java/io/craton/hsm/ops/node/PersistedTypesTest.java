@@ -29,7 +29,6 @@ import io.craton.hsm.core.session.SessionState;
 import io.craton.hsm.core.tls.MemberKeys;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.token.TokenEvent;
-import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.formats.statement.AttestationKeys;
 import io.craton.hsm.ops.alerts.AlertEvent;
@@ -102,7 +101,7 @@ class PersistedTypesTest {
     @Test
     void bindsEveryPersistedClassToTheSealingSerializer() throws NotSerializableException {
         List<Class<?>> classes = Stream.<Class<?>>concat(
-                        Stream.of(TokenEvent.class, TokenState.class, SessionEvent.class, SessionState.class),
+                        Stream.of(TokenEvent.class, SessionEvent.class, SessionState.class),
                         agreedTypes().map(PersistedType::type))
                 .flatMap(PersistedTypesTest::concreteClasses)
                 .toList();

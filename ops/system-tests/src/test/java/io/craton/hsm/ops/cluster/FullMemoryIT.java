@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -32,7 +31,9 @@ class FullMemoryIT {
     private static final Logger LOG = LoggerFactory.getLogger(FullMemoryIT.class);
     private static final Map<String, String> SMALL_HEAP =
             Map.of("CRATON_NODE_JAVA_OPTS", System.getenv().getOrDefault("CRATON_NODE_JAVA_OPTS", "") + " -Xmx512m");
+    /** In each token; more than the cache has room for. */
     private static final int KEYS = 16_000;
+
     private static final int SESSIONS = 9_000;
 
     /** They are in different groups. */
@@ -59,7 +60,7 @@ class FullMemoryIT {
 
             for (int slot : SLOTS) {
                 int keys = inParallel(process -> fillToken(socket, slot, process));
-                LOG.info("slot {} has room for {} keys", slot, keys);
+
                 assertThat(keys).isGreaterThanOrEqualTo(KEYS);
             }
             fillSessions(socket);
@@ -68,7 +69,7 @@ class FullMemoryIT {
             cluster.start("n1", SMALL_HEAP);
             cluster.awaitService();
             for (int slot : SLOTS) {
-                assertStillFullUntilAKeyIsDestroyed(socket, slot);
+                assertReplacesAKey(socket, slot);
             }
         }
     }
@@ -103,7 +104,8 @@ class FullMemoryIT {
         try (GreedyClient client = new GreedyClient(socket)) {
             long session = client.open(slot).orElseThrow();
             int keys = 0;
-            while (client.generateKey(session, true, name(process, keys)).isPresent()) {
+            while (keys < KEYS / PROCESSES
+                    && client.generateKey(session, true, name(process, keys)).isPresent()) {
                 keys++;
             }
             return keys;
@@ -148,11 +150,10 @@ class FullMemoryIT {
         }
     }
 
-    private static void assertStillFullUntilAKeyIsDestroyed(Path socket, int slot) throws IOException {
+    private static void assertReplacesAKey(Path socket, int slot) throws IOException {
         try (GreedyClient client = new GreedyClient(socket)) {
             long session = client.open(slot).orElseThrow();
             String name = name(0, 0);
-            assertThat(client.generateKey(session, true, name)).isEqualTo(Optional.empty());
 
             long[] found = client.find(session, name);
             assertThat(client.ask(new Request.DestroyObject(session, found[0]))).isPresent();

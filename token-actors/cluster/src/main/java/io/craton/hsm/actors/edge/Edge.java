@@ -166,7 +166,7 @@ public final class Edge implements AutoCloseable {
                 system::keyPolicy,
                 system.settings().minPinBytes());
         SessionParking parking = new SessionParking(client, residencies);
-        ReplicaObjects replica = new ReplicaObjects(consensus, minority, kept);
+        ReplicaObjects replica = new ReplicaObjects(consensus, minority, clusterKey);
         Cancellable sweeper = Adapter.toClassic(system.system())
                 .scheduler()
                 .scheduleWithFixedDelay(

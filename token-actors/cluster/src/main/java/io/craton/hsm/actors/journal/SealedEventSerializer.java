@@ -4,11 +4,9 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.codec.SessionEventCodec;
 import io.craton.hsm.core.codec.SessionStateCodec;
 import io.craton.hsm.core.codec.TokenEventCodec;
-import io.craton.hsm.core.codec.TokenStateCodec;
 import io.craton.hsm.core.session.SessionEvent;
 import io.craton.hsm.core.session.SessionState;
 import io.craton.hsm.core.token.TokenEvent;
-import io.craton.hsm.core.token.TokenState;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -19,7 +17,7 @@ import org.apache.pekko.serialization.SerializerWithStringManifest;
 
 /**
  * Serializes events and snapshots: encodes them and seals them under the cluster key, bound to their manifest. Errors
- * name only the manifest. A large token snapshot is sealed in parts, each bound to its position in that snapshot.
+ * name only the manifest. The snapshots of tokens are sealed by {@link SealedRecords}.
  */
 public final class SealedEventSerializer extends SerializerWithStringManifest {
     /** Must never change: it is stored in every persisted record. */
@@ -28,11 +26,8 @@ public final class SealedEventSerializer extends SerializerWithStringManifest {
     /** The serializer's name in the configuration. */
     static final String NAME = "craton-event";
 
-    private static final String TOKEN_STATE = "token.state";
-
     private static final List<PersistedType<?>> STANDARD = List.of(
             new PersistedType<>("token.event", TokenEvent.class, TokenEventCodec::encode, TokenEventCodec::decode),
-            new PersistedType<>(TOKEN_STATE, TokenState.class, TokenStateCodec::encode, TokenStateCodec::decode),
             new PersistedType<>(
                     "session.event", SessionEvent.class, SessionEventCodec::encode, SessionEventCodec::decode),
             new PersistedType<>(

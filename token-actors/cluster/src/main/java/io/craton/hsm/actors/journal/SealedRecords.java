@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The snapshots and records of one actor. They are sealed under the cluster key: a record for its actor and key, a head
@@ -155,6 +156,16 @@ public final class SealedRecords {
     }
 
     private final class Opened implements RecordSource {
+        /** One request reads the same few records many times. */
+        private static final int RECENT = 64;
+
+        private static final int MAX_RECENT_BYTES = 2 * 1024;
+
+        private record Read(Octets key, Optional<Octets> value) {}
+
+        /** By the hash of the key. A race only loses an entry. */
+        private final @Nullable Read[] recent = new Read[RECENT];
+
         private volatile RecordSource sealed;
 
         Opened(RecordSource sealed) {
@@ -163,7 +174,16 @@ public final class SealedRecords {
 
         @Override
         public Optional<Octets> get(Octets key) {
-            return sealed.get(key).map(value -> opened(key, value));
+            int place = Math.floorMod(key.hashCode(), RECENT);
+            Read known = recent[place];
+            if (known != null && known.key().equals(key)) {
+                return known.value();
+            }
+            Optional<Octets> found = sealed.get(key).map(value -> opened(key, value));
+            if (found.map(Octets::length).orElse(0) <= MAX_RECENT_BYTES) {
+                recent[place] = new Read(key, found);
+            }
+            return found;
         }
 
         @Override

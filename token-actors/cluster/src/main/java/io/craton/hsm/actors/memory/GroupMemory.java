@@ -6,9 +6,11 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.core.memory.TokenFootprint;
 import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.crypto.seal.ClusterKey;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +28,9 @@ public final class GroupMemory {
     private final Consensus consensus;
     private final int group;
     private final long term;
+    private final ClusterKey key;
     private final MemoryBudget objects;
+    private final MemoryBudget state;
     private final MemoryBudget sessions;
 
     /** Guarded by this, like the fields below. A token stays charged when its actor stops. */
@@ -35,12 +39,19 @@ public final class GroupMemory {
     private long grownBytes;
     private @Nullable CompletableFuture<Boolean> measured;
 
-    GroupMemory(Consensus consensus, int group, long term, MemoryBudget objects, MemoryBudget sessions) {
+    GroupMemory(
+            Consensus consensus,
+            int group,
+            long term,
+            ClusterKey key,
+            Function<NodeMemory.Budget, MemoryBudget> budgets) {
         this.consensus = consensus;
         this.group = group;
         this.term = term;
-        this.objects = objects;
-        this.sessions = sessions;
+        this.key = key;
+        this.objects = budgets.apply(NodeMemory.Budget.TOKEN_OBJECTS);
+        this.state = budgets.apply(NodeMemory.Budget.TOKEN_STATE);
+        this.sessions = budgets.apply(NodeMemory.Budget.TOKEN_SESSIONS);
     }
 
     long term() {
@@ -49,6 +60,10 @@ public final class GroupMemory {
 
     MemoryBudget objects() {
         return objects;
+    }
+
+    MemoryBudget state() {
+        return state;
     }
 
     MemoryBudget sessions() {
@@ -64,7 +79,7 @@ public final class GroupMemory {
     }
 
     private TokenCharges charge(SlotId slot, TokenFootprint footprint) {
-        TokenCharges charges = new TokenCharges(slot, objects, sessions);
+        TokenCharges charges = new TokenCharges(slot, objects, state, sessions);
         charges.add(footprint);
         TokenCharges earlier = tokens.put(slot, charges);
         if (earlier != null) {
@@ -99,7 +114,7 @@ public final class GroupMemory {
             for (int number = 0; number < SlotId.MAX_SLOTS; number++) {
                 SlotId slot = new SlotId(number);
                 if (consensus.groupOf(slot) == group && !isCharged(slot)) {
-                    measured(slot, TokenFootprint.of(TokenJournal.inReplica(consensus, slot)));
+                    measured(slot, TokenJournal.read(consensus, key, slot, TokenFootprint::of));
                 }
             }
             return true;

@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records this node's heap in the cluster, and tells {@link NodeMemory} the smallest one. A node that is down therefore
+ * Records this node's heap and disk in the cluster, and tells {@link NodeMemory} the smallest. A node that is down therefore
  * still limits the tokens. Thread-safe.
  */
 public final class HeapExchange implements AutoCloseable {
@@ -74,14 +74,20 @@ public final class HeapExchange implements AutoCloseable {
     /** Writes only if this node's heap has changed, and reads only if the group {@code meta} has. Blocks. */
     public void exchange() throws UnavailableException {
         NodeHeaps known = state.follow(INTERVAL);
-        memory.learnSmallestHeap(withOwn(known).smallest(members.get()).orElse(memory.storableHeapBytes()));
+        NodeHeaps.Size smallest = withOwn(known).smallest(members.get()).orElseGet(this::own);
+        memory.learnSmallestHeap(smallest.heapBytes());
+        memory.learnSmallestDisk(smallest.diskBytes());
         if (!withOwn(known).equals(known)) {
             state.change(INTERVAL, now -> new AgreedState.Change<>(List.of(new Changed(withOwn(now))), true));
         }
     }
 
     private NodeHeaps withOwn(NodeHeaps others) {
-        return others.with(self, memory.storableHeapBytes(), members.get());
+        return others.with(self, own(), members.get());
+    }
+
+    private NodeHeaps.Size own() {
+        return new NodeHeaps.Size(memory.storableHeapBytes(), memory.diskBytes());
     }
 
     @Override

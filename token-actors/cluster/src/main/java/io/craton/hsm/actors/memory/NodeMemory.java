@@ -4,6 +4,7 @@ import io.craton.hsm.actors.message.Consensus;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.memory.MemoryBudget;
+import io.craton.hsm.crypto.seal.ClusterKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ public final class NodeMemory {
     /** Rounded up to the sizes of its slots, this fills at most three quarters of the locked memory. */
     private static final long LOCKED_BYTES = 24L << 20;
 
-    /** The journal accepts a snapshot of at most 4 096 parts of about 1 MiB. */
+    /** The head of a token is encoded in one array. */
     private static final long MAX_GROUP_BYTES = 2L << 30;
 
     /** Replicated state is on disk several times: in the Raft log, the journal, its snapshots and its checkpoints. */
@@ -31,9 +32,13 @@ public final class NodeMemory {
 
     /** The names appear in metrics. The percentages are of the heap that is not reserved; the rest is for garbage. */
     public enum Budget {
-        /** The objects of all tokens, and what tokens record about keys. Divided among the groups. */
-        TOKEN_OBJECTS("token-objects", 45),
-
+        /**
+         * The stored objects of all tokens, and what tokens record about keys. Its percentage is of the data disk, which
+         * also holds two Raft snapshots and the log. Divided among the groups.
+         */
+        TOKEN_OBJECTS("token-objects", 20),
+        /** What the leaders of tokens keep on the heap, such as recent changes. Divided among the groups. */
+        TOKEN_STATE("token-state", 45),
         /** What tokens record about processes: sessions, logins and results. Divided among the groups. */
         TOKEN_SESSIONS("token-sessions", 5),
 
@@ -57,8 +62,14 @@ public final class NodeMemory {
             this.percent = percent;
         }
 
-        public long bytesAt(long heapBytes) {
-            return this == LOCKED ? LOCKED_BYTES : Math.max(heapBytes - RESERVED_BYTES, heapBytes / 4) / 100 * percent;
+        /** @param sizeBytes the size of the heap, or of the data disk */
+        public long bytesAt(long sizeBytes) {
+            return switch (this) {
+                case LOCKED -> LOCKED_BYTES;
+                case TOKEN_OBJECTS -> sizeBytes / 100 * percent;
+                case TOKEN_STATE, TOKEN_SESSIONS, SESSIONS, REQUESTS, CACHES ->
+                    Math.max(sizeBytes - RESERVED_BYTES, sizeBytes / 4) / 100 * percent;
+            };
         }
     }
 
@@ -72,6 +83,7 @@ public final class NodeMemory {
 
     private final Consensus consensus;
     private final long heapBytes;
+    private final long diskBytes;
     private final long storableHeapBytes;
     private final MemoryBudget sessions;
     private final MemoryBudget requests;
@@ -82,6 +94,7 @@ public final class NodeMemory {
     private final Map<Integer, GroupMemory> groups = new TreeMap<>();
 
     private volatile long smallestHeapBytes;
+    private volatile long smallestDiskBytes;
 
     /**
      * @param heapBytes the most heap that this process can get
@@ -90,6 +103,8 @@ public final class NodeMemory {
     public NodeMemory(Consensus consensus, long heapBytes, long diskBytes) {
         this.consensus = consensus;
         this.heapBytes = heapBytes;
+        this.diskBytes = diskBytes > 0 ? diskBytes : heapBytes * DISK_BYTES_PER_HEAP_BYTE;
+        this.smallestDiskBytes = this.diskBytes;
         this.storableHeapBytes = diskBytes > 0 ? Math.min(heapBytes, diskBytes / DISK_BYTES_PER_HEAP_BYTE) : heapBytes;
         if (storableHeapBytes < heapBytes) {
             LOG.info(
@@ -109,10 +124,11 @@ public final class NodeMemory {
         return new MemoryBudget(() -> limit);
     }
 
-    /** Any node may have to lead all groups, so the smallest heap of the cluster decides. */
+    /** Any node may have to lead all groups, so the smallest heap or disk of the cluster decides. */
     private MemoryBudget ofGroup(Budget budget) {
-        return new MemoryBudget(
-                () -> Math.min(MAX_GROUP_BYTES, budget.bytesAt(smallestHeapBytes) / consensus.tokenGroups()));
+        return new MemoryBudget(() -> budget == Budget.TOKEN_OBJECTS
+                ? budget.bytesAt(smallestDiskBytes) / consensus.tokenGroups()
+                : Math.min(MAX_GROUP_BYTES, budget.bytesAt(smallestHeapBytes) / consensus.tokenGroups()));
     }
 
     public long heapBytes() {
@@ -131,6 +147,14 @@ public final class NodeMemory {
 
     public void learnSmallestHeap(long bytes) {
         smallestHeapBytes = Math.min(storableHeapBytes, bytes);
+    }
+
+    long diskBytes() {
+        return diskBytes;
+    }
+
+    public void learnSmallestDisk(long bytes) {
+        smallestDiskBytes = Math.min(diskBytes, bytes);
     }
 
     public MemoryBudget requests() {
@@ -153,13 +177,12 @@ public final class NodeMemory {
     }
 
     /** The budgets of the tokens in a group that this node leads in {@code term}. */
-    public synchronized GroupMemory ofTokens(int group, long term) {
+    public synchronized GroupMemory ofTokens(int group, long term, ClusterKey key) {
         GroupMemory known = groups.get(group);
         if (known != null && known.term() == term) {
             return known;
         }
-        GroupMemory fresh =
-                new GroupMemory(consensus, group, term, ofGroup(Budget.TOKEN_OBJECTS), ofGroup(Budget.TOKEN_SESSIONS));
+        GroupMemory fresh = new GroupMemory(consensus, group, term, key, this::ofGroup);
         if (known == null || known.term() < term) {
             groups.put(group, fresh);
         }
@@ -179,6 +202,10 @@ public final class NodeMemory {
                         Budget.TOKEN_OBJECTS,
                         OptionalInt.of(group),
                         tokens.objects().use()));
+                reports.add(new Report(
+                        Budget.TOKEN_STATE,
+                        OptionalInt.of(group),
+                        tokens.state().use()));
                 reports.add(new Report(
                         Budget.TOKEN_SESSIONS,
                         OptionalInt.of(group),

@@ -17,19 +17,15 @@ public final class TokenCharges {
 
     private final SlotId slot;
     private final MemoryBudget objects;
+    private final MemoryBudget state;
     private final MemoryBudget sessions;
     private final Map<Account, MemoryBudget.Charge> charges = new HashMap<>();
-    private long objectBytes;
 
-    TokenCharges(SlotId slot, MemoryBudget objects, MemoryBudget sessions) {
+    TokenCharges(SlotId slot, MemoryBudget objects, MemoryBudget state, MemoryBudget sessions) {
         this.slot = slot;
         this.objects = objects;
+        this.state = state;
         this.sessions = sessions;
-    }
-
-    /** What the token takes from the budget for objects. */
-    public synchronized long objectBytes() {
-        return objectBytes;
     }
 
     /** Whether the processes of this owner have left so much in the group's tokens that they may add nothing more. */
@@ -48,14 +44,12 @@ public final class TokenCharges {
             }
             added.add(entry);
         }
-        objectBytes += growth.objectBytes();
         return true;
     }
 
     /** Charges a growth whether or not there is room. */
     public synchronized void add(TokenFootprint growth) {
         entries(growth).forEach(entry -> add(entry.account(), entry.bytes()));
-        objectBytes += growth.objectBytes();
     }
 
     private void add(Account account, long bytes) {
@@ -76,6 +70,9 @@ public final class TokenCharges {
         growth.byCreator().forEach((creator, bytes) -> entries.add(new Entry(new Account(objects, creator), bytes)));
         if (growth.ownBytes() != 0) {
             entries.add(new Entry(new Account(objects, slot), growth.ownBytes()));
+        }
+        if (growth.heapBytes() != 0) {
+            entries.add(new Entry(new Account(state, slot), growth.heapBytes()));
         }
         growth.byOwner().forEach((owner, bytes) -> entries.add(new Entry(new Account(sessions, owner), bytes)));
         return entries;

@@ -1,12 +1,11 @@
 package io.craton.hsm.actors.seal;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.session.ReceiptState;
 import io.craton.hsm.core.session.SessionState;
-import io.craton.hsm.core.token.Decision;
-import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenLimits;
@@ -18,7 +17,9 @@ import io.craton.hsm.crypto.seal.Purpose;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -40,10 +41,9 @@ public final class Resealer {
         this.loginKeys = key.sealer(Purpose.LOGIN);
     }
 
-    /** The number of objects and data keys under a former key. */
-    public long count(TokenState state) {
-        return count(state.objects().values())
-                + state.loginKey().filter(loginKeys::isFormer).stream().count()
+    /** The number of data keys under a former key. */
+    public long countDataKeys(TokenState state) {
+        return state.loginKey().filter(loginKeys::isFormer).stream().count()
                 + formerUnattendedKey(state).stream().count();
     }
 
@@ -63,25 +63,37 @@ public final class Resealer {
     }
 
     /**
-     * The next step of resealing a token's state.
+     * One step of resealing a token.
      *
-     * @param thenSnapshot whether to finish with an empty event, which triggers a snapshot
+     * @param reached the last object that it looked at; empty if there was none
+     * @param unopened the objects that stay under a former key, because they cannot be opened
      */
-    public Decision<TokenEvent> next(TokenState state, boolean thenSnapshot) {
+    public record Step(TokenEvent.SealedAgain event, Optional<ObjectHandle> reached, int unopened) {}
+
+    /** Reseals the data keys and some of the objects after a handle. */
+    public Step next(TokenState state, ObjectHandle after) {
         Optional<Octets> loginKey = state.loginKey()
                 .filter(loginKeys::isFormer)
                 .flatMap(blob -> loginKeys.sealAgain(blob, SealContext.ofLoginKey(state.slot())));
         Optional<Octets> unattendedKey = formerUnattendedKey(state)
                 .flatMap(blob -> loginKeys.sealAgain(blob, SealContext.ofUnattendedKey(state.slot())));
-        TokenEvent.SealedAgain event =
-                new TokenEvent.SealedAgain(some(state.slot(), state.objects().values()), loginKey, unattendedKey);
-        return new Decision.Accepted<>(event.isEmpty() && !thenSnapshot ? List.of() : List.of(event), Result.NOTHING);
-    }
-
-    /** Whether {@link #next} resealed something, in which case there may be more. */
-    public static boolean hasSealed(Decision<TokenEvent> step) {
-        return step instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result _)
-                && events.stream().anyMatch(event -> event instanceof TokenEvent.SealedAgain it && !it.isEmpty());
+        List<StoredObject> former = new ArrayList<>();
+        Optional<ObjectHandle> reached = Optional.empty();
+        long bytes = 0;
+        Iterator<StoredObject> rest =
+                state.objects().after(after).map(Map.Entry::getValue).iterator();
+        while (bytes < MAX_BYTES && former.size() < TokenLimits.MAX_OBJECTS_AT_ONCE && rest.hasNext()) {
+            StoredObject object = rest.next();
+            reached = Optional.of(object.handle());
+            bytes += object.bytes();
+            if (isFormer(object)) {
+                former.add(object);
+            }
+        }
+        List<StoredObject> sealed =
+                former.stream().flatMap(it -> again(state.slot(), it).stream()).toList();
+        return new Step(
+                new TokenEvent.SealedAgain(sealed, loginKey, unattendedKey), reached, former.size() - sealed.size());
     }
 
     /** Reseals the next batch of objects. Empty if none needs it. Skips an object that cannot be opened. */
@@ -109,10 +121,11 @@ public final class Resealer {
                 .flatMap(blob -> KeyMaterial.reseal(blob, objects, objects, SealContext.of(slot, object.uid(), true)));
         return attributes
                 .filter(_ -> material.isPresent() == object.material().isPresent())
-                .map(it -> new StoredObject(object.handle(), object.uid(), object.isPrivate(), it, material));
+                .map(it -> new StoredObject(
+                        object.handle(), object.uid(), object.isPrivate(), it, material, object.terms()));
     }
 
-    private boolean isFormer(StoredObject object) {
+    public boolean isFormer(StoredObject object) {
         return object.isPrivate() && objects.isFormer(object.attributes())
                 || object.material()
                         .filter(blob -> KeyMaterial.needsResealing(blob, objects))

@@ -44,10 +44,6 @@ final class MemoryAdmission {
         this.self = self;
     }
 
-    long objectBytes() {
-        return charges.objectBytes();
-    }
-
     /**
      * The decision, or a refusal in its place. The events of an accepted decision are charged and must be written.
      *
@@ -84,7 +80,8 @@ final class MemoryAdmission {
     }
 
     private boolean mustWait(TokenFootprint growth, Consumer<Optional<Fault>> again) {
-        CompletableFuture<Boolean> ready = group.readyFor(Math.max(0, growth.objectBytes()));
+        CompletableFuture<Boolean> ready =
+                group.readyFor(Math.max(0, Math.max(growth.objectBytes(), growth.heapBytes())));
         if (ready.getNow(false)) {
             return false;
         }
@@ -117,7 +114,7 @@ final class MemoryAdmission {
                 || event instanceof TokenEvent.UnattendedChanged it && it.change() instanceof UnattendedChange.PinSet;
     }
 
-    private static List<StoredObject> written(TokenEvent event) {
+    static List<StoredObject> written(TokenEvent event) {
         return switch (event) {
             case TokenEvent.ObjectsCreated it -> it.objects();
             case TokenEvent.ObjectChanged it -> List.of(it.object());

@@ -8,7 +8,7 @@ import io.craton.hsm.actors.memory.GroupMemory;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.seal.LoginKeys;
-import io.craton.hsm.actors.seal.Resealer;
+import io.craton.hsm.actors.seal.TokenResealing;
 import io.craton.hsm.actors.shard.Tenure;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.OwnerId;
@@ -108,7 +108,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     private final Orphans orphans;
     private final DeviceReconciler reconciler;
     private final LoginSecretKeeper loginSecret;
-    private final Resealer resealer;
+    private final TokenResealing resealing;
     private final TokenSnapshots snapshots;
     private final Deque<Pending> pending = new ArrayDeque<>();
     private final GroupMemory budgets;
@@ -170,18 +170,24 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                 revocations,
                 searches);
         this.limits = new LimitHandler(environment, slot, group, context, vault, reads, this::enqueue);
-        this.budgets = environment.memory().ofTokens(group, term);
+        this.budgets = environment.memory().ofTokens(group, term, environment.clusterKey());
         this.reconciler = new DeviceReconciler(
                 environment.devices(),
                 environment.time(),
                 context.getSelf(),
                 context.getSystem().ignoreRef());
-        this.snapshots = new TokenSnapshots(new SealedRecords(
+        SealedRecords records = new SealedRecords(
                 environment.consensus(),
                 environment.clusterKey(),
-                persistenceId().id()));
+                persistenceId().id());
+        this.snapshots = new TokenSnapshots(records);
+        this.resealing = new TokenResealing(
+                environment.clusterKey(),
+                records,
+                (events, then) -> enqueue(
+                        now -> new Decision.Accepted<>(events.apply(now), Result.NOTHING),
+                        (now, _) -> then.accept(now)));
         this.orphans = new Orphans(sinceNanos);
-        this.resealer = new Resealer(environment.clusterKey());
         timers.startTimerWithFixedDelay(TokenMessage.Internal.FindOrphans.FIND_ORPHANS, ORPHAN_INTERVAL);
     }
 
@@ -200,6 +206,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
         return (state, event) -> {
             TokenState after = snapshots.evolve(state, event);
             ended.addAll(EndedSessions.of(state, event, after));
+            resealing.written(MemoryAdmission.written(event));
             return after;
         };
     }
@@ -326,7 +333,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                 }
                 reads.answer(state, it);
             }
-            case TokenMessage.SealAgain it -> sealAgain(it);
+            case TokenMessage.SealAgain it -> sealAgain(state, it);
             case TokenMessage.GiveBackLease it -> {
                 revocations.givenBack(it);
                 it.replyTo().tell(new TokenReply.Answer(Result.NOTHING));
@@ -355,15 +362,10 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
         });
     }
 
-    /** Reseals one batch, and messages itself until nothing is left. */
-    private void sealAgain(TokenMessage.SealAgain it) {
-        enqueue(now -> resealer.next(now, it.thenSnapshot()), (now, decided) -> {
-            if (Resealer.hasSealed(decided.decision())) {
-                context.getSelf().tell(it);
-            } else {
-                environment.endedSessions().forget(EndedSessions.among(it.sessions(), now));
-                it.replyTo().tell(new TokenReply.SealedAgain(resealer.count(now)));
-            }
+    private void sealAgain(TokenState state, TokenMessage.SealAgain it) {
+        resealing.request(state, it.thenSnapshot(), (now, left) -> {
+            environment.endedSessions().forget(EndedSessions.among(it.sessions(), now));
+            it.replyTo().tell(new TokenReply.SealedAgain(left));
         });
     }
 

@@ -14,6 +14,7 @@ import io.craton.hsm.actors.downing.LeaseSetup;
 import io.craton.hsm.actors.journal.MemoryLog;
 import io.craton.hsm.actors.journal.PersistedType;
 import io.craton.hsm.actors.journal.SealingSetup;
+import io.craton.hsm.actors.journal.TokenJournal;
 import io.craton.hsm.actors.memory.HeapExchange;
 import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.message.MinorityPolicy;
@@ -32,6 +33,7 @@ import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
 import io.craton.hsm.core.token.TokenLimits;
+import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.crypto.BackendChoice;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.CryptoSettings;
@@ -475,5 +477,14 @@ public final class FakeCluster implements AutoCloseable {
         public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
             return shared();
         }
+    }
+
+    ClusterKey clusterKey(String node) {
+        return Objects.requireNonNull(keys.get(node));
+    }
+
+    /** The token in the replica of a node. Pins of the in-memory journal need no closing. */
+    TokenState inReplica(String node, SlotId slot) {
+        return TokenJournal.pin(consensus.viewOf(node), clusterKey(node), slot).state();
     }
 }

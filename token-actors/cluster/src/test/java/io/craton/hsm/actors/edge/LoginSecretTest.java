@@ -4,7 +4,6 @@ import static io.craton.hsm.actors.edge.TestApplication.done;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.craton.hsm.actors.journal.TokenJournal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
@@ -50,7 +49,7 @@ class LoginSecretTest {
 
     @Test
     void erasesWhatOpensTheRecordsOfALoginAfterTheLastLogout() {
-        TokenState loggedIn = TokenJournal.inReplica(cluster.consensus().viewOf("n1"), slot);
+        TokenState loggedIn = cluster.inReplica("n1", slot);
         cluster.eraseUnneededLoginSecrets();
         cluster.wholeTokens("n2").dataKey(loggedIn).orElseThrow().close();
 
@@ -98,9 +97,7 @@ class LoginSecretTest {
         cluster.consensus().lead("n2");
 
         signsAfterANewLogin();
-        assertThat(TokenJournal.inReplica(cluster.consensus().viewOf("n2"), slot)
-                        .login(application.id()))
-                .isEmpty();
+        assertThat(cluster.inReplica("n2", slot).login(application.id())).isEmpty();
     }
 
     private void signsAfterANewLogin() {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
-import io.craton.hsm.actors.journal.TokenJournal;
 import io.craton.hsm.actors.memory.HeapExchange;
 import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.memory.NodeMemory.Budget;
@@ -49,6 +48,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -56,6 +56,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** One application fills a budget of a cluster with a small heap. Each test must give all memory back. */
 class MemoryLimitTest {
     private static final long HEAP_BYTES = 48L << 20;
+    private static final long DISK_BYTES = 14L << 20;
     private static final int LARGE_BYTES = 60_000;
 
     /** Far more than any budget has room for. */
@@ -78,6 +79,11 @@ class MemoryLimitTest {
     @AfterAll
     static void stop() {
         cluster.close();
+    }
+
+    @BeforeEach
+    void shrinkDisks() {
+        FakeCluster.NODES.forEach(node -> cluster.memory(node).learnSmallestDisk(DISK_BYTES));
     }
 
     @AfterEach
@@ -188,7 +194,7 @@ class MemoryLimitTest {
     void refusesToRestoreATokenThatHasNoRoom() {
         SessionHandle session = greedy.open(slot);
         List<ObjectHandle> objects = untilFull(() -> create(greedy, session, true));
-        TokenState backup = TokenJournal.inReplica(cluster.consensus().viewOf("n1"), slot);
+        TokenState backup = cluster.inReplica("n1", slot);
         SlotId target = cluster.freshSlot();
         RequestId by = greedy.call().request();
         ObjectHandle following = ObjectHandle.ofToken(backup.objectCounter() + 1);
@@ -227,12 +233,19 @@ class MemoryLimitTest {
 
     private void assertHalvesTokens(NodeMemory small) throws UnavailableException {
         exchange("n3", small, FakeCluster.NODES);
+        exchange("n1", cluster.memory(cluster.consensus().leader()), FakeCluster.NODES);
+        assertThat(ofTokens(Budget.TOKEN_STATE).limitBytes()).isEqualTo(Budget.TOKEN_STATE.bytesAt(HEAP_BYTES / 2));
+    }
+
+    @Test
+    void theSmallestDiskLimitsObjectsUntilItsNodeIsRemoved() throws UnavailableException {
+        exchange("n3", new NodeMemory(cluster.consensus().viewOf("n3"), HEAP_BYTES, DISK_BYTES / 2), FakeCluster.NODES);
         NodeMemory leader = cluster.memory(cluster.consensus().leader());
         exchange("n1", leader, FakeCluster.NODES);
-
+        leader.learnSmallestHeap(HEAP_BYTES);
         SessionHandle session = greedy.open(slot);
         List<ObjectHandle> objects = untilFull(() -> create(greedy, session, true));
-        assertThat(ofTokens(Budget.TOKEN_OBJECTS).limitBytes()).isEqualTo(Budget.TOKEN_OBJECTS.bytesAt(HEAP_BYTES / 2));
+        assertThat(ofTokens(Budget.TOKEN_OBJECTS).limitBytes()).isEqualTo(Budget.TOKEN_OBJECTS.bytesAt(DISK_BYTES / 2));
         assertThreeQuarters(ofTokens(Budget.TOKEN_OBJECTS));
 
         exchange("n1", leader, List.of("n1", "n2"));

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.codec.SerializerInParts;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
@@ -17,11 +16,7 @@ import io.craton.hsm.core.session.SessionRequest;
 import io.craton.hsm.core.session.SessionState;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenEvent;
-import io.craton.hsm.core.token.TokenMachine;
-import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.WrappedSecret;
-import io.craton.hsm.core.usage.KeyUser;
-import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
 import java.io.IOException;
@@ -29,11 +24,8 @@ import java.io.NotSerializableException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
@@ -61,11 +53,10 @@ class SealedEventSerializerTest {
 
     @Test
     void roundTripsEveryKind() {
-        TokenState token = TokenMachine.evolve(TokenState.blank(new SlotId(3)), INITIALIZED);
         SessionHandle handle = SessionHandle.of(new SlotId(3), 9);
         SessionEvent created = new SessionEvent.ObjectsCreated(new SessionRequest(4), List.of(object(handle)));
         SessionState session = SessionMachine.evolve(SessionState.fresh(handle), created);
-        for (Object value : List.of(INITIALIZED, token, created, session)) {
+        for (Object value : List.of(INITIALIZED, created, session)) {
             byte[] bytes = serializer.toBinary(value);
             assertThat(open(serializer, bytes, serializer.manifest(value))).isEqualTo(value);
         }
@@ -157,63 +148,9 @@ class SealedEventSerializerTest {
     }
 
     @Test
-    void sealsTheSnapshotOfALargeTokenInPartsThatStayInTheirPlace() {
-        SerializerInParts inParts = (SerializerInParts) serializer;
-        TokenState token = largeToken();
-        UUID snapshot = new UUID(1, 1);
-        List<byte[]> parts =
-                inParts.toParts(token, snapshot).stream().map(Supplier::get).toList();
-        assertThat(parts).hasSizeGreaterThan(3);
-        assertThat(fromParts(parts, snapshot)).isEqualTo(token);
-
-        assertThatThrownBy(() -> fromParts(parts, new UUID(1, 2))).isInstanceOf(IllegalStateException.class);
-        assertThatThrownBy(() -> fromParts(parts.subList(0, parts.size() - 1), snapshot))
-                .isInstanceOf(IllegalStateException.class);
-        List<byte[]> swapped = new ArrayList<>(parts);
-        Collections.swap(swapped, 1, 2);
-        assertThatThrownBy(() -> fromParts(swapped, snapshot)).isInstanceOf(IllegalStateException.class);
-    }
-
-    @Test
-    void writesASnapshotWholeThatIsSmall() {
-        SerializerInParts inParts = (SerializerInParts) serializer;
-        assertThat(inParts.toParts(TokenState.blank(new SlotId(3)), new UUID(1, 1)))
-                .isEmpty();
-    }
-
-    private Object fromParts(List<byte[]> parts, UUID snapshot) {
-        return ((SerializerInParts) serializer)
-                .fromParts(
-                        parts.stream()
-                                .map(part -> (Supplier<byte[]>) () -> part)
-                                .toList(),
-                        "token.state",
-                        snapshot);
-    }
-
-    private static TokenState largeToken() {
-        TokenState token = TokenMachine.evolve(TokenState.blank(new SlotId(3)), INITIALIZED);
-        Octets attributes = Octets.wrap(new byte[60_000]);
-        for (int i = 1; i <= 64; i++) {
-            StoredObject object = new StoredObject(
-                    ObjectHandle.ofToken(i),
-                    Octets.wrap(UID),
-                    false,
-                    attributes,
-                    Optional.of(new SealedMaterial(Octets.wrap(UID))));
-            token = TokenMachine.evolve(
-                    token,
-                    new TokenEvent.ObjectsCreated(
-                            CAUSE, List.of(object), new UserAndTime(new KeyUser("web", false), 0)));
-        }
-        return token;
-    }
-
-    @Test
     void keepsItsNumberAndManifestsPermanently() {
         assertThat(serializer.identifier()).isEqualTo(7301);
         assertThat(serializer.manifest(INITIALIZED)).isEqualTo("token.event");
-        assertThat(serializer.manifest(TokenState.blank(new SlotId(0)))).isEqualTo("token.state");
         assertThat(serializer.manifest(new SessionEvent.Ended())).isEqualTo("session.event");
         assertThat(serializer.manifest(SessionState.fresh(SessionHandle.of(new SlotId(0), 1))))
                 .isEqualTo("session.state");

@@ -2,13 +2,13 @@ package io.craton.hsm.actors.seal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.actors.edge.FakeConsensus;
+import io.craton.hsm.actors.journal.SealedRecords;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.secret.SealedMaterial;
-import io.craton.hsm.core.token.Decision;
-import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenLimits;
@@ -21,7 +21,10 @@ import io.craton.hsm.crypto.seal.Purpose;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -82,36 +85,70 @@ class ResealerTest {
         assertThat(key.add(next) && key.activate(next.id())).isTrue();
     }
 
-    private static TokenState after(TokenState state, Decision<TokenEvent> step) {
-        TokenState after = state;
-        if (step instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result _)) {
-            for (TokenEvent event : events) {
-                after = TokenMachine.evolve(after, event);
-            }
+    /** Plays the token actor. */
+    private static final class Token {
+        private final Deque<Runnable> mailbox = new ArrayDeque<>();
+        private final List<TokenEvent> written = new ArrayList<>();
+        private final TokenResealing resealing;
+        private TokenState state;
+
+        Token(ClusterKey key, TokenState initial) {
+            state = initial;
+            resealing = new TokenResealing(
+                    key,
+                    new SealedRecords(FakeConsensus.idle(), key, "token"),
+                    (events, then) -> mailbox.add(() -> {
+                        events.apply(state).forEach(this::apply);
+                        then.accept(state);
+                    }));
         }
-        return after;
+
+        void apply(TokenEvent event) {
+            written.add(event);
+            state = TokenMachine.evolve(state, event);
+        }
+
+        /** The one answer to a request. */
+        long reseal(boolean withRecords) {
+            List<Long> answers = new ArrayList<>();
+            resealing.request(state, withRecords, (_, left) -> answers.add(left));
+            while (!mailbox.isEmpty()) {
+                mailbox.remove().run();
+            }
+            assertThat(answers).hasSize(1);
+            return answers.getFirst();
+        }
+    }
+
+    @Test
+    void answersForALargeTokenBeforeItIsDoneAndWalksAgainOnlyForALateObject() throws IOException {
+        try (ClusterKey key = ClusterKey.of(key(1))) {
+            StoredObject[] many = IntStream.range(1, 1_000)
+                    .mapToObj(i -> publicKey(i, key.sealer(Purpose.OBJECT)))
+                    .toArray(StoredObject[]::new);
+            Token token = new Token(key, state(key, many));
+            replace(key);
+            assertThat(token.reseal(false)).isPositive();
+            assertThat(token.reseal(false)).isZero();
+
+            token.apply(new TokenEvent.SealedAgain(List.of(many[0]), Optional.empty(), Optional.empty()));
+            token.resealing.written(List.of(many[0]));
+            assertThat(token.reseal(false)).isZero();
+            assertThat(token.state.objects().values()).noneMatch(new Resealer(key)::isFormer);
+        }
     }
 
     @Test
     void isSealedUnderTheActiveKeyPartByPart() throws IOException {
         try (ClusterKey key = ClusterKey.of(key(1));
                 ClusterKey onlyNew = ClusterKey.of(key(2))) {
-            Resealer seals = new Resealer(key);
-            TokenState state = state(key);
-            assertThat(seals.count(state)).isZero();
+            Token token = new Token(key, state(key));
+            assertThat(token.reseal(false)).isZero();
             replace(key);
-            assertThat(seals.count(state)).isEqualTo(OBJECTS + 1);
-            int steps = 0;
-            for (Decision<TokenEvent> step = seals.next(state, false);
-                    Resealer.hasSealed(step);
-                    step = seals.next(state, false)) {
-                state = after(state, step);
-                steps++;
-            }
-            assertThat(steps).isEqualTo(3);
-            assertThat(seals.count(state)).isZero();
+            assertThat(token.reseal(false)).isZero();
+            assertThat(token.written).hasSize(3);
             Sealer reader = onlyNew.sealer(Purpose.OBJECT);
-            TokenState sealed = state;
+            TokenState sealed = token.state;
             assertThat(IntStream.rangeClosed(1, OBJECTS))
                     .allSatisfy(i -> assertThat(reader.open(
                                     sealed.object(ObjectHandle.ofToken(i))
@@ -120,7 +157,8 @@ class ResealerTest {
                                             .blob(),
                                     SealContext.of(SLOT, uid(i), true)))
                             .hasValue(new byte[] {i.byteValue()}));
-            assertThat(onlyNew.sealer(Purpose.LOGIN).open(state.loginKey().orElseThrow(), SealContext.ofLoginKey(SLOT)))
+            assertThat(onlyNew.sealer(Purpose.LOGIN)
+                            .open(sealed.loginKey().orElseThrow(), SealContext.ofLoginKey(SLOT)))
                     .hasValue(key(7));
         }
     }
@@ -128,13 +166,10 @@ class ResealerTest {
     @Test
     void asksForASnapshotOnceThereIsNothingToSeal() throws IOException {
         try (ClusterKey key = ClusterKey.of(key(1))) {
-            Resealer seals = new Resealer(key);
-            TokenState state = state(key);
-            assertThat(seals.next(state, false)).isEqualTo(new Decision.Accepted<>(List.of(), Result.NOTHING));
-            TokenEvent snapshot = new TokenEvent.SealedAgain(List.of(), Optional.empty(), Optional.empty());
-            assertThat(seals.next(state, true)).isEqualTo(new Decision.Accepted<>(List.of(snapshot), Result.NOTHING));
-            replace(key);
-            assertThat(Resealer.hasSealed(seals.next(state, true))).isTrue();
+            Token token = new Token(key, state(key));
+            assertThat(token.reseal(true)).isZero();
+            assertThat(token.written)
+                    .containsExactly(new TokenEvent.SealedAgain(List.of(), Optional.empty(), Optional.empty()));
         }
     }
 
@@ -151,10 +186,9 @@ class ResealerTest {
                     true,
                     ofToken,
                     Optional.of(new SealedMaterial(ofToken)));
-            TokenState state = state(key, strange, own);
-            Resealer seals = new Resealer(key);
-            assertThat(seals.count(state)).isEqualTo(1);
-            assertThat(Resealer.hasSealed(seals.next(state, false))).isFalse();
+            Token token = new Token(key, state(key, strange, own));
+            assertThat(token.reseal(false)).isEqualTo(1);
+            assertThat(token.written).isEmpty();
         }
     }
 }

@@ -8,6 +8,7 @@ import io.craton.hsm.actors.edge.session.GrantChecks;
 import io.craton.hsm.actors.edge.session.ReplicaObjects;
 import io.craton.hsm.actors.edge.session.SessionRegistry;
 import io.craton.hsm.actors.edge.session.SessionService;
+import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.PartGrants;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -93,33 +94,31 @@ public final class ObjectFinder {
     private Outcome<FoundObjects> findInReplica(
             Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
         SlotId slot = session.handle().slot();
-        return replica.of(call, slot).flatMap(objects -> {
-            Stream<ObjectHandle> ofToken = objects.entrySet().stream()
-                    .filter(entry -> matches(entry.getValue().attributes(), wanted))
-                    .filter(entry -> PartGrants.maySearch(
-                            call.access().policy(), slot, entry.getValue().attributes(), wanted))
-                    .filter(entry -> PartGrants.isVisible(
-                            call.access().policy(),
-                            slot,
-                            entry.getValue().attributes(),
-                            () -> GrantChecks.holders(entry.getValue(), objects)))
-                    .map(entry -> position(entry.getKey(), entry.getValue(), objects));
+        AccessPolicy policy = call.access().policy();
+        // One more shows whether this is the last page.
+        Outcome<List<ObjectHandle>> inToken = replica.read(
+                call,
+                slot,
+                token -> after.isSessionObject()
+                        ? Outcome.done(List.of())
+                        : token.find(
+                                call,
+                                wanted,
+                                after,
+                                limit + 1,
+                                object -> matches(object.attributes(), wanted)
+                                        && PartGrants.maySearch(policy, slot, object.attributes(), wanted)
+                                        && PartGrants.isVisible(
+                                                policy, slot, object.attributes(), () -> token.holders(object))));
+        return inToken.flatMap(ofToken -> {
             Stream<ObjectHandle> ofSessions = registry.residencies().sessionsOf(call.application(), slot).stream()
                     .flatMap(owner -> handles(owner.matching(wanted), object -> !object.needsMajority()));
             FoundObjects found =
-                    page(List.of(), Stream.concat(ofToken, ofSessions).toList(), after, limit);
+                    page(List.of(), Stream.concat(ofToken.stream(), ofSessions).toList(), after, limit);
             return found.handles().isEmpty() && after.equals(FoundObjects.START)
                     ? Outcome.refused(Fault.NO_MAJORITY)
                     : Outcome.done(found);
         });
-    }
-
-    /** The replica has no stages, but only the keys of staged and previous versions have a suffix in their labels. */
-    private static ObjectHandle position(ObjectHandle handle, EdgeObject object, Map<ObjectHandle, EdgeObject> all) {
-        return Stream.concat(Stream.of(object.attributes()), GrantChecks.holders(object, all).stream())
-                        .anyMatch(VersionLabels::hasSuffix)
-                ? FoundObjects.ofOtherVersion(handle)
-                : handle;
     }
 
     /** See {@link io.craton.hsm.core.token.TokenKeys#matches}. The replica's keys state their versions. */

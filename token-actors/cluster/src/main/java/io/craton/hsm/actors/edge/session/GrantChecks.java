@@ -22,7 +22,6 @@ import io.craton.hsm.core.object.VersionLabels;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -91,17 +90,11 @@ public final class GrantChecks {
         }
         Outcome<Boolean> related = isRelated(call, session, rights, object);
         return related.equals(Outcome.refused(Fault.NO_MAJORITY))
-                ? replica.of(call, slot)
-                        .map(all -> PartGrants.hasGrantedKey(policy, rights, slot, holders(object, all)))
+                ? replica.read(
+                        call,
+                        slot,
+                        token -> Outcome.done(PartGrants.hasGrantedKey(policy, rights, slot, token.holders(object))))
                 : related;
-    }
-
-    /** The holders of an object among the objects of the replica, which are used without a majority. */
-    public static List<Attributes> holders(EdgeObject object, Map<ObjectHandle, EdgeObject> replica) {
-        return object.holders().stream()
-                .flatMap(key -> Stream.ofNullable(replica.get(key)))
-                .map(EdgeObject::attributes)
-                .toList();
     }
 
     private Outcome<Boolean> isRelated(Call call, EdgeSession session, Set<Right> rights, EdgeObject object) {

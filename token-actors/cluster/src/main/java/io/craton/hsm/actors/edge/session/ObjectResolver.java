@@ -294,8 +294,8 @@ public final class ObjectResolver {
 
     /** An object that is not in the replica may be private or new, so it is not reported as missing. */
     private Outcome<Resolved> replicaObject(Call call, SlotId slot, ObjectHandle handle) {
-        return replica.of(call, slot).flatMap(objects -> {
-            EdgeObject object = objects.get(handle);
+        return replica.read(call, slot, token -> {
+            EdgeObject object = token.load(handle).orElse(null);
             return object == null
                     ? Outcome.refused(Fault.NO_MAJORITY)
                     : Outcome.done(new ResolvedReplicaObject(object, replica, slot));

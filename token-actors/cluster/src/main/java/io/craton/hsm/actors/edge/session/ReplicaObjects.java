@@ -4,28 +4,21 @@ import io.craton.hsm.actors.journal.TokenJournal;
 import io.craton.hsm.actors.message.Consensus;
 import io.craton.hsm.actors.message.MinorityPolicy;
 import io.craton.hsm.actors.token.TokenClient;
-import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
-import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.object.AttributeType;
-import io.craton.hsm.core.token.ObjectReader;
-import io.craton.hsm.core.token.StoredObject;
-import io.craton.hsm.core.token.TokenKeys;
-import io.craton.hsm.core.token.TokenState;
-import io.craton.hsm.crypto.seal.Sealer;
-import java.util.Collections;
+import io.craton.hsm.core.table.StaleRecordsException;
+import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.crypto.seal.Purpose;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,17 +33,15 @@ public final class ReplicaObjects implements AutoCloseable {
 
     private final Consensus consensus;
     private final MinorityPolicy policy;
-    private final Sealer sealer;
-    private final Map<SlotId, CompletableFuture<NavigableMap<ObjectHandle, EdgeObject>>> tokens =
-            new ConcurrentHashMap<>();
+    private final ClusterKey clusterKey;
+    private final Map<SlotId, CompletableFuture<ReplicaToken>> tokens = new ConcurrentHashMap<>();
 
     private final Map<SlotId, CompletableFuture<Outcome<Optional<DeviceBinding>>>> devices = new ConcurrentHashMap<>();
 
-    /** @param sealer opens the key material of public objects */
-    public ReplicaObjects(Consensus consensus, MinorityPolicy policy, Sealer sealer) {
+    public ReplicaObjects(Consensus consensus, MinorityPolicy policy, ClusterKey clusterKey) {
         this.consensus = consensus;
         this.policy = policy;
-        this.sealer = sealer;
+        this.clusterKey = clusterKey;
     }
 
     boolean mayAnswer(SlotId slot) {
@@ -62,11 +53,17 @@ public final class ReplicaObjects implements AutoCloseable {
     }
 
     /**
-     * The token's objects, read on first use. Returns {@code NO_MAJORITY} if they may not be used or are not read in
+     * Reads the token as it was on first use. Returns {@code NO_MAJORITY} if it may not be used or is not read in
      * time.
      */
-    public Outcome<NavigableMap<ObjectHandle, EdgeObject>> of(Call call, SlotId slot) {
-        return mayAnswer(slot) ? readOnce(call, slot, tokens, () -> read(slot)) : Outcome.refused(Fault.NO_MAJORITY);
+    public <T> Outcome<T> read(Call call, SlotId slot, Function<ReplicaToken, Outcome<T>> reader) {
+        try {
+            return mayAnswer(slot)
+                    ? readOnce(call, slot, tokens, () -> pin(slot)).flatMap(reader::apply)
+                    : Outcome.refused(Fault.NO_MAJORITY);
+        } catch (StaleRecordsException e) {
+            return Outcome.refused(Fault.NO_MAJORITY); // the outage has just ended
+        }
     }
 
     /**
@@ -78,8 +75,13 @@ public final class ReplicaObjects implements AutoCloseable {
     }
 
     private Outcome<Optional<DeviceBinding>> readDevice(SlotId slot) {
-        TokenState state = TokenJournal.inReplica(consensus, slot);
-        return state.identity().isPresent() ? Outcome.done(state.device()) : Outcome.refused(Fault.NO_MAJORITY);
+        return TokenJournal.read(
+                consensus,
+                clusterKey,
+                slot,
+                state -> state.identity().isPresent()
+                        ? Outcome.done(state.device())
+                        : Outcome.refused(Fault.NO_MAJORITY));
     }
 
     private static <T> Outcome<T> readOnce(
@@ -103,38 +105,10 @@ public final class ReplicaObjects implements AutoCloseable {
         }
     }
 
-    private NavigableMap<ObjectHandle, EdgeObject> read(SlotId slot) {
-        TokenState state = TokenJournal.inReplica(consensus, slot);
-        NavigableMap<ObjectHandle, EdgeObject> shown = new TreeMap<>();
-        for (StoredObject stored : state.objects().values()) {
-            if (!stored.isPrivate() && state.identity().isPresent()) {
-                EdgeObject object = new EdgeObject(
-                        slot,
-                        stored.uid(),
-                        state.lifecycles()
-                                .limits()
-                                .shown(
-                                        stored.handle(),
-                                        state
-                                                .lifecycles()
-                                                .states()
-                                                .overlayWithOriginals(
-                                                        stored.handle(),
-                                                        AttributesCodec.decode(stored.attributes()
-                                                                .toByteArray()))
-                                                .toBuilder()
-                                                .remove(AttributeType.VENDOR_COPY_OF)
-                                                .build()),
-                        new TokenKeys(state, ObjectReader.NONE).holdersOf(stored.handle()),
-                        stored.material(),
-                        sealer);
-                if (!object.needsMajority()) {
-                    shown.put(stored.handle(), object);
-                }
-            }
-        }
-        LOG.info("serving {} from this node's replica: {} public objects", state.name(), shown.size());
-        return Collections.unmodifiableNavigableMap(shown);
+    private ReplicaToken pin(SlotId slot) {
+        TokenJournal.Pinned pinned = TokenJournal.pin(consensus, clusterKey, slot);
+        LOG.info("serving {} from this node's replica", pinned.state().name());
+        return new ReplicaToken(pinned, clusterKey.sealer(Purpose.OBJECT));
     }
 
     /**
@@ -149,7 +123,7 @@ public final class ReplicaObjects implements AutoCloseable {
     private void drop(SlotId slot) {
         var reading = tokens.remove(slot);
         if (reading != null) {
-            var _ = reading.thenAccept(objects -> objects.values().forEach(EdgeObject::close));
+            var _ = reading.thenAccept(ReplicaToken::close);
         }
     }
 
