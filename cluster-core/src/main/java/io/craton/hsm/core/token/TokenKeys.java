@@ -66,7 +66,11 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
 
     /** @param onlyOthers whether only the parts of staged and previous versions are needed */
     public Stream<ObjectHandle> candidates(Attributes wanted, ObjectHandle after, boolean onlyOthers) {
-        List<List<Long>> choices = SearchTerms.choices(wanted);
+        // Together with an ID, a label also finds the versions that have it with a suffix.
+        List<List<Long>> choices = SearchTerms.choices(
+                VersionLabels.namesVersion(wanted)
+                        ? wanted.toBuilder().remove(AttributeType.LABEL).build()
+                        : wanted);
         if (onlyOthers || choices.size() > 1) {
             for (List<Long> terms : choices) {
                 List<ObjectHandle> first =

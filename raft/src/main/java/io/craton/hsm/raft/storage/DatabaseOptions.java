@@ -1,5 +1,6 @@
 package io.craton.hsm.raft.storage;
 
+import java.util.List;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
@@ -9,6 +10,7 @@ import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
+import org.rocksdb.TablePropertiesCollectorFactory;
 
 /** The RocksDB settings of a replica. Its memory outside the heap does not depend on the amount of data. */
 final class DatabaseOptions {
@@ -25,12 +27,17 @@ final class DatabaseOptions {
     /** Each new record is looked up first. With 10 bits per key, one in a hundred of these reads a block. */
     private static final BloomFilter FILTER = new BloomFilter(10);
 
+    /** A scan steps over deleted keys. A file with 16 384 of them close together is compacted without more writes. */
+    private static final TablePropertiesCollectorFactory MANY_DELETIONS =
+            TablePropertiesCollectorFactory.NewCompactOnDeletionCollectorFactory(32_768, 16_384, 0);
+
     private DatabaseOptions() {}
 
     /** The caller closes them. */
     static Options create() {
-        return new Options()
-                .setCreateIfMissing(true)
+        Options options = new Options();
+        options.setTablePropertiesCollectorFactory(List.of(MANY_DELETIONS));
+        return options.setCreateIfMissing(true)
                 .setWriteBufferSize(WRITE_BUFFER_BYTES)
                 .setMaxTotalWalSize(4 * WRITE_BUFFER_BYTES)
                 // Each flush overlaps the whole first level, so a large one would be rewritten again and again.

@@ -221,8 +221,14 @@ final class JournalMachine {
         state.put(Keys.snapshot(id, upload.sequenceNr(), upload.timestamp()), upload.encode());
     }
 
+    /**
+     * The snapshot of an id with records is its only one, and stays. Pekko asks to delete every snapshot that it saw
+     * fail, including one that timed out and was then applied.
+     */
     private static JournalResult deleteSnapshots(DeleteSnapshots delete, Mutations state) {
-        deleteMatching(delete, state);
+        if (state.generation(delete.id()) == 0) {
+            deleteMatching(delete, state);
+        }
         return JournalResult.done(0);
     }
 

@@ -87,6 +87,12 @@ class StoredRecordsTest {
     }
 
     @Test
+    void keepsTheSnapshotOfRecordsThatPekkoTakesForFailed() {
+        apply(JournalOp.DeleteSnapshots.all(ID));
+        assertThat(store.history(ID, StoredSnapshot::sequenceNr).snapshot()).contains(1L);
+    }
+
+    @Test
     void clearsOneTableBeforeItsNewRecords() {
         snapshot(2, List.of(1), Map.of(A, NEW)).forEach(this::apply);
         assertThat(all(store.records(ID, 2))).containsExactly(NEW, OLD);

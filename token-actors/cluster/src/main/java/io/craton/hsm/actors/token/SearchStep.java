@@ -5,9 +5,7 @@ import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenKeys;
 import java.util.ArrayList;
@@ -32,7 +30,7 @@ final class SearchStep {
         boolean onlyOthers = FoundObjects.isOfOtherVersion(search.after());
         ObjectHandle reached = FoundObjects.handleAt(search.after());
         Iterator<ObjectHandle> rest =
-                keys.candidates(indexed(wanted), reached, onlyOthers).iterator();
+                keys.candidates(wanted, reached, onlyOthers).iterator();
         List<ObjectHandle> found = new ArrayList<>();
         int limit = Math.max(1, search.limit());
         int missing = limit;
@@ -51,13 +49,6 @@ final class SearchStep {
             }
         }
         return new TokenReply.Found(found.stream().sorted().limit(limit).toList());
-    }
-
-    /** Together with an ID, a label also finds the versions that have it with a suffix. */
-    private static Attributes indexed(Attributes wanted) {
-        return VersionLabels.namesVersion(wanted)
-                ? wanted.toBuilder().remove(AttributeType.LABEL).build()
-                : wanted;
     }
 
     private static boolean matches(

@@ -32,6 +32,7 @@ public final class MemoryLog {
 
     private final Map<String, List<Entry>> histories = new HashMap<>();
     private final Map<String, Saved> snapshots = new HashMap<>();
+    private final Set<String> unconfirmed = new HashSet<>();
     private final Set<String> forgotten = new HashSet<>();
     private final Predicate<String> leads;
     private CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
@@ -133,6 +134,11 @@ public final class MemoryLog {
         return Optional.ofNullable(snapshots.get(id));
     }
 
+    /** The next snapshot of this id takes effect, but its writer sees a failure. */
+    public synchronized void loseAnswerToSnapshot(String id) {
+        unconfirmed.add(id);
+    }
+
     synchronized void save(String node, SnapshotMetadata metadata, RecordSnapshot next) {
         String id = metadata.persistenceId();
         if (!leads.test(node)) {
@@ -145,6 +151,9 @@ public final class MemoryLog {
                         metadata,
                         RecordSnapshot.loaded(next.generation(), next.head()),
                         latest(id, next.generation() - 1).with(next.changes())));
+        if (unconfirmed.remove(id)) {
+            throw new IllegalStateException("no answer for a snapshot of " + id);
+        }
     }
 
     private synchronized MemoryRecords latest(String id, long generation) {
