@@ -32,6 +32,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -105,6 +106,20 @@ class KeyPagesTest {
         assertThat(page("/slots/{slot}/keys", "", Map.of("show-created", "true")))
                 .contains("by certificate:anne")
                 .doesNotContain("by web");
+    }
+
+    @Test
+    void followsTheCursorOfAListThatIsNotSorted() {
+        IntStream.rangeClosed(0, 20).forEach(i -> keys.generate("aes", "key-" + i));
+        open();
+
+        String first = page("/keys", "", Map.of("sort", "handle"));
+        String cursor = first.replaceFirst("(?s).*cursor=([\\w-]+).*", "$1");
+
+        assertThat(first).contains("oldest first", ">key-19<").doesNotContain(">key-20<", "aria-sort");
+        assertThat(page("/keys", "", Map.of("cursor", cursor)))
+                .contains(">key-20<")
+                .doesNotContain(">key-19<", "cursor=");
     }
 
     @Test
