@@ -141,7 +141,12 @@ public record TokenPart(
     }
 
     private static <V> PSortedMap<ObjectHandle, V> only(List<ObjectHandle> keys, Map<ObjectHandle, V> all) {
-        return TreePMap.from(keys.stream().filter(all::containsKey).collect(Collectors.toMap(key -> key, all::get)));
+        PSortedMap<ObjectHandle, V> found = TreePMap.empty();
+        for (ObjectHandle key : all.isEmpty() ? List.<ObjectHandle>of() : keys) {
+            V value = all.get(key);
+            found = value == null ? found : found.plus(key, value);
+        }
+        return found;
     }
 
     /** Every handle in this part outside of attributes, with repetitions. Some are those of destroyed objects. */

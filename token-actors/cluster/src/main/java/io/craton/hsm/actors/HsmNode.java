@@ -53,6 +53,7 @@ public final class HsmNode implements AutoCloseable {
     private final EndedSessions endedSessions;
     private final LoginSecretService loginSecrets;
     private final Edge edge;
+    private final WholeTokens wholeTokens;
     private final KeyCustodian custodian;
     private final Devices devices;
     private final ClusterClock time;
@@ -66,6 +67,7 @@ public final class HsmNode implements AutoCloseable {
             EndedSessions endedSessions,
             LoginSecretService loginSecrets,
             Edge edge,
+            ClusterKey clusterKey,
             KeyCustodian custodian,
             Devices devices,
             ClusterClock time,
@@ -76,6 +78,7 @@ public final class HsmNode implements AutoCloseable {
         this.endedSessions = endedSessions;
         this.loginSecrets = loginSecrets;
         this.edge = edge;
+        this.wholeTokens = new WholeTokens(edge.tokens(), consensus, clusterKey, loginSecrets);
         this.custodian = custodian;
         this.devices = devices;
         this.time = time;
@@ -161,6 +164,7 @@ public final class HsmNode implements AutoCloseable {
                 endedSessions,
                 loginSecrets,
                 edge,
+                clusterKey,
                 custodian,
                 devices,
                 time,
@@ -179,7 +183,7 @@ public final class HsmNode implements AutoCloseable {
 
     /** Reads and writes whole tokens, for their backups. */
     public WholeTokens wholeTokens() {
-        return new WholeTokens(edge.tokens(), consensus, loginSecrets);
+        return wholeTokens;
     }
 
     /** Refills a device, and compares it with the ledgers of its tokens. Blocks for up to a minute. */

@@ -10,6 +10,7 @@ import io.craton.hsm.core.access.Rates;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.KeyScope;
@@ -25,6 +26,7 @@ import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.KeyType;
@@ -162,6 +164,37 @@ class KeyServiceTest {
         Refusal refusal = catchThrowableOfType(Refusal.class, request::run);
         assertThat(refusal).isNotNull();
         return refusal;
+    }
+
+    @Test
+    void endsAScanAfterOnePageIfItsTimeIsOver() {
+        Call expired = new Call(
+                Principal.application("late", keys.token().policy()),
+                hsm.admit(new Peer.Named("late", "test")).application(),
+                1,
+                1,
+                System.nanoTime(),
+                0);
+        TokenAccess late = new TokenAccess(hsm, new KeyCaller() {
+            @Override
+            public KeyScope scope() {
+                return KeyScope.of(SLOT);
+            }
+
+            @Override
+            public <T> T call(Function<Call, T> request) {
+                return request.apply(expired);
+            }
+        });
+        Function<ObjectHandle, ObjectPage> emptyPages =
+                after -> new ObjectPage(List.of(), new ObjectHandle(after.value() + 2), after.value() == 8);
+
+        assertThat(late.scan(FoundObjects.START, emptyPages, _ -> true)
+                        .reached()
+                        .value())
+                .isEqualTo(2);
+        assertThat(keys.token().scan(FoundObjects.START, emptyPages, _ -> true).isLast())
+                .isTrue();
     }
 
     private KeyService as(String name, String grant) {

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.backup;
 
 import io.craton.hsm.actors.seal.SealContext;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.catalog.SearchTerms;
 import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.codec.Check;
 import io.craton.hsm.core.codec.CorruptRecordException;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 
 /**
@@ -32,9 +34,16 @@ import java.util.function.UnaryOperator;
  * and the custodian seals key material under the file key. Key material is never outside secret memory in between.
  *
  * @param privateObjects seals with the data key of the token
+ * @param blind hides the search terms of private objects, with the same key
  * @param publicObjects seals with the cluster key
  */
-record BackedUpObjects(KeyCustodian custodian, SlotId slot, Sealer privateObjects, Sealer publicObjects, Sealer file) {
+record BackedUpObjects(
+        KeyCustodian custodian,
+        SlotId slot,
+        Sealer privateObjects,
+        LongUnaryOperator blind,
+        Sealer publicObjects,
+        Sealer file) {
     /** A restored key was outside the cluster, and the file may be forged. It is marked like an unwrapped key. */
     private static final List<AttributeType> ORIGIN =
             List.of(AttributeType.LOCAL, AttributeType.ALWAYS_SENSITIVE, AttributeType.NEVER_EXTRACTABLE);
@@ -90,7 +99,8 @@ record BackedUpObjects(KeyCustodian custodian, SlotId slot, Sealer privateObject
         if (!isApprovedMode) {
             restored.remove(AttributeType.VENDOR_FIPS_APPROVED);
         }
-        byte[] encoded = AttributesCodec.encode(restored.build());
+        Attributes stored = restored.build();
+        byte[] encoded = AttributesCodec.encode(stored);
         return new StoredObject(
                 saved.handle(),
                 saved.uid(),
@@ -102,7 +112,8 @@ record BackedUpObjects(KeyCustodian custodian, SlotId slot, Sealer privateObject
                     try (KeyMaterial material = opened(saved, blob)) {
                         return material.seal(keeper(saved), SealContext.of(slot, saved.uid(), true));
                     }
-                }));
+                }),
+                SearchTerms.of(stored, saved.isPrivate() ? blind : LongUnaryOperator.identity()));
     }
 
     private KeyMaterial opened(StoredObject saved, SealedMaterial blob) {

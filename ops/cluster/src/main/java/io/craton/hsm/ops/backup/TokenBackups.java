@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.backup;
 
+import io.craton.hsm.actors.journal.TokenJournal;
 import io.craton.hsm.actors.message.WireLimits;
 import io.craton.hsm.actors.token.WholeTokens;
 import io.craton.hsm.core.codec.Check;
@@ -64,7 +65,7 @@ public record TokenBackups(
         int pinIterations) {
 
     /** See {@link WholeTokens#read}. */
-    public Outcome<TokenState> read(SlotId slot, ApplicationId user, long deadlineNanos) {
+    public Outcome<TokenJournal.Pinned> read(SlotId slot, ApplicationId user, long deadlineNanos) {
         return tokens.read(slot, user, deadlineNanos);
     }
 
@@ -282,6 +283,7 @@ public record TokenBackups(
                 custodian,
                 slot,
                 dataKey.sealer(),
+                dataKey::blind,
                 clusterKey.sealer(Purpose.OBJECT),
                 key.key().sealer());
     }

@@ -52,15 +52,4 @@ public final class TokenJournal {
             return reader.apply(pinned.state());
         }
     }
-
-    /** The state of a token in this node's replica. It may be stale. */
-    public static TokenState inReplica(Consensus consensus, SlotId slot) {
-        TokenState state = TokenState.blank(slot);
-        for (Object persisted : consensus.history(persistenceId(consensus, slot, consensus.groupOf(slot)))) {
-            state = persisted instanceof TokenState snapshot
-                    ? snapshot
-                    : TokenMachine.evolve(state, (TokenEvent) persisted);
-        }
-        return state;
-    }
 }

@@ -20,6 +20,7 @@ import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenRestore;
 import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.DataKey;
 import java.time.Duration;
 import java.util.Optional;
@@ -37,9 +38,12 @@ public final class WholeTokens {
 
     private final TokenClient tokens;
     private final Consensus consensus;
+    private final ClusterKey clusterKey;
     private final LoginSecretService loginSecrets;
 
-    public WholeTokens(TokenClient tokens, Consensus consensus, LoginSecretService loginSecrets) {
+    public WholeTokens(
+            TokenClient tokens, Consensus consensus, ClusterKey clusterKey, LoginSecretService loginSecrets) {
+        this.clusterKey = clusterKey;
         this.tokens = tokens;
         this.consensus = consensus;
         this.loginSecrets = loginSecrets;
@@ -52,21 +56,23 @@ public final class WholeTokens {
                 : Decision.refused(Fault.ARGUMENTS_BAD);
     }
 
-    /** See {@link TokenJournal#inReplica}. */
-    public TokenState inReplica(SlotId slot) {
-        return TokenJournal.inReplica(consensus, slot);
+    /** See {@link TokenJournal#pin}. */
+    public TokenJournal.Pinned pin(SlotId slot) {
+        return TokenJournal.pin(consensus, clusterKey, slot);
     }
 
     /**
      * One consistent state of the token in which the application is logged in as the user. It therefore has every change
      * that was acknowledged before the login. The leader is not involved, so applications notice nothing.
+     * The caller closes it.
      */
-    public Outcome<TokenState> read(SlotId slot, ApplicationId user, long deadlineNanos) {
+    public Outcome<TokenJournal.Pinned> read(SlotId slot, ApplicationId user, long deadlineNanos) {
         do {
-            TokenState state = inReplica(slot);
-            if (state.login(user).equals(Optional.of(Role.USER))) {
-                return Outcome.done(state);
+            TokenJournal.Pinned pinned = pin(slot);
+            if (pinned.state().login(user).equals(Optional.of(Role.USER))) {
+                return Outcome.done(pinned);
             }
+            pinned.close();
             LockSupport.parkNanos(REPLICA_PAUSE.toNanos());
         } while (deadlineNanos - System.nanoTime() > 0);
         return Outcome.refused(Fault.DEVICE_ERROR);

@@ -250,7 +250,7 @@ class UnattendedTokenTest {
     }
 
     private TokenState state() {
-        return cluster.wholeTokens("n1").inReplica(slot);
+        return cluster.wholeTokens("n1").pin(slot).state();
     }
 
     private Octets dataKey() {

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.route.backup;
 import static io.craton.hsm.core.Wording.count;
 import static io.craton.hsm.core.Wording.quote;
 
+import io.craton.hsm.actors.journal.TokenJournal;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -185,17 +186,25 @@ public final class TokenBackupResource {
         HsmService hsm = ServingNode.hsm(node);
         OperatorApplication operator =
                 new OperatorApplication(hsm, call.caller().id());
-        TokenState state;
-        try {
-            logIn(hsm, operator, token.id(), call);
-            state = Refusal.valueOf(backups.read(token.id(), operator.application(), deadline()));
+        try (TokenJournal.Pinned pinned = loggedInState(backups, hsm, operator, token.id(), call)) {
+            TokenState state = pinned.state();
+            if (!state.identity().orElseThrow().serial().equals(token.serial())) {
+                throw RecoveryResource.refused(Fault.ACTION_PROHIBITED);
+            }
+            return files.running().run(token.id(), progress -> write(backups, state, hsm, call, progress));
         } finally {
             operator.leave(node, token.id(), deadline());
         }
-        if (!state.identity().orElseThrow().serial().equals(token.serial())) {
-            throw RecoveryResource.refused(Fault.ACTION_PROHIBITED);
-        }
-        return files.running().run(token.id(), progress -> write(backups, state, hsm, call, progress));
+    }
+
+    private static TokenJournal.Pinned loggedInState(
+            TokenBackups backups,
+            HsmService hsm,
+            OperatorApplication operator,
+            SlotId slot,
+            ApiCall<TokenBackupRequest> call) {
+        logIn(hsm, operator, slot, call);
+        return Refusal.valueOf(backups.read(slot, operator.application(), deadline()));
     }
 
     /** Each step has its own time, because it may follow slow PIN checks or the reading of a large file. */

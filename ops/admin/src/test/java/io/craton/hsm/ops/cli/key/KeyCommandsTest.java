@@ -8,9 +8,13 @@ import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.tls.TlsFiles;
 import io.craton.hsm.ops.audit.MemoryTrail;
@@ -28,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -198,6 +203,28 @@ class KeyCommandsTest {
                 .contains("db.v1", "current");
         assertThat(key("destroy db --all-versions --yes")).contains("the secret \"db\"");
         run(ExitCode.FAILED, "secret get db");
+    }
+
+    @Test
+    void printsSeveralPagesAsOneDocument() throws Exception {
+        Attributes key = KeySpec.named("aes").template("same", KeyProperties.DEFAULT, ObjectClass.SECRET_KEY);
+        keys.withAllSlots()
+                .as(
+                        "loader",
+                        1_001,
+                        session -> new HsmRequest.GenerateKey(session, Mechanism.AES_KEY_GEN, Template.of(key)));
+        ObjectMapper json = new ObjectMapper();
+
+        assertThat(key("list")).contains("add --all");
+        for (String list : List.of("list --all", "list --all --sort handle", "list --all --label same", "inventory")) {
+            assertThat(Set.copyOf(json.readTree(key(list + " -o json")).findValuesAsText("key")))
+                    .as(list)
+                    .hasSize(1_001);
+        }
+        JsonNode bom = json.readTree(key("inventory --cbom"));
+        assertThat(bom.path("components")).hasSize(1_002);
+        assertThat(bom.path("dependencies")).hasSize(1_001);
+        assertThat(bom.at("/compositions/0/aggregate").asText()).isEqualTo("complete");
     }
 
     private String key(String command) {

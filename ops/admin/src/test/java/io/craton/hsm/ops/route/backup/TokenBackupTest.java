@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.actors.admin.AdminService;
+import io.craton.hsm.actors.journal.TokenJournal;
 import io.craton.hsm.actors.token.WholeTokens;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
@@ -53,6 +54,7 @@ import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenPart;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.ops.backup.RunningBackups;
 import io.craton.hsm.ops.backup.TokenBackupFiles;
 import io.craton.hsm.ops.backup.TokenBackupKey;
 import io.craton.hsm.ops.backup.TokenBackups;
@@ -64,8 +66,10 @@ import io.craton.hsm.ops.route.KeyFixture;
 import io.craton.hsm.ops.route.OperatorApplication;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
@@ -75,6 +79,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -95,6 +100,7 @@ class TokenBackupTest {
     private final MemoryTrail trail = new MemoryTrail();
     private RouteCaller.Caller officer = officer("sofia");
     private RouteCaller api;
+    private TokenBackupFiles files;
 
     @TempDir
     private Path directory;
@@ -120,7 +126,7 @@ class TokenBackupTest {
     }
 
     private RouteCaller routes(boolean isAllowed) {
-        TokenBackupFiles files = new TokenBackupFiles(directory);
+        files = new TokenBackupFiles(directory);
         return new RouteCaller(
                 Stream.concat(
                                 new TokenBackupResource(keys.node(), files, isAllowed).routes().stream(),
@@ -244,7 +250,8 @@ class TokenBackupTest {
 
         List<VersionRecord> versions() {
             WholeTokens tokens = keys.node().tokenBackups().orElseThrow().tokens();
-            TokenState state = value(tokens.read(session.slot(), application.application(), deadline()));
+            TokenState state = value(tokens.read(session.slot(), application.application(), deadline()))
+                    .state();
             return List.copyOf(state.lifecycles().versions().versions().values());
         }
 
@@ -400,10 +407,32 @@ class TokenBackupTest {
         value(new User(SECOND).sign("copy 299"));
     }
 
+    @Test
+    void reportsEachStepOfABackupUntilItEnds() throws IOException {
+        keys.generate("ec", "pair");
+        TokenBackups backups = keys.node().tokenBackups().orElseThrow();
+        List<RunningBackups.Progress> seen = new ArrayList<>();
+        try (TokenJournal.Pinned token = backups.tokens().pin(DEMO);
+                TokenBackupKey key = TokenBackupKey.withShares(backups.crypto(), 2, 2)) {
+            backups.write(token.state(), key, OutputStream.nullOutputStream(), seen::add);
+        }
+        Supplier<Reply> shown =
+                () -> api.get(officer, AdminOperation.TOKEN_BACKUP_PROGRESS, Map.of("slot", "0"), Map.of());
+
+        JsonNode during = files.running().run(DEMO, progress -> {
+            seen.forEach(progress);
+            return done(shown.get());
+        });
+
+        assertThat(during).hasToString("{\"step\":\"writing\",\"done\":2,\"objects\":2}");
+        assertThat(refusal(shown.get())).contains("not backing up");
+    }
+
     /** Whoever can open a backup can edit it. */
     private byte[] forged(User user, ObjectHandle object, Octets publicKey) throws IOException {
         TokenBackups backups = keys.node().tokenBackups().orElseThrow();
-        TokenState state = value(backups.read(DEMO, user.application.application(), deadline()));
+        TokenState state = value(backups.read(DEMO, user.application.application(), deadline()))
+                .state();
         StoredObject real = state.object(object).orElseThrow();
         Attributes claimed = AttributesCodec.decode(real.attributes().toByteArray()).toBuilder()
                 .put(AttributeType.PUBLIC_KEY_INFO, publicKey)

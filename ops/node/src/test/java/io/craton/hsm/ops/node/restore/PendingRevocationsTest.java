@@ -202,7 +202,7 @@ class PendingRevocationsTest {
     }
 
     private Optional<Unattended> unattended() {
-        return keys.token().internals().tokens().inReplica(SLOT).unattended();
+        return keys.token().internals().tokens().pin(SLOT).state().unattended();
     }
 
     private Key withThreeVersions(String name) {
