@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * What a leader keeps for followers that are behind. It keeps its log for as long as that is less to send than a
- * snapshot. A follower that receives data faster than the group writes it therefore catches up, whatever the size.
+ * snapshot. For a follower that answers, it keeps twice as much, so that a transfer begun at the limit has time too.
  *
  * @param neededIndex the first entry that a follower lacks
  * @param isSending whether a follower is receiving a snapshot, which must not be deleted
@@ -21,16 +21,22 @@ record LogRetention(long neededIndex, boolean isSending) {
 
     record Follower(long nextIndex, long silentMillis) {}
 
-    record Log(long startIndex, long entries, long bytes) {}
+    record Log(long startIndex, long entries, long bytes) {
+        boolean isWithin(long maxEntries, long maxBytes) {
+            return entries <= maxEntries && bytes <= maxBytes;
+        }
+    }
 
     static LogRetention of(Log log, long snapshotBytes, List<Follower> followers) {
-        if (log.bytes() > snapshotBytes || log.entries() > MAX_ENTRIES) {
+        if (!log.isWithin(2 * MAX_ENTRIES, 2 * snapshotBytes)) {
             return NONE;
         }
+        boolean waitsForAbsent = log.isWithin(MAX_ENTRIES, snapshotBytes);
         // The entry before the next one is needed too, for its term.
         long firstServed = log.startIndex() == 0 ? 0 : log.startIndex() + 1;
         long needed = followers.stream()
-                .filter(it -> it.nextIndex() >= firstServed || it.silentMillis() < SILENCE.toMillis())
+                .filter(it ->
+                        (waitsForAbsent && it.nextIndex() >= firstServed) || it.silentMillis() < SILENCE.toMillis())
                 .mapToLong(Follower::nextIndex)
                 .min()
                 .orElse(Long.MAX_VALUE);

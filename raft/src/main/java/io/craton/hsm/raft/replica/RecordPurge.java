@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class RecordPurge {
     private static final long NEVER = Long.MAX_VALUE;
 
-    private static final Duration SNAPSHOT_DEADLINE = Duration.ofSeconds(30);
+    private static final Duration SNAPSHOT_DEADLINE = Duration.ofMinutes(5);
     private static final Duration SLOW_SCAN = Duration.ofSeconds(1);
 
     /** Number of filler entries written at once: half a megabyte, which takes a few syncs. */
@@ -94,12 +94,13 @@ public final class RecordPurge {
             if (!Collections.disjoint(earlierPins, machine.store().pins())) {
                 return new Remaining(journal, machine.snapshots() + 1, entries);
             }
-            long at = machine.mark().index();
             machine.store().compact();
-            cleanSince = at;
+            // A snapshot begun before now links the old files. This waits for it, so that it is counted.
+            replica.takeSnapshot(SNAPSHOT_DEADLINE);
+            cleanSince = machine.mark().index();
         }
         int snapshots = machine.snapshotsUpTo(cleanSince);
-        if (snapshots > 0 || entries > 0) {
+        if ((snapshots > 0 || entries > 0) && !replica.snapshots().retention().isSending()) {
             // A new snapshot deletes the oldest one and purges the log.
             replica.takeSnapshot(SNAPSHOT_DEADLINE);
         }

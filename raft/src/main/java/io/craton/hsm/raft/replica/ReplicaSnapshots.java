@@ -109,7 +109,7 @@ final class ReplicaSnapshots {
         }
     }
 
-    private LogRetention retention() throws IOException {
+    LogRetention retention() throws IOException {
         long[] next = division.getInfo().getFollowerNextIndices();
         if (next == null) {
             return LogRetention.NONE;

@@ -25,7 +25,10 @@ class LogRetentionTest {
 
     @Test
     void keepsTheSnapshotOnlyWhileItsReceiverAnswers() {
-        assertThat(of(10, 10, 100, SILENT - 1).isSending()).isTrue();
+        assertThat(of(2 * LogRetention.MAX_ENTRIES, 2 * BYTES, 100, SILENT - 1).isSending())
+                .isTrue();
+        assertThat(of(2 * LogRetention.MAX_ENTRIES + 1, BYTES, 100, 0)).isEqualTo(LogRetention.NONE);
+        assertThat(of(10, 2 * BYTES + 1, 100, 0)).isEqualTo(LogRetention.NONE);
         assertThat(of(10, 10, 100, SILENT)).isEqualTo(LogRetention.NONE);
     }
 }

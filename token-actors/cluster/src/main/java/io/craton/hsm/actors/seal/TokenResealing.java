@@ -50,6 +50,9 @@ public final class TokenResealing {
     /** The active key when the last walk through the objects began; empty if one may have been missed since. */
     private Octets walkedFor = Octets.EMPTY;
 
+    /** The active key when the last walk through the records began. All later records are sealed under it. */
+    private Octets recordsWalkedFor = Octets.EMPTY;
+
     private Position position = new Position(Optional.empty(), Optional.empty(), 0);
     private Position afterWrite = position;
 
@@ -75,11 +78,13 @@ public final class TokenResealing {
      */
     public void request(TokenState state, boolean withRecords, ObjLongConsumer<TokenState> answer) {
         if (position.isEnd()) {
+            Octets firstRecord = Table.start(recordsWalkedFor.equals(activeKey()) ? Table.MAX_ID + 1 : 0);
             position = new Position(
                     Optional.of(START).filter(_ -> left(state) > 0),
-                    Optional.of(Table.start(0)).filter(_ -> withRecords),
+                    Optional.of(firstRecord).filter(_ -> withRecords),
                     0);
             walkedFor = activeKey();
+            recordsWalkedFor = withRecords ? walkedFor : recordsWalkedFor;
             if (!position.isEnd()) {
                 step(1, answer);
                 return;
