@@ -5,10 +5,12 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectMetadata;
+import io.craton.hsm.core.object.VersionLabels;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,7 +27,9 @@ public final class SearchTerms {
         PUBLIC_KEY,
         TRUSTED,
         UNWRAPPING,
-        CLASS
+        CLASS,
+        /** A label without the suffix of a version. */
+        STEM
     }
 
     /** Of the terms of one object: one of each kind, its unique ID, and those of its metadata. */
@@ -39,8 +43,15 @@ public final class SearchTerms {
      * @param blind a keyed hash for a private object, whose label must not be guessable without the token's data key
      */
     public static Octets of(Attributes object, LongUnaryOperator blind) {
-        long[] terms = Stream.concat(
-                        choices(object).stream().flatMap(List::stream), ObjectMetadata.of(object).terms().stream())
+        Stream<Long> stem = value(object, AttributeType.LABEL)
+                .filter(label -> !VersionLabels.stemOf(label).equals(label))
+                .map(label -> term(Kind.STEM, 0, VersionLabels.stemOf(label)))
+                .stream();
+        long[] terms = Stream.of(
+                        choices(object, false).stream().flatMap(List::stream),
+                        stem,
+                        ObjectMetadata.of(object).terms().stream())
+                .flatMap(Function.identity())
                 .mapToLong(blind::applyAsLong)
                 .toArray();
         ByteBuffer all = ByteBuffer.allocate(terms.length * Long.BYTES);
@@ -58,11 +69,20 @@ public final class SearchTerms {
 
     /** The ways to search for a template, the most selective first. Every match has a term of each of these lists. */
     public static List<List<Long>> choices(Attributes wanted) {
+        return choices(wanted, VersionLabels.namesVersion(wanted));
+    }
+
+    /** @param anyVersion whether the label also finds the objects that have it with a suffix */
+    private static List<List<Long>> choices(Attributes wanted, boolean anyVersion) {
         List<List<Long>> choices = new ArrayList<>();
         Optional<ObjectClass> objectClass = wanted.objectClass();
         value(wanted, AttributeType.UNIQUE_ID).ifPresent(it -> choices.add(List.of(ObjectMetadata.term(it))));
         value(wanted, AttributeType.ID).ifPresent(it -> choices.add(List.of(term(Kind.ID, 0, it))));
-        value(wanted, AttributeType.LABEL).ifPresent(it -> choices.add(List.of(term(Kind.LABEL, 0, it))));
+        value(wanted, AttributeType.LABEL)
+                .ifPresent(it -> choices.add(
+                        anyVersion
+                                ? List.of(term(Kind.LABEL, 0, it), term(Kind.STEM, 0, it))
+                                : List.of(term(Kind.LABEL, 0, it))));
         value(wanted, AttributeType.PUBLIC_KEY_INFO)
                 .ifPresent(info -> choices.add(objectClass
                         .map(Stream::of)

@@ -66,11 +66,7 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
 
     /** @param onlyOthers whether only the parts of staged and previous versions are needed */
     public Stream<ObjectHandle> candidates(Attributes wanted, ObjectHandle after, boolean onlyOthers) {
-        // Together with an ID, a label also finds the versions that have it with a suffix.
-        List<List<Long>> choices = SearchTerms.choices(
-                VersionLabels.namesVersion(wanted)
-                        ? wanted.toBuilder().remove(AttributeType.LABEL).build()
-                        : wanted);
+        List<List<Long>> choices = SearchTerms.choices(wanted);
         if (onlyOthers || choices.size() > 1) {
             for (List<Long> terms : choices) {
                 List<ObjectHandle> first =

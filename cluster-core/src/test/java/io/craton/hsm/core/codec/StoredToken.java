@@ -1,5 +1,7 @@
 package io.craton.hsm.core.codec;
 
+import io.craton.hsm.core.catalog.TokenTable;
+import io.craton.hsm.core.codec.proto.TokenHeadProto;
 import io.craton.hsm.core.table.MemoryRecords;
 import io.craton.hsm.core.table.RecordChanges;
 import io.craton.hsm.core.token.TokenState;
@@ -22,6 +24,18 @@ public final class StoredToken {
     public TokenState restarted(TokenState state) {
         byte[] head = TokenRecords.head(saved(state));
         return TokenRecords.read(head, records);
+    }
+
+    /** The state with a head that counts this many objects, which would take too long to create. */
+    public TokenState claiming(TokenState state, int objects) {
+        TokenHeadProto head =
+                Check.parse(TokenHeadProto.parser(), TokenRecords.head(saved(state)), Integer.MAX_VALUE, "head");
+        return TokenRecords.read(
+                head.toBuilder()
+                        .setSizes(TokenTable.OBJECTS.ordinal(), objects)
+                        .build()
+                        .toByteArray(),
+                records);
     }
 
     public MemoryRecords records() {

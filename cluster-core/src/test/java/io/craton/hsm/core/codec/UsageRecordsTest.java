@@ -20,7 +20,9 @@ import org.junit.jupiter.api.Test;
 
 final class UsageRecordsTest {
     private final TokenState created = TokenMachine.evolve(
-            Samples.TOKEN_STATE, new TokenEvent.ObjectsCreated(Samples.CAUSE, List.of(Samples.OBJECT), Samples.BY));
+            TokenMachine.evolve(
+                    Samples.TOKEN_STATE, new TokenEvent.ObjectDestroyed(Samples.CAUSE, Samples.OBJECT.handle())),
+            new TokenEvent.ObjectsCreated(Samples.CAUSE, List.of(Samples.OBJECT), Samples.BY));
     private final TokenState state = Samples.TOKEN_EVENTS.stream()
             .filter(event -> event instanceof TokenEvent.UsesReported)
             .reduce(created, TokenMachine::evolve, (_, last) -> last);

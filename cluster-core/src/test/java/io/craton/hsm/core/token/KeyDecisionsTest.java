@@ -10,6 +10,7 @@ import io.craton.hsm.core.codec.TokenStateCodec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.key.DueKeys;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyClock;
@@ -345,6 +346,25 @@ final class KeyDecisionsTest {
                         .lifecycles()
                         .parts())
                 .isEqualTo(PartLedger.EMPTY);
+    }
+
+    @Test
+    void listsADueDeletionBehindManyThatAreHeld() {
+        for (int i = 0; i <= DueScan.STEP; i++) {
+            change(create(secret("held" + i)), new KeyChange.ScheduleDeletion(0, false));
+        }
+        clock = new KeyClock(2 * DAY, true, 1);
+        ObjectHandle due = create(secret("due"));
+        change(due, new KeyChange.ScheduleDeletion(0, false));
+        change(create(secret("later")), new KeyChange.ScheduleDeletion(DAY, false));
+        TokenKeys keys = new TokenKeys(token.restarted(), new PlainObjects(token.state()));
+        DueScan scan = new DueScan(clock);
+
+        assertThat(scan.step(keys)).isEmpty();
+        DueKeys all = scan.step(keys).orElseThrow();
+
+        assertThat(all.due()).hasSize(DueScan.STEP + 2).first().returns(due, DueKeys.Due::key);
+        assertThat(all.nextInMillis()).contains(DAY);
     }
 
     private void actAs(String name, String... allowed) {

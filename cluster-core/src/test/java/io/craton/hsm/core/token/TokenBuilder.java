@@ -65,6 +65,10 @@ final class TokenBuilder {
         return stored.restarted(state);
     }
 
+    void claimObjects(int count) {
+        state = stored.claiming(state, count);
+    }
+
     Cause next(ApplicationId application) {
         return cause(application, ++sequence);
     }

@@ -14,7 +14,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.codec.TokenStateCodec;
 import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
@@ -299,11 +298,7 @@ final class TokenMachineTest {
                 new TokenCommand.CreateObjects(life.next(APP), FIRST, tooMany, TokenBuilder.BY),
                 Fault.ARGUMENTS_BAD);
 
-        List<StoredObject> nearlyAll = new ArrayList<>();
-        for (int i = life.state().objects().size(); i < TokenLimits.MAX_OBJECTS - 1; i++) {
-            nearlyAll.add(newObject(false).withHandle(ObjectHandle.ofToken(i + 1)));
-        }
-        life.evolve(new TokenEvent.ObjectsCreated(life.next(APP), nearlyAll, TokenBuilder.BY));
+        life.claimObjects(TokenLimits.MAX_OBJECTS - 1);
         assertRefused(
                 life,
                 new TokenCommand.CreateObjects(life.next(APP), FIRST, most.subList(0, 2), TokenBuilder.BY),

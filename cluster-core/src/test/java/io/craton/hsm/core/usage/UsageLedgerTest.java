@@ -53,7 +53,9 @@ final class UsageLedgerTest {
         use(KEY, "web", 1, 20 * DAY);
         use(late, "web", 1, 40 * DAY);
 
-        assertThat(ledger.histories().keySet()).containsExactly(KEY, late);
+        assertThat(ledger.histories().keySet())
+                .hasSize(UsageLimits.MAX_HISTORIES)
+                .contains(KEY, late);
     }
 
     @Test

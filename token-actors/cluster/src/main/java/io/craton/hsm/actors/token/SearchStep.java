@@ -1,17 +1,15 @@
 package io.craton.hsm.actors.token;
 
-import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.id.ObjectHandle;
-import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenKeys;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 
 /** As much of a search as the token actor does at once, which takes a few milliseconds. */
 final class SearchStep {
@@ -25,14 +23,16 @@ final class SearchStep {
      * such versions, and after any other position all matches with a higher handle.
      */
     static TokenReply take(
-            TokenKeys keys, TokenMessage.FindObjects search, boolean asUser, Predicate<Key.Part> isShown) {
-        Attributes wanted = search.wanted();
-        boolean onlyOthers = FoundObjects.isOfOtherVersion(search.after());
-        ObjectHandle reached = FoundObjects.handleAt(search.after());
+            TokenKeys keys,
+            Attributes wanted,
+            ObjectHandle after,
+            int limit,
+            BiPredicate<StoredObject, Attributes> isShown) {
+        boolean onlyOthers = FoundObjects.isOfOtherVersion(after);
+        ObjectHandle reached = FoundObjects.handleAt(after);
         Iterator<ObjectHandle> rest =
                 keys.candidates(wanted, reached, onlyOthers).iterator();
         List<ObjectHandle> found = new ArrayList<>();
-        int limit = Math.max(1, search.limit());
         int missing = limit;
         long bytes = 0;
         for (int read = 0; missing > 0 && rest.hasNext(); read++) {
@@ -43,7 +43,7 @@ final class SearchStep {
             StoredObject object = keys.state().object(reached).orElseThrow();
             bytes += object.bytes();
             boolean isOther = keys.isOfOtherVersion(reached);
-            if ((isOther || !onlyOthers) && (asUser || !object.isPrivate()) && matches(keys, object, wanted, isShown)) {
+            if ((isOther || !onlyOthers) && matches(keys, object, wanted, isShown)) {
                 found.add(isOther ? FoundObjects.ofOtherVersion(reached) : reached);
                 missing -= isOther == onlyOthers ? 1 : 0;
             }
@@ -52,11 +52,10 @@ final class SearchStep {
     }
 
     private static boolean matches(
-            TokenKeys keys, StoredObject object, Attributes wanted, Predicate<Key.Part> isShown) {
+            TokenKeys keys, StoredObject object, Attributes wanted, BiPredicate<StoredObject, Attributes> isShown) {
         return keys.reader()
                 .read(object)
-                .filter(it ->
-                        keys.matches(object.handle(), it, wanted) && isShown.test(new Key.Part(object.handle(), it)))
+                .filter(it -> keys.matches(object.handle(), it, wanted) && isShown.test(object, it))
                 .isPresent();
     }
 }

@@ -219,9 +219,15 @@ final class TokenReader {
 
         Predicate<ObjectHandle> isOffered =
                 object -> now < keys.hiddenFromMillis(object) && !keys.isLeftOutOfList(object, it.wanted());
-        Predicate<Key.Part> isShown =
-                object -> (showsRetired || isOffered.test(object.handle())) && isGranted.test(object);
-        return SearchStep.take(keys, it, isUser(state, it.application()), isShown);
+        boolean asUser = isUser(state, it.application());
+        return SearchStep.take(
+                keys,
+                it.wanted(),
+                it.after(),
+                Math.max(1, it.limit()),
+                (object, attributes) -> visible(object, asUser)
+                        && (showsRetired || isOffered.test(object.handle()))
+                        && isGranted.test(new Key.Part(object.handle(), attributes)));
     }
 
     /** Whether a search result has a certificate that time alone will remove from it, so that no node may cache it. */

@@ -69,7 +69,7 @@ public final class TokenSearch {
      * Looks at each object once, so that a rotation between two steps neither hides nor repeats one. The page on which
      * the current versions end must therefore go back for the other versions that earlier pages have passed.
      */
-    static Outcome<List<ObjectHandle>> inSteps(
+    public static Outcome<List<ObjectHandle>> inSteps(
             ObjectHandle after, int limit, BiFunction<ObjectHandle, Integer, TokenReply> steps) {
         return pass(after, limit, steps).flatMap(found -> {
             if (after.equals(FoundObjects.START)
