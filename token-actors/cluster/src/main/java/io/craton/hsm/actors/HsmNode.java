@@ -47,7 +47,6 @@ import java.util.stream.IntStream;
 
 /** Wires up one node's actors: the guardians of the token groups, the edge, and the {@link HsmService}. Thread-safe. */
 public final class HsmNode implements AutoCloseable {
-    private final Consensus consensus;
     private final Shards<TokenMessage> shards;
     private final CryptoDispatcher dispatcher;
     private final EndedSessions endedSessions;
@@ -72,7 +71,6 @@ public final class HsmNode implements AutoCloseable {
             Devices devices,
             ClusterClock time,
             GuardedHsm service) {
-        this.consensus = consensus;
         this.shards = shards;
         this.dispatcher = dispatcher;
         this.endedSessions = endedSessions;
