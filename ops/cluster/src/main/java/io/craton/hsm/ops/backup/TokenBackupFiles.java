@@ -18,6 +18,8 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -32,6 +34,9 @@ public final class TokenBackupFiles {
     /** A new file displaces the oldest one. */
     static final int MAX_FILES = 8;
 
+    /** Backups and restores at the same time. Each needs a thread, and some memory for every object. */
+    static final int MAX_IN_USE = 4;
+
     /** Room for a million RSA key pairs. */
     static final long MAX_BYTES = 8L << 30;
 
@@ -39,6 +44,9 @@ public final class TokenBackupFiles {
 
     private final Path directory;
     private final RunningBackups running = new RunningBackups();
+
+    /** How the names of the files begin that must not be displaced. */
+    private final Set<String> inUse = ConcurrentHashMap.newKeySet();
 
     public TokenBackupFiles(Path dataDirectory) {
         this.directory = BackupSettings.localDirectory(dataDirectory).resolve("tokens");
@@ -54,18 +62,19 @@ public final class TokenBackupFiles {
     }
 
     /** Saves a new backup, and returns its digest. Only a backup that passes the check can be downloaded. */
-    public synchronized String create(String operator, PrivateFile.Content content, Check check)
-            throws BackupException {
-        try {
+    public String create(String operator, PrivateFile.Content content, Check check) throws BackupException {
+        try (Taken taken = reserve()) {
             makeRoom();
-            Path draft = directory.resolve("draft");
+            Path draft = taken.path();
             PrivateFile.replace(draft, out -> content.writeTo(withinReserve(out)));
             if (Files.size(draft) > MAX_BYTES) {
-                Files.delete(draft);
+
                 throw tooLarge();
             }
             String digest = FileDigest.sha256(draft);
             check.read(draft);
+            // The check may have taken longer than the lifetime of a file.
+            Files.setLastModifiedTime(draft, FileTime.from(Instant.now()));
             Directories.move(draft, file(operator, digest));
             return digest;
         } catch (IOException e) {
@@ -117,28 +126,43 @@ public final class TokenBackupFiles {
         }
     }
 
-    /** An upload that is deleted when it is closed. */
-    public record Taken(Path path) implements AutoCloseable {
+    /** A file that is deleted when it is closed. */
+    public record Taken(Path path, Runnable release) implements AutoCloseable {
         @Override
         public void close() {
             // If this fails, the file expires like the others.
             var _ = path.toFile().delete();
+            release.run();
         }
     }
 
     /** Takes a complete upload out of the operator's reach, so that it cannot change after its digest was checked. */
-    public synchronized Taken take(String operator, String digest) throws BackupException {
+    public Taken take(String operator, String digest) throws BackupException {
         Path file = file(operator, digest);
+        Taken taken = reserve();
         try {
-            if (!FileDigest.sha256(file).equals(digest)) {
-                throw new BackupException("the upload is incomplete, or does not have this digest");
+            synchronized (this) {
+                Files.move(file, taken.path());
             }
-            Path taken = directory.resolve("restoring-" + System.nanoTime());
-            Files.move(file, taken);
-            return new Taken(Files.setLastModifiedTime(taken, FileTime.from(Instant.now())));
+            if (FileDigest.sha256(taken.path()).equals(digest)) {
+                return taken;
+            }
         } catch (IOException e) {
+            taken.close();
             throw BackupException.of("cannot read the uploaded backup", e);
         }
+        taken.close();
+        throw new BackupException("the upload is incomplete, or does not have this digest; send it again");
+    }
+
+    private synchronized Taken reserve() throws BackupException {
+        if (inUse.size() >= MAX_IN_USE) {
+            throw new BackupException(
+                    "this node is already working on " + MAX_IN_USE + " token backups; wait, or use another node");
+        }
+        String name = "in-use-" + System.nanoTime();
+        inUse.add(name);
+        return new Taken(directory.resolve(name), () -> inUse.remove(name));
     }
 
     private Path file(String operator, String digest) throws BackupException {
@@ -149,12 +173,13 @@ public final class TokenBackupFiles {
         return directory.resolve(HexFormat.of().formatHex(name));
     }
 
-    private void makeRoom() throws IOException {
+    private synchronized void makeRoom() throws IOException {
         DirectoryStore.createPrivate(directory);
         List<Path> newestFirst;
         try (Stream<Path> files = Files.list(directory)) {
-            newestFirst = files.sorted(
-                            Comparator.comparingLong(file -> -file.toFile().lastModified()))
+            newestFirst = files.filter(
+                            file -> inUse.stream().noneMatch(file.toFile().getName()::startsWith))
+                    .sorted(Comparator.comparingLong(file -> -file.toFile().lastModified()))
                     .toList();
         }
         long limit = Instant.now().minus(LIFETIME).toEpochMilli();

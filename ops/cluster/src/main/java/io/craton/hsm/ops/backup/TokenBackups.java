@@ -6,6 +6,7 @@ import io.craton.hsm.actors.token.WholeTokens;
 import io.craton.hsm.core.codec.Check;
 import io.craton.hsm.core.codec.CorruptRecordException;
 import io.craton.hsm.core.codec.RestoreRecords;
+import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -64,9 +65,48 @@ public record TokenBackups(
         String version,
         int pinIterations) {
 
+    /** A state of a token with its data key, which outlive the login. It may be closed twice. Not thread-safe. */
+    public static final class Source implements AutoCloseable {
+        private final TokenJournal.Pinned pinned;
+        private final DataKey dataKey;
+        private boolean isClosed;
+
+        private Source(TokenJournal.Pinned pinned, DataKey dataKey) {
+            this.pinned = pinned;
+            this.dataKey = dataKey;
+        }
+
+        public TokenState state() {
+            return pinned.state();
+        }
+
+        @Override
+        public void close() {
+            if (!isClosed) {
+                isClosed = true;
+                dataKey.close();
+                pinned.close();
+            }
+        }
+    }
+
     /** See {@link WholeTokens#read}. */
-    public Outcome<TokenJournal.Pinned> read(SlotId slot, ApplicationId user, long deadlineNanos) {
-        return tokens.read(slot, user, deadlineNanos);
+    public Outcome<Source> read(SlotId slot, ApplicationId user, long deadlineNanos) {
+        return tokens.read(slot, user, deadlineNanos).flatMap(this::open);
+    }
+
+    /** Takes over a state in which the user is logged in. */
+    public Outcome<Source> open(TokenJournal.Pinned pinned) {
+        Optional<DataKey> dataKey = Optional.empty();
+        try {
+            dataKey = tokens.dataKey(pinned.state());
+            return dataKey.map(it -> Outcome.done(new Source(pinned, it)))
+                    .orElseGet(() -> Outcome.refused(Fault.USER_NOT_LOGGED_IN));
+        } finally {
+            if (dataKey.isEmpty()) {
+                pinned.close();
+            }
+        }
     }
 
     /**
@@ -76,16 +116,15 @@ public record TokenBackups(
      */
     public record Target(SlotId slot, RequestId by, String label, Secret soPin, Secret userPin) {}
 
-    /** @param token a state in which the user is logged in */
-    public TokenManifest write(TokenState token, TokenBackupKey key, OutputStream out, Consumer<Progress> progress)
+    /** Closes the source, because a pinned state holds up the replacement of the cluster key. */
+    public TokenManifest write(Source source, TokenBackupKey key, OutputStream out, Consumer<Progress> progress)
             throws IOException {
-        try (DataKey dataKey =
-                tokens.dataKey(token).orElseThrow(() -> new IOException("the login to the token has ended"))) {
-            if (!tokens.announceBackup(token)) {
+        try (source) {
+            if (!tokens.announceBackup(source.state())) {
                 throw new IOException(
                         "the token cannot record the backup now; check 'craton-admin status' and try again");
             }
-            return write(token, dataKey, key, out, progress);
+            return write(source.state(), source.dataKey, key, out, progress);
         }
     }
 

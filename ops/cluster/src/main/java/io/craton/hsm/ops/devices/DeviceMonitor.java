@@ -28,6 +28,10 @@ final class DeviceMonitor implements AutoCloseable {
     private static final Duration SURVEY_INTERVAL = Duration.ofMinutes(1);
 
     private static final Duration SURVEY_RETRY_INTERVAL = Duration.ofSeconds(10);
+
+    /** A survey reads all keys, so a large device is surveyed less often. */
+    private static final int KEYS_PER_INTERVAL = 5_000;
+
     private static final int MAX_EXAMPLES = 3;
 
     private final NodeDevice.Definition definition;
@@ -76,7 +80,9 @@ final class DeviceMonitor implements AutoCloseable {
             Duration pause = SURVEY_RETRY_INTERVAL;
             if (survey.get() instanceof Outcome.Done<DeviceReport>(DeviceReport report)) {
                 lastSurvey = Optional.of(summary(report));
-                pause = report.isComplete() ? SURVEY_INTERVAL : pause;
+                pause = report.isComplete()
+                        ? SURVEY_INTERVAL.multipliedBy(1L + report.keys() / KEYS_PER_INTERVAL)
+                        : pause;
             }
             surveyDueNanos = System.nanoTime() + pause.toNanos();
         }

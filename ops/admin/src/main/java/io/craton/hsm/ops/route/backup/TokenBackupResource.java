@@ -3,7 +3,6 @@ package io.craton.hsm.ops.route.backup;
 import static io.craton.hsm.core.Wording.count;
 import static io.craton.hsm.core.Wording.quote;
 
-import io.craton.hsm.actors.journal.TokenJournal;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -16,7 +15,6 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.shares.ShareSet;
-import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.keys.FaultText;
 import io.craton.hsm.ops.api.NotCached;
 import io.craton.hsm.ops.api.Nothing;
@@ -184,27 +182,24 @@ public final class TokenBackupResource {
     private TokenBackup create(TokenWords token, ApiCall<TokenBackupRequest> call) {
         TokenBackups backups = service(node);
         HsmService hsm = ServingNode.hsm(node);
-        OperatorApplication operator =
-                new OperatorApplication(hsm, call.caller().id());
-        try (TokenJournal.Pinned pinned = loggedInState(backups, hsm, operator, token.id(), call)) {
-            TokenState state = pinned.state();
-            if (!state.identity().orElseThrow().serial().equals(token.serial())) {
+        try (TokenBackups.Source source = open(backups, hsm, token.id(), call)) {
+            if (!source.state().identity().orElseThrow().serial().equals(token.serial())) {
                 throw RecoveryResource.refused(Fault.ACTION_PROHIBITED);
             }
-            return files.running().run(token.id(), progress -> write(backups, state, hsm, call, progress));
-        } finally {
-            operator.leave(node, token.id(), deadline());
+            return files.running().run(token.id(), progress -> write(backups, source, hsm, call, progress));
         }
     }
 
-    private static TokenJournal.Pinned loggedInState(
-            TokenBackups backups,
-            HsmService hsm,
-            OperatorApplication operator,
-            SlotId slot,
-            ApiCall<TokenBackupRequest> call) {
-        logIn(hsm, operator, slot, call);
-        return Refusal.valueOf(backups.read(slot, operator.application(), deadline()));
+    private TokenBackups.Source open(
+            TokenBackups backups, HsmService hsm, SlotId slot, ApiCall<TokenBackupRequest> call) {
+        OperatorApplication operator =
+                new OperatorApplication(hsm, call.caller().id());
+        try {
+            logIn(hsm, operator, slot, call);
+            return Refusal.valueOf(backups.read(slot, operator.application(), deadline()));
+        } finally {
+            operator.leave(node, slot, deadline());
+        }
     }
 
     /** Each step has its own time, because it may follow slow PIN checks or the reading of a large file. */
@@ -243,7 +238,7 @@ public final class TokenBackupResource {
 
     private TokenBackup write(
             TokenBackups backups,
-            TokenState state,
+            TokenBackups.Source source,
             HsmService hsm,
             ApiCall<TokenBackupRequest> call,
             Consumer<RunningBackups.Progress> progress) {
@@ -251,7 +246,7 @@ public final class TokenBackupResource {
         try (TokenBackupKey key = key(backups, hsm, call.request())) {
             String digest = files.create(
                     call.caller().id().toString(),
-                    out -> written.set(backups.write(state, key, out, progress)),
+                    out -> written.set(backups.write(source, key, out, progress)),
                     file -> backups.verify(file, key, progress));
             TokenManifest it = Objects.requireNonNull(written.get());
             return new TokenBackup(

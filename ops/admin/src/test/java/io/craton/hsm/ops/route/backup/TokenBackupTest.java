@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.actors.admin.AdminService;
-import io.craton.hsm.actors.journal.TokenJournal;
 import io.craton.hsm.actors.token.WholeTokens;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
@@ -412,9 +411,9 @@ class TokenBackupTest {
         keys.generate("ec", "pair");
         TokenBackups backups = keys.node().tokenBackups().orElseThrow();
         List<RunningBackups.Progress> seen = new ArrayList<>();
-        try (TokenJournal.Pinned token = backups.tokens().pin(DEMO);
+        try (TokenBackups.Source token = value(backups.open(backups.tokens().pin(DEMO)));
                 TokenBackupKey key = TokenBackupKey.withShares(backups.crypto(), 2, 2)) {
-            backups.write(token.state(), key, OutputStream.nullOutputStream(), seen::add);
+            backups.write(token, key, OutputStream.nullOutputStream(), seen::add);
         }
         Supplier<Reply> shown =
                 () -> api.get(officer, AdminOperation.TOKEN_BACKUP_PROGRESS, Map.of("slot", "0"), Map.of());
@@ -445,6 +444,7 @@ class TokenBackupTest {
             backups.write(
                     new TokenPart(List.of(edited), KeyLifecycles.EMPTY, TreePMap.empty(), EncryptionLedger.EMPTY)
                             .addedTo(state),
+                    backups.tokens().dataKey(state).orElseThrow(),
                     key,
                     file,
                     _ -> {});

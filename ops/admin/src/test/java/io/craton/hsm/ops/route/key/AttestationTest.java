@@ -232,7 +232,11 @@ class AttestationTest {
         String older = keys.generate("ec", "older");
         TokenBackups backups = keys.node().tokenBackups().orElseThrow();
         try (TokenBackupKey key = TokenBackupKey.withShares(backups.crypto(), 2, 2)) {
-            backups.write(backups.tokens().pin(new SlotId(0)).state(), key, OutputStream.nullOutputStream(), _ -> {});
+            backups.write(
+                    Refusal.valueOf(backups.open(backups.tokens().pin(new SlotId(0)))),
+                    key,
+                    OutputStream.nullOutputStream(),
+                    _ -> {});
         }
         String newer = keys.generate("ec", "newer");
 
