@@ -29,11 +29,14 @@ public final class SearchTerms {
         UNWRAPPING,
         CLASS,
         /** A label without the suffix of a version. */
-        STEM
+        STEM,
+        /** A unique ID or a term of the metadata. */
+        METADATA,
+        SUBJECT
     }
 
-    /** Of the terms of one object: one of each kind, its unique ID, and those of its metadata. */
-    public static final int MAX_BYTES = Long.BYTES * (Kind.values().length + 1 + ObjectMetadata.MAX_TERMS);
+    /** Of the terms of one object: one of each kind, and those of its metadata. */
+    public static final int MAX_BYTES = Long.BYTES * (Kind.values().length + ObjectMetadata.MAX_TERMS);
 
     private SearchTerms() {}
 
@@ -50,7 +53,7 @@ public final class SearchTerms {
         long[] terms = Stream.of(
                         choices(object, false).stream().flatMap(List::stream),
                         stem,
-                        ObjectMetadata.of(object).terms().stream())
+                        ObjectMetadata.of(object).terms().stream().map(SearchTerms::ofMetadata))
                 .flatMap(Function.identity())
                 .mapToLong(blind::applyAsLong)
                 .toArray();
@@ -76,7 +79,8 @@ public final class SearchTerms {
     private static List<List<Long>> choices(Attributes wanted, boolean anyVersion) {
         List<List<Long>> choices = new ArrayList<>();
         Optional<ObjectClass> objectClass = wanted.objectClass();
-        value(wanted, AttributeType.UNIQUE_ID).ifPresent(it -> choices.add(List.of(ObjectMetadata.term(it))));
+        value(wanted, AttributeType.UNIQUE_ID)
+                .ifPresent(it -> choices.add(List.of(ofMetadata(ObjectMetadata.term(it)))));
         value(wanted, AttributeType.ID).ifPresent(it -> choices.add(List.of(term(Kind.ID, 0, it))));
         value(wanted, AttributeType.LABEL)
                 .ifPresent(it -> choices.add(
@@ -89,24 +93,38 @@ public final class SearchTerms {
                         .orElseGet(() -> Stream.of(ObjectClass.values()))
                         .map(it -> ofPublicKey(it, info))
                         .toList()));
+        if (objectClass.equals(Optional.of(ObjectClass.CERTIFICATE))) {
+            value(wanted, AttributeType.SUBJECT).ifPresent(it -> choices.add(List.of(term(Kind.SUBJECT, 0, it))));
+        }
         if (wanted.flag(AttributeType.TRUSTED)) {
             choices.add(List.of(term(Kind.TRUSTED, 0, Octets.EMPTY)));
         }
         if (wanted.flag(AttributeType.UNWRAP) && objectClass.equals(Optional.of(ObjectClass.PRIVATE_KEY))) {
             choices.add(List.of(term(Kind.UNWRAPPING, 0, Octets.EMPTY)));
         }
+        wanted.bytes(AttributeType.LABEL)
+                .filter(Octets::isEmpty)
+                .ifPresent(it -> choices.add(List.of(term(Kind.LABEL, 0, it))));
+        wanted.bytes(AttributeType.ID)
+                .filter(Octets::isEmpty)
+                .ifPresent(it -> choices.add(List.of(term(Kind.ID, 0, it))));
         objectClass.ifPresent(it -> choices.add(List.of(term(Kind.CLASS, it.id(), Octets.EMPTY))));
         return choices;
     }
 
     /** The terms of a value that may be a label, a unique ID or a name in the metadata. */
     public static List<Long> ofName(Octets name) {
-        return List.of(term(Kind.LABEL, 0, name), ObjectMetadata.term(name));
+        return List.of(term(Kind.LABEL, 0, name), ofMetadata(ObjectMetadata.term(name)));
     }
 
     /** Includes the class, because anyone can create many public keys with the value of one private key. */
     public static long ofPublicKey(ObjectClass objectClass, Octets info) {
         return term(Kind.PUBLIC_KEY, objectClass.id(), info);
+    }
+
+    /** Applications choose these numbers, so they must not pass for terms of another kind. */
+    private static long ofMetadata(long chosen) {
+        return term(Kind.METADATA, chosen, Octets.EMPTY);
     }
 
     private static Optional<Octets> value(Attributes attributes, AttributeType type) {

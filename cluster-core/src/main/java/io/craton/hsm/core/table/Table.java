@@ -26,7 +26,7 @@ public final class Table<K, V> extends AbstractMap<K, V> {
     public static final int MAX_ID = 254;
 
     /**
-     * How a table is stored. Values are encrypted, but keys are not: they must reveal nothing.
+     * How a table is stored. Values are encrypted, but keys are not: they must contain no names or secrets.
      *
      * @param id unique among the tables of an actor; the first byte of each stored key
      */

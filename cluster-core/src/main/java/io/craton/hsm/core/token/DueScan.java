@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 
 /** Collects the deletions and then the rotations that are due, in short steps. It reads no others. Not thread-safe. */
 public final class DueScan {
-    /** The keys that one step reads from each index. */
-    static final int STEP = 32;
+    /** The keys that one step reads from each index, of at most {@link VersionLedger#MAX_SCHEDULES}. */
+    static final int STEP = 128;
 
     /** Those that can be carried out come first, so the others do not block them. */
     private static final int MAX_DUE = 512;
@@ -30,7 +30,8 @@ public final class DueScan {
     private static final long UNAGREED_MILLIS = 10_000;
 
     private final KeyClock clock;
-    private final List<DueKeys.Due> found = new ArrayList<>();
+    private final List<DueKeys.Due> possible = new ArrayList<>();
+    private final List<DueKeys.Due> blocked = new ArrayList<>();
     private final Cursor deletions = new Cursor();
     private final Cursor rotations = new Cursor();
 
@@ -49,8 +50,7 @@ public final class DueScan {
         }
         return Optional.of(new DueKeys(
                 token.orElse(""),
-                found.stream()
-                        .sorted(Comparator.comparing(it -> it.obstacle().isPresent()))
+                Stream.concat(possible.stream(), blocked.stream())
                         .limit(MAX_DUE)
                         .toList(),
                 Stream.concat(deletions.nextMillis.stream(), rotations.nextMillis.stream())
@@ -62,7 +62,7 @@ public final class DueScan {
         private HandleIndex.Entry reached = HandleIndex.Entry.START;
         private Optional<Long> nextMillis = Optional.empty();
 
-        /** Passes on the next members that are due, and returns whether they were the last. */
+        /** Passes on the next members that are due, and returns whether no more are needed. */
         boolean finishes(HandleIndex byTime, Consumer<ObjectHandle> due) {
             List<HandleIndex.Entry> next = byTime.after(reached).limit(STEP).toList();
             for (HandleIndex.Entry entry : next) {
@@ -73,20 +73,27 @@ public final class DueScan {
                 due.accept(entry.member());
                 reached = entry;
             }
-            return next.size() < STEP;
+            return next.size() < STEP || possible.size() >= MAX_DUE;
         }
     }
 
     private void addDeletion(TokenKeys keys, ObjectHandle series) {
         ObjectHandle newest = keys.versions().inSeries(series).getLast().key();
         ScheduledDeletion deletion = keys.versions().deletionOf(series).orElseThrow();
-        found.add(new DueKeys.Due(newest, name(keys, newest), true, keys.obstacle(newest, deletion, clock.epoch())));
+        add(keys, newest, true, keys.obstacle(newest, deletion, clock.epoch()));
     }
 
     /** The schedule of a disabled key rests, and is not overdue. */
     private void addRotation(TokenKeys keys, ObjectHandle key) {
         if (keys.state().lifecycles().states().of(key).holds().isEmpty()) {
-            found.add(new DueKeys.Due(key, name(keys, key), false, obstacle(keys, key)));
+            add(keys, key, false, obstacle(keys, key));
+        }
+    }
+
+    private void add(TokenKeys keys, ObjectHandle key, boolean isDeletion, Optional<KeyRefusal> obstacle) {
+        List<DueKeys.Due> list = obstacle.isEmpty() ? possible : blocked;
+        if (list.size() < MAX_DUE) {
+            list.add(new DueKeys.Due(key, name(keys, key), isDeletion, obstacle));
         }
     }
 

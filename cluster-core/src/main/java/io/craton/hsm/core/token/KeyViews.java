@@ -99,11 +99,7 @@ public final class KeyViews {
                 keys.having(AttributeType.LABEL, Octets.wrap(it.name().getBytes(StandardCharsets.UTF_8)))
                         .map(Part::handle);
         };
-        List<ObjectHandle> matches = named.limit(TokenKeys.MAX_MATCHES + 1).toList();
-        if (matches.size() > TokenKeys.MAX_MATCHES) {
-            return new KeyQuestion.Refused(KeyRefusal.AMBIGUOUS);
-        }
-        List<ObjectHandle> found = matches.stream()
+        List<ObjectHandle> found = named.limit(TokenKeys.MAX_MATCHES)
                 .filter(access::sees)
                 .map(part -> selector instanceof KeySelector.WithHandle ? part : firstSeenWith(part))
                 .distinct()

@@ -43,6 +43,9 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
     /** A search that has this many candidates tries its other terms. */
     private static final int MANY = 16;
 
+    /** With more parts of staged and previous versions, a search for them follows its own term instead. */
+    private static final int MAX_OTHERS = 16_384;
+
     private static final ObjectHandle START = new ObjectHandle(0);
 
     /** The object, if it exists and is readable. */
@@ -76,7 +79,7 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
                 }
             }
         }
-        if (onlyOthers) {
+        if (onlyOthers && (choices.isEmpty() || versions().others().size() <= MAX_OTHERS)) {
             return versions().others().after(after).map(Map.Entry::getKey);
         }
         return choices.isEmpty()

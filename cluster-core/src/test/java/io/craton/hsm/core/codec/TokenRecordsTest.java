@@ -12,6 +12,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.ObjectMetadata;
 import io.craton.hsm.core.table.MemoryRecords;
 import io.craton.hsm.core.table.RecordChanges;
 import io.craton.hsm.core.token.PlainObjects;
@@ -82,6 +83,20 @@ final class TokenRecordsTest {
         assertThat(labelled(renamed, 2)).containsExactly(handle);
         stored.saved(TokenMachine.evolve(renamed, new TokenEvent.ObjectDestroyed(Samples.CAUSE, handle)));
         assertThat(stored.records().records()).isEmpty();
+    }
+
+    @Test
+    void letsNoMetadataPassForALabel() {
+        ObjectMetadata forged =
+                new ObjectMetadata(1, SearchTerms.choices(attributes(1)).getFirst(), Octets.EMPTY, Octets.EMPTY);
+        Octets terms = SearchTerms.of(
+                Attributes.builder()
+                        .put(AttributeType.VENDOR_METADATA, forged.encoded())
+                        .build(),
+                LongUnaryOperator.identity());
+
+        assertThat(labelled(token(SALT, 0).withObjects(List.of(object(2, 2).withTerms(terms))), 1))
+                .isEmpty();
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.token.TokenState.Identity;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -122,6 +123,7 @@ class TokenRestoreTest {
 
         EncryptionLedger merged = now.atLeast(EncryptionLedger.of(TreePMap.singleton(COUNTED, 512L), 100));
 
-        assertThat(merged).isEqualTo(EncryptionLedger.of(TreePMap.singleton(COUNTED, 900L), 100));
+        assertThat(merged.used()).isEqualTo(Map.of(COUNTED, 900L));
+        assertThat(merged.usedBy(other)).isEqualTo(100);
     }
 }

@@ -40,10 +40,13 @@ final class SearchStep {
                 return new TokenReply.FoundSoFar(List.copyOf(found), reached);
             }
             reached = rest.next();
+            boolean isOther = keys.isOfOtherVersion(reached);
+            if (onlyOthers && !isOther) {
+                continue;
+            }
             StoredObject object = keys.state().object(reached).orElseThrow();
             bytes += object.bytes();
-            boolean isOther = keys.isOfOtherVersion(reached);
-            if ((isOther || !onlyOthers) && matches(keys, object, wanted, isShown)) {
+            if (matches(keys, object, wanted, isShown)) {
                 found.add(isOther ? FoundObjects.ofOtherVersion(reached) : reached);
                 missing -= isOther == onlyOthers ? 1 : 0;
             }
