@@ -2,7 +2,6 @@ package io.craton.hsm.core.codec;
 
 import com.google.protobuf.ByteString;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.catalog.SearchTerms;
 import io.craton.hsm.core.codec.proto.CauseProto;
 import io.craton.hsm.core.codec.proto.HandlesProto;
 import io.craton.hsm.core.codec.proto.RequestIdProto;
@@ -15,6 +14,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.object.SearchTerms;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.RecordedResult;

@@ -1,7 +1,6 @@
 package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.catalog.SearchTerms;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.Key.Part;
@@ -17,6 +16,7 @@ import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.SearchTerms;
 import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.core.usage.KeyUser;
 import java.util.Iterator;

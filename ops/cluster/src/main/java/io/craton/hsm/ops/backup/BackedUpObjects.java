@@ -2,7 +2,6 @@ package io.craton.hsm.ops.backup;
 
 import io.craton.hsm.actors.seal.SealContext;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.catalog.SearchTerms;
 import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.codec.Check;
 import io.craton.hsm.core.codec.CorruptRecordException;
@@ -15,6 +14,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.SearchTerms;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.StoredObject;

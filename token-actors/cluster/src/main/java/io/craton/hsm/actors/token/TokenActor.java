@@ -8,7 +8,6 @@ import io.craton.hsm.actors.memory.GroupMemory;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.seal.LoginKeys;
-import io.craton.hsm.actors.seal.TokenResealing;
 import io.craton.hsm.actors.shard.Tenure;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.OwnerId;

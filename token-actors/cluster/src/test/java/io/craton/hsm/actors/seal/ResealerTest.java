@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.edge.FakeConsensus;
 import io.craton.hsm.actors.journal.SealedRecords;
+import io.craton.hsm.actors.token.TokenResealing;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;

@@ -1,18 +1,12 @@
-package io.craton.hsm.core.catalog;
+package io.craton.hsm.core.object;
 
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.object.AttributeType;
-import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.object.ObjectMetadata;
-import io.craton.hsm.core.object.VersionLabels;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -60,14 +54,6 @@ public final class SearchTerms {
         ByteBuffer all = ByteBuffer.allocate(terms.length * Long.BYTES);
         all.asLongBuffer().put(terms);
         return Octets.wrap(all.array());
-    }
-
-    static List<Long> decode(Octets terms) {
-        ByteBuffer all = ByteBuffer.wrap(terms.toByteArray());
-        return IntStream.range(0, terms.length() / Long.BYTES)
-                .mapToObj(i -> all.getLong(i * Long.BYTES))
-                .distinct()
-                .toList();
     }
 
     /** The ways to search for a template, the most selective first. Every match has a term of each of these lists. */

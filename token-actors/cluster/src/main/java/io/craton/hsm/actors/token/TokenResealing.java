@@ -1,6 +1,7 @@
-package io.craton.hsm.actors.seal;
+package io.craton.hsm.actors.token;
 
 import io.craton.hsm.actors.journal.SealedRecords;
+import io.craton.hsm.actors.seal.Resealer;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.table.Table;
