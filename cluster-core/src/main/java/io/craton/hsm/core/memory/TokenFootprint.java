@@ -1,29 +1,28 @@
 package io.craton.hsm.core.memory;
 
-import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.token.ApplicationState;
-import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.usage.KeyUser;
-import io.craton.hsm.core.usage.UserAndTime;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 
 /**
- * An estimate of the heap that a token takes on its leader, or of how much a change adds to it. All numbers are bytes,
+ * An estimate of the disk and the heap that a token takes, or of how much a change adds. All numbers are bytes,
  * and negative where a change frees memory. It is computed from the state alone, so every leader gets the same result.
  *
- * @param byCreator the objects, by the application or operator that created them
- * @param ownBytes counters, statistics and states of keys, and objects without a known creator
+ * @param byCreator the stored objects, by the application or operator that created them
+ * @param ownBytes the stored counters, statistics and states of keys, and objects without a known creator
+ * @param heapBytes what the leader keeps on its heap, except the processes
  * @param byOwner the processes with their sessions, logins and results
  */
-public record TokenFootprint(Map<KeyUser, Long> byCreator, long ownBytes, Map<OwnerId, Long> byOwner) {
-    /** The decoded attributes of an object, its entries in the maps and the index, and its totals. */
-    private static final int OBJECT_BYTES = 2 * 1024;
+public record TokenFootprint(Map<KeyUser, Long> byCreator, long ownBytes, long heapBytes, Map<OwnerId, Long> byOwner) {
+    /** The key and the seal of an object's record, its entries in the index, and its totals. */
+    private static final int OBJECT_BYTES = 512;
+
+    /** The changes between two snapshots. */
+    private static final long UNSAVED_BYTES = 1 << 20;
 
     private static final int ENCRYPTION_COUNT_BYTES = 160;
 
@@ -45,16 +44,13 @@ public record TokenFootprint(Map<KeyUser, Long> byCreator, long ownBytes, Map<Ow
     private static final int ENTRY_BYTES = 256;
 
     public static TokenFootprint of(TokenState state) {
-        return between(TokenState.blank(state.slot()), state, state.objects().keySet());
+        return between(TokenState.blank(state.slot()), state);
     }
 
-    /** @param changed the objects that differ between the states, each once */
-    public static TokenFootprint between(TokenState before, TokenState after, Collection<ObjectHandle> changed) {
+    public static TokenFootprint between(TokenState before, TokenState after) {
         Map<KeyUser, Long> byCreator = new HashMap<>();
         long own = recordBytes(after) - recordBytes(before);
-        for (ObjectHandle handle : changed) {
-            own += addObject(byCreator, before, handle, -1) + addObject(byCreator, after, handle, 1);
-        }
+        own += addObjects(byCreator, before, -1) + addObjects(byCreator, after, 1);
         Map<OwnerId, Long> byOwner = new HashMap<>();
         if (before.applications() != after.applications()) {
             addProcesses(byOwner, before, -1);
@@ -62,37 +58,43 @@ public record TokenFootprint(Map<KeyUser, Long> byCreator, long ownBytes, Map<Ow
         }
         byCreator.values().removeIf(bytes -> bytes == 0);
         byOwner.values().removeIf(bytes -> bytes == 0);
-        return new TokenFootprint(byCreator, own, byOwner);
+        return new TokenFootprint(byCreator, own, heapBytes(after) - heapBytes(before), byOwner);
     }
 
-    /** Returns the bytes that belong to no creator. The attributes are kept both encoded and decoded. */
-    private static long addObject(Map<KeyUser, Long> byCreator, TokenState state, ObjectHandle handle, int sign) {
-        StoredObject object = state.objects().get(handle);
-        if (object == null) {
-            return 0;
+    /** Returns the bytes that belong to no creator. */
+    private static long addObjects(Map<KeyUser, Long> byCreator, TokenState state, int sign) {
+        long rest =
+                (long) OBJECT_BYTES * state.objects().size() + state.counts().bytes();
+        for (var share : state.counts().byCreator().entrySet()) {
+            long bytes = (long) OBJECT_BYTES * share.getValue().objects()
+                    + share.getValue().bytes();
+            byCreator.merge(share.getKey(), sign * bytes, Long::sum);
+            rest -= bytes;
         }
-        long bytes = sign
-                * ((long) OBJECT_BYTES + object.bytes() + object.attributes().length());
-        Optional<UserAndTime> created = state.usage().of(handle).totals().created();
-        created.ifPresent(by -> byCreator.merge(by.user(), bytes, Long::sum));
-        return created.isPresent() ? 0 : bytes;
+        return sign * rest;
+    }
+
+    private static long heapBytes(TokenState state) {
+        long records = (long) state.usage().users().size()
+                + state.unattended().map(it -> it.pins().size()).orElse(0);
+        long stored =
+                (long) OBJECT_BYTES * state.objects().size() + state.counts().bytes();
+        return records * RECORD_BYTES
+                + (long) state.lifecycles().devices().pending().size() * DEVICE_KEY_BYTES
+                + Math.min(UNSAVED_BYTES, 2 * stored);
     }
 
     private static long recordBytes(TokenState state) {
         KeyLifecycles keys = state.lifecycles();
         long records = (long) state.usage().histories().size()
-                + state.usage().users().size()
-                + state.unattended().map(it -> it.pins().size()).orElse(0)
                 + keys.states().records().size()
                 + keys.limits().keys().size()
                 + keys.versions().versions().size()
                 + keys.versions().deletions().size();
         return records * RECORD_BYTES
-                + (long) (keys.devices().live().size()
-                                + keys.devices().pending().size())
-                        * DEVICE_KEY_BYTES
+                + (long) keys.devices().live().size() * DEVICE_KEY_BYTES
                 + (long) keys.parts().records().size() * PART_BYTES
-                + (long) state.encryptions().used().size() * ENCRYPTION_COUNT_BYTES;
+                + (long) state.encryptions().counts().size() * ENCRYPTION_COUNT_BYTES;
     }
 
     private static void addProcesses(Map<OwnerId, Long> byOwner, TokenState state, int sign) {
@@ -106,7 +108,7 @@ public record TokenFootprint(Map<KeyUser, Long> byCreator, long ownBytes, Map<Ow
         return PROCESS_BYTES + entries * ENTRY_BYTES;
     }
 
-    /** Everything except the processes. */
+    /** What is stored in records. */
     public long objectBytes() {
         return ownBytes + byCreator.values().stream().mapToLong(Long::longValue).sum();
     }

@@ -12,19 +12,18 @@ import io.craton.hsm.core.lifecycle.Duplicates;
 import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.limit.LimitLedger;
 import io.craton.hsm.core.usage.KeyTotals;
-import io.craton.hsm.core.usage.UsageLedger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherer;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
-import org.pcollections.TreePSet;
 
 /**
  * Some objects of a token, with what the token records about them. A token backup consists of such parts, and a restore
@@ -48,47 +47,62 @@ public record TokenPart(
 
     public TokenPart {
         objects = List.copyOf(objects);
+        lifecycles = lifecycles.withVersions(lifecycles.versions().versions().values());
     }
 
-    /** Splits a token without its sessions, PINs and daily statistics. There is at least one part. */
-    public static List<TokenPart> of(TokenState whole, Predicate<StoredObject> included) {
-        TokenState token = withoutRecordsOf(whole, included.negate());
-        List<TokenPart> parts = new ArrayList<>();
-        List<StoredObject> some = new ArrayList<>();
-        int bytes = 0;
-        for (StoredObject object :
-                token.objects().values().stream().filter(included).toList()) {
-            int size = object.bytes();
-            if (some.size() == MAX_OBJECTS || (bytes + size > MAX_BYTES && !some.isEmpty())) {
-                parts.add(select(token, some, List.of()));
-                some.clear();
-                bytes = 0;
-            }
-            some.add(object);
-            bytes += size;
-        }
-        parts.add(select(token, some, List.of()));
-        token.lifecycles().states().destroyed().stream()
+    /**
+     * Splits a token without its sessions, PINs and daily statistics. There is at least one part. The stream reads the
+     * token as it is consumed.
+     */
+    public static Stream<TokenPart> of(TokenState whole, Set<ObjectHandle> omitted) {
+        TokenState token = withoutRecordsOf(whole, omitted);
+        Stream<TokenPart> objects = token.objects().values().stream()
+                .filter(object -> !omitted.contains(object.handle()))
+                .gather(batches())
+                .map(some -> select(token, some, List.of()));
+        Stream<TokenPart> destroyed = token.lifecycles().states().destroyed().keySet().stream()
                 .gather(Gatherers.windowFixed(MAX_OBJECTS))
-                .forEach(keys -> parts.add(select(token, List.of(), keys)));
-        token.encryptions().used().entrySet().stream()
+                .map(keys -> select(token, List.of(), keys));
+        Stream<TokenPart> encryptions = token.encryptions().used().entrySet().stream()
                 .gather(Gatherers.windowFixed(MAX_COUNTS))
-                .forEach(counts -> parts.add(new TokenPart(
+                .map(counts -> new TokenPart(
                         List.of(),
                         KeyLifecycles.EMPTY,
                         TreePMap.empty(),
-                        new EncryptionLedger(
+                        EncryptionLedger.of(
                                 TreePMap.from(counts.stream()
                                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue))),
-                                token.encryptions().floor()))));
-        return parts;
+                                token.encryptions().floor())));
+        return Stream.concat(objects, Stream.concat(destroyed, encryptions));
+    }
+
+    private static Gatherer<StoredObject, ?, List<StoredObject>> batches() {
+        final class Batch {
+            List<StoredObject> objects = new ArrayList<>();
+            int bytes;
+        }
+        return Gatherer.ofSequential(
+                Batch::new,
+                (batch, object, next) -> {
+                    boolean wantsMore = true;
+                    if (batch.objects.size() == MAX_OBJECTS
+                            || (batch.bytes + object.bytes() > MAX_BYTES && !batch.objects.isEmpty())) {
+                        wantsMore = next.push(batch.objects);
+                        batch.objects = new ArrayList<>();
+                        batch.bytes = 0;
+                    }
+                    batch.objects.add(object);
+                    batch.bytes += object.bytes();
+                    return wantsMore;
+                },
+                (batch, next) -> next.push(batch.objects));
     }
 
     /** No record may name a main part that the backup lacks. */
-    private static TokenState withoutRecordsOf(TokenState token, Predicate<StoredObject> excluded) {
+    private static TokenState withoutRecordsOf(TokenState token, Set<ObjectHandle> omitted) {
         PartLedger parts = token.lifecycles().parts();
-        for (StoredObject object : token.objects().values()) {
-            parts = excluded.test(object) ? parts.without(object.handle()) : parts;
+        for (ObjectHandle object : omitted) {
+            parts = parts.without(object);
         }
         return token.withLifecycles(token.lifecycles().with(parts));
     }
@@ -118,16 +132,21 @@ public record TokenPart(
                                 only(keys, all.versions().versions()).values(),
                                 all.versions(),
                                 UnaryOperator.identity()),
-                        new KeyStates(only(keys, all.states().records()), TreePSet.from(destroyed)),
-                        new LimitLedger(only(keys, all.limits().keys()), 0),
+                        KeyStates.EMPTY.plus(only(keys, all.states().records()), destroyed),
+                        LimitLedger.EMPTY.plus(only(keys, all.limits().keys())),
                         Duplicates.NONE,
                         DeviceLedger.EMPTY),
                 only(keys, token.usage().totals()),
-                new EncryptionLedger(TreePMap.empty(), token.encryptions().floor()));
+                EncryptionLedger.of(TreePMap.empty(), token.encryptions().floor()));
     }
 
     private static <V> PSortedMap<ObjectHandle, V> only(List<ObjectHandle> keys, Map<ObjectHandle, V> all) {
-        return TreePMap.from(keys.stream().filter(all::containsKey).collect(Collectors.toMap(key -> key, all::get)));
+        PSortedMap<ObjectHandle, V> found = TreePMap.empty();
+        for (ObjectHandle key : all.isEmpty() ? List.<ObjectHandle>of() : keys) {
+            V value = all.get(key);
+            found = value == null ? found : found.plus(key, value);
+        }
+        return found;
     }
 
     /** Every handle in this part outside of attributes, with repetitions. Some are those of destroyed objects. */
@@ -146,7 +165,12 @@ public record TokenPart(
         return new TokenPart(
                 objects.stream()
                         .map(it -> new StoredObject(
-                                number.apply(it.handle()), it.uid(), it.isPrivate(), it.attributes(), it.material()))
+                                number.apply(it.handle()),
+                                it.uid(),
+                                it.isPrivate(),
+                                it.attributes(),
+                                it.material(),
+                                it.terms()))
                         .toList(),
                 new KeyLifecycles(
                         PartLedger.EMPTY.with(lifecycles.parts().records().values().stream()
@@ -154,11 +178,10 @@ public record TokenPart(
                                         number.apply(it.part()), number.apply(it.main()), it.isCertificate()))
                                 .toList()),
                         versions(lifecycles.versions().versions().values(), lifecycles.versions(), number),
-                        new KeyStates(
+                        KeyStates.EMPTY.plus(
                                 renumbered(states.records(), number),
-                                TreePSet.from(
-                                        states.destroyed().stream().map(number).toList())),
-                        new LimitLedger(renumbered(lifecycles.limits().keys(), number), 0),
+                                states.destroyed().keySet().stream().map(number).toList()),
+                        LimitLedger.EMPTY.plus(renumbered(lifecycles.limits().keys(), number)),
                         Duplicates.NONE,
                         DeviceLedger.EMPTY),
                 renumbered(totals, number),
@@ -191,36 +214,20 @@ public record TokenPart(
      * uses since the backup are unknown, and no count of encryptions decreases.
      */
     public TokenState addedTo(TokenState token) {
-        PSortedMap<ObjectHandle, StoredObject> all = token.objects();
-        for (StoredObject object : objects) {
-            all = all.plus(object.handle(), object);
-        }
-        KeyLifecycles known = token.lifecycles();
-        UsageLedger usage = token.usage();
-        return token.withObjects(all, token.objectCounter())
+        KeyLifecycles keys = token.lifecycles()
+                .withParts(lifecycles.parts().records().values())
+                .withVersions(lifecycles.versions().versions().values());
+        // A repeated object keeps its creator, to whom it is charged.
+        List<ObjectHandle> known =
+                totals.keySet().stream().filter(token.objects()::containsKey).toList();
+        return token.withUsage(token.usage().withTotals(totals.minusAll(known)))
+                .withObjects(objects)
                 .withEncryptions(token.encryptions().atLeast(encryptions))
-                .withUsage(new UsageLedger(
-                        usage.totals().plusAll(totals),
-                        usage.histories(),
-                        usage.users(),
-                        usage.reporters(),
-                        usage.sweptDay()))
-                .withLifecycles(new KeyLifecycles(
-                        known.parts().with(lifecycles.parts().records().values()),
-                        known.versions().plus(lifecycles.versions()),
-                        new KeyStates(
-                                known.states()
-                                        .records()
-                                        .plusAll(lifecycles.states().records()),
-                                known.states()
-                                        .destroyed()
-                                        .plusAll(lifecycles.states().destroyed())),
-                        new LimitLedger(
-                                known.limits()
-                                        .keys()
-                                        .plusAll(lifecycles.limits().restored().keys()),
-                                known.limits().epoch()),
-                        known.duplicates(),
-                        known.devices()));
+                .withLifecycles(keys.with(keys.versions().withDeletionsOf(lifecycles.versions()))
+                        .with(keys.states()
+                                .plus(
+                                        lifecycles.states().records(),
+                                        lifecycles.states().destroyed().keySet()))
+                        .with(keys.limits().plus(lifecycles.limits().restored().keys())));
     }
 }

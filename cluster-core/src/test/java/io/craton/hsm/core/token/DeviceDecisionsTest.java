@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.codec.TokenEventCodec;
-import io.craton.hsm.core.codec.TokenStateParts;
 import io.craton.hsm.core.device.Arrangement;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.device.DeviceEntry;
@@ -92,8 +91,7 @@ final class DeviceDecisionsTest {
     /** Decoding derives the live keys from the objects, so this also finds a wrong count. */
     @AfterEach
     void survivesASnapshot() {
-        assertThat(TokenStateParts.decode(TokenStateParts.encode(token.state())))
-                .isEqualTo(token.state());
+        assertThat(token.restarted()).isEqualTo(token.state());
     }
 
     @Test
@@ -196,7 +194,7 @@ final class DeviceDecisionsTest {
     void boundsChargesAndPagesItsKeys() {
         intend("500a");
         store("500a");
-        long bytes = TokenFootprint.of(token.state()).ownBytes();
+        long bytes = TokenFootprint.of(token.state()).heapBytes();
         token.evolve(new TokenEvent.DeviceLedgerChanged(
                 Optional.of(LUNA),
                 IntStream.range(1, DeviceLedger.MAX_PENDING)
@@ -206,7 +204,7 @@ final class DeviceDecisionsTest {
 
         assertThat(intend("last")).isInstanceOf(Decision.Accepted.class);
         assertThat(intend("more")).isEqualTo(Decision.refused(Fault.DEVICE_MEMORY));
-        assertThat(TokenFootprint.of(token.state()).ownBytes() - bytes).isGreaterThan(100L * DeviceLedger.MAX_PENDING);
+        assertThat(TokenFootprint.of(token.state()).heapBytes() - bytes).isGreaterThan(100L * DeviceLedger.MAX_PENDING);
         int listed = 0;
         for (Optional<String> after = Optional.of(""); after.isPresent(); ) {
             DeviceLedger.Page page = ledger().page(LUNA, after.get());

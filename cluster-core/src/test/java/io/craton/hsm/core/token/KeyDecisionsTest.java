@@ -10,6 +10,7 @@ import io.craton.hsm.core.codec.TokenStateCodec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.key.DueKeys;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyClock;
@@ -33,8 +34,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -320,7 +323,8 @@ final class KeyDecisionsTest {
         TokenState state = token.state();
         UnaryOperator<ObjectHandle> moved = handle -> new ObjectHandle(handle.value() + 100);
 
-        KeyLifecycles restored = TokenPart.of(state, _ -> true)
+        KeyLifecycles restored = TokenPart.of(state, Set.of())
+                .toList()
                 .getFirst()
                 .renumbered(moved)
                 .addedTo(TokenState.blank(SLOT))
@@ -331,11 +335,36 @@ final class KeyDecisionsTest {
                 .containsExactly(new PartRecord(moved.apply(certificate), moved.apply(key), true));
         assertThat(restored.versions().deletionOf(moved.apply(key)).map(ScheduledDeletion::isHeld))
                 .contains(true);
-        assertThat(TokenPart.of(state, object -> object.material().isEmpty())
+        assertThat(TokenPart.of(
+                                state,
+                                state.objects().values().stream()
+                                        .filter(it -> it.material().isPresent())
+                                        .map(StoredObject::handle)
+                                        .collect(Collectors.toSet()))
+                        .toList()
                         .getFirst()
                         .lifecycles()
                         .parts())
                 .isEqualTo(PartLedger.EMPTY);
+    }
+
+    @Test
+    void listsADueDeletionBehindManyThatAreHeld() {
+        for (int i = 0; i <= DueScan.STEP; i++) {
+            change(create(secret("held" + i)), new KeyChange.ScheduleDeletion(0, false));
+        }
+        clock = new KeyClock(2 * DAY, true, 1);
+        ObjectHandle due = create(secret("due"));
+        change(due, new KeyChange.ScheduleDeletion(0, false));
+        change(create(secret("later")), new KeyChange.ScheduleDeletion(DAY, false));
+        TokenKeys keys = new TokenKeys(token.restarted(), new PlainObjects(token.state()));
+        DueScan scan = new DueScan(clock);
+
+        assertThat(scan.step(keys)).isEmpty();
+        DueKeys all = scan.step(keys).orElseThrow();
+
+        assertThat(all.due()).hasSize(DueScan.STEP + 2).first().returns(due, DueKeys.Due::key);
+        assertThat(all.nextInMillis()).contains(DAY);
     }
 
     private void actAs(String name, String... allowed) {
@@ -405,7 +434,7 @@ final class KeyDecisionsTest {
     /** Reads one key at a time. */
     private List<Key> list() {
         List<Key> keys = new ArrayList<>();
-        KeyPage page = new KeyPage("", List.of(), new ObjectHandle(0), false, Optional.empty());
+        KeyPage page = new KeyPage("", List.of(), new ObjectHandle(0), false, Optional.empty(), 0);
         while (!page.isLast()) {
             page = ((KeyQuestion.Listed) ask(new KeyQuestion.ListPage("", page.reached(), 1))).page();
             keys.addAll(page.keys());

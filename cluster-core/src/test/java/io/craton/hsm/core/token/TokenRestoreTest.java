@@ -10,7 +10,9 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.token.TokenState.Identity;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.pcollections.TreePMap;
@@ -34,7 +36,7 @@ class TokenRestoreTest {
                         TokenBuilder.cause(TokenBuilder.APP, 9), objects, TokenBuilder.BY))
                 .evolve(new TokenEvent.EncryptionsReserved(COUNTED, 0, 512))
                 .state();
-        return TokenPart.of(source, _ -> true);
+        return TokenPart.of(source, Set.of()).toList();
     }
 
     private ObjectHandle begin(RequestId by) {
@@ -119,8 +121,9 @@ class TokenRestoreTest {
         Octets other = Octets.ofHex("02".repeat(16));
         EncryptionLedger now = EncryptionLedger.EMPTY.with(COUNTED, 900, 10).with(other, 50, 10);
 
-        EncryptionLedger merged = now.atLeast(new EncryptionLedger(TreePMap.singleton(COUNTED, 512L), 100));
+        EncryptionLedger merged = now.atLeast(EncryptionLedger.of(TreePMap.singleton(COUNTED, 512L), 100));
 
-        assertThat(merged).isEqualTo(new EncryptionLedger(TreePMap.singleton(COUNTED, 900L), 100));
+        assertThat(merged.used()).isEqualTo(Map.of(COUNTED, 900L));
+        assertThat(merged.usedBy(other)).isEqualTo(100);
     }
 }

@@ -5,16 +5,20 @@ import io.craton.hsm.raft.storage.JournalOp;
 import io.craton.hsm.raft.storage.JournalStateMachine;
 import io.craton.hsm.raft.storage.OutdatedLogScanner;
 import io.craton.hsm.raft.storage.OutdatedRecords;
+import io.craton.hsm.raft.storage.StoredRecords;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Removes outdated records, as defined by a predicate, from the disk of one replica. First the actors must replace the
@@ -24,7 +28,8 @@ import java.util.stream.Stream;
 public final class RecordPurge {
     private static final long NEVER = Long.MAX_VALUE;
 
-    private static final Duration SNAPSHOT_DEADLINE = Duration.ofSeconds(30);
+    private static final Duration SNAPSHOT_DEADLINE = Duration.ofMinutes(5);
+    private static final Duration SLOW_SCAN = Duration.ofSeconds(1);
 
     /** Number of filler entries written at once: half a megabyte, which takes a few syncs. */
     private static final int FILLER_BATCH = 50;
@@ -38,6 +43,12 @@ public final class RecordPurge {
 
     /** The replacement count of the database that {@link #cleanSince} refers to. */
     private int replacements;
+
+    private SortedMap<String, OutdatedRecords> scanned = new TreeMap<>();
+    private long nextScanNanos = System.nanoTime();
+
+    /** Readers that may still see outdated records, and count as a snapshot. Null while the journal has any. */
+    private @Nullable Set<StoredRecords.Pinned> earlierPins;
 
     RecordPurge(GroupReplica replica, Predicate<byte[]> outdated) {
         this.replica = replica;
@@ -66,9 +77,10 @@ public final class RecordPurge {
     public Remaining step() throws IOException {
         JournalStateMachine machine = replica.machine();
         int replacementsBefore = machine.store().replacements();
-        SortedMap<String, OutdatedRecords> journal = machine.store().outdated(outdated);
+        SortedMap<String, OutdatedRecords> journal = scan(replacementsBefore != replacements);
         if (!journal.isEmpty() || replacementsBefore != replacements) {
             cleanSince = NEVER;
+            earlierPins = null;
             replacements = replacementsBefore;
         }
         long entries = log.entries();
@@ -76,16 +88,34 @@ public final class RecordPurge {
             return new Remaining(journal, machine.snapshots(), entries);
         }
         if (cleanSince == NEVER) {
-            long at = machine.mark().index();
+            if (earlierPins == null) {
+                earlierPins = machine.store().pins();
+            }
+            if (!Collections.disjoint(earlierPins, machine.store().pins())) {
+                return new Remaining(journal, machine.snapshots() + 1, entries);
+            }
             machine.store().compact();
-            cleanSince = at;
+            // A snapshot begun before now links the old files. This waits for it, so that it is counted.
+            replica.takeSnapshot(SNAPSHOT_DEADLINE);
+            cleanSince = machine.mark().index();
         }
         int snapshots = machine.snapshotsUpTo(cleanSince);
-        if (snapshots > 0 || entries > 0) {
+        if ((snapshots > 0 || entries > 0) && !replica.snapshots().retention().isSending()) {
             // A new snapshot deletes the oldest one and purges the log.
             replica.takeSnapshot(SNAPSHOT_DEADLINE);
         }
         return new Remaining(journal, snapshots, entries);
+    }
+
+    /** Reads the whole database. A large one is read at most a tenth of the time. */
+    private SortedMap<String, OutdatedRecords> scan(boolean isReplaced) {
+        long begin = System.nanoTime();
+        if (isReplaced || begin - nextScanNanos >= 0) {
+            scanned = replica.store().outdated(outdated);
+            long took = System.nanoTime() - begin;
+            nextScanNanos = took > SLOW_SCAN.toNanos() ? begin + 10 * took : begin;
+        }
+        return scanned;
     }
 
     /**

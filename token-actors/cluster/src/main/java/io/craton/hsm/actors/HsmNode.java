@@ -47,12 +47,12 @@ import java.util.stream.IntStream;
 
 /** Wires up one node's actors: the guardians of the token groups, the edge, and the {@link HsmService}. Thread-safe. */
 public final class HsmNode implements AutoCloseable {
-    private final Consensus consensus;
     private final Shards<TokenMessage> shards;
     private final CryptoDispatcher dispatcher;
     private final EndedSessions endedSessions;
     private final LoginSecretService loginSecrets;
     private final Edge edge;
+    private final WholeTokens wholeTokens;
     private final KeyCustodian custodian;
     private final Devices devices;
     private final ClusterClock time;
@@ -66,16 +66,17 @@ public final class HsmNode implements AutoCloseable {
             EndedSessions endedSessions,
             LoginSecretService loginSecrets,
             Edge edge,
+            ClusterKey clusterKey,
             KeyCustodian custodian,
             Devices devices,
             ClusterClock time,
             GuardedHsm service) {
-        this.consensus = consensus;
         this.shards = shards;
         this.dispatcher = dispatcher;
         this.endedSessions = endedSessions;
         this.loginSecrets = loginSecrets;
         this.edge = edge;
+        this.wholeTokens = new WholeTokens(edge.tokens(), consensus, clusterKey, loginSecrets);
         this.custodian = custodian;
         this.devices = devices;
         this.time = time;
@@ -161,6 +162,7 @@ public final class HsmNode implements AutoCloseable {
                 endedSessions,
                 loginSecrets,
                 edge,
+                clusterKey,
                 custodian,
                 devices,
                 time,
@@ -179,7 +181,7 @@ public final class HsmNode implements AutoCloseable {
 
     /** Reads and writes whole tokens, for their backups. */
     public WholeTokens wholeTokens() {
-        return new WholeTokens(edge.tokens(), consensus, loginSecrets);
+        return wholeTokens;
     }
 
     /** Refills a device, and compares it with the ledgers of its tokens. Blocks for up to a minute. */

@@ -5,7 +5,9 @@ import io.craton.hsm.formats.file.Directories;
 import io.craton.hsm.formats.file.FileDigest;
 import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.config.BackupSettings;
+import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,6 +18,8 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -30,14 +34,26 @@ public final class TokenBackupFiles {
     /** A new file displaces the oldest one. */
     static final int MAX_FILES = 8;
 
-    static final long MAX_BYTES = 1L << 30;
+    /** Backups and restores at the same time. Each needs a thread, and some memory for every object. */
+    static final int MAX_IN_USE = 4;
+
+    /** Room for a million RSA key pairs. */
+    static final long MAX_BYTES = 8L << 30;
 
     private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{64}");
 
     private final Path directory;
+    private final RunningBackups running = new RunningBackups();
+
+    /** How the names of the files begin that must not be displaced. */
+    private final Set<String> inUse = ConcurrentHashMap.newKeySet();
 
     public TokenBackupFiles(Path dataDirectory) {
         this.directory = BackupSettings.localDirectory(dataDirectory).resolve("tokens");
+    }
+
+    public RunningBackups running() {
+        return running;
     }
 
     /** Reads a new backup as a restore would. */
@@ -46,23 +62,34 @@ public final class TokenBackupFiles {
     }
 
     /** Saves a new backup, and returns its digest. Only a backup that passes the check can be downloaded. */
-    public synchronized String create(String operator, PrivateFile.Content content, Check check)
-            throws BackupException {
-        try {
+    public String create(String operator, PrivateFile.Content content, Check check) throws BackupException {
+        try (Taken taken = reserve()) {
             makeRoom();
-            Path draft = directory.resolve("draft");
-            PrivateFile.replace(draft, content);
+            Path draft = taken.path();
+            PrivateFile.replace(draft, out -> content.writeTo(withinReserve(out)));
             if (Files.size(draft) > MAX_BYTES) {
-                Files.delete(draft);
+
                 throw tooLarge();
             }
             String digest = FileDigest.sha256(draft);
             check.read(draft);
+            // The check may have taken longer than the lifetime of a file.
+            Files.setLastModifiedTime(draft, FileTime.from(Instant.now()));
             Directories.move(draft, file(operator, digest));
             return digest;
         } catch (IOException e) {
             throw BackupException.of("cannot write the backup", e);
         }
+    }
+
+    private OutputStream withinReserve(OutputStream file) {
+        return new FilterOutputStream(file) {
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                DataDiskReserve.requireRoom(directory, length);
+                file.write(bytes, offset, length);
+            }
+        };
     }
 
     /** Reads like {@link BackupStore#read}. */
@@ -99,28 +126,43 @@ public final class TokenBackupFiles {
         }
     }
 
-    /** An upload that is deleted when it is closed. */
-    public record Taken(Path path) implements AutoCloseable {
+    /** A file that is deleted when it is closed. */
+    public record Taken(Path path, Runnable release) implements AutoCloseable {
         @Override
         public void close() {
             // If this fails, the file expires like the others.
             var _ = path.toFile().delete();
+            release.run();
         }
     }
 
     /** Takes a complete upload out of the operator's reach, so that it cannot change after its digest was checked. */
-    public synchronized Taken take(String operator, String digest) throws BackupException {
+    public Taken take(String operator, String digest) throws BackupException {
         Path file = file(operator, digest);
+        Taken taken = reserve();
         try {
-            if (!FileDigest.sha256(file).equals(digest)) {
-                throw new BackupException("the upload is incomplete, or does not have this digest");
+            synchronized (this) {
+                Files.move(file, taken.path());
             }
-            Path taken = directory.resolve("restoring-" + System.nanoTime());
-            Files.move(file, taken);
-            return new Taken(Files.setLastModifiedTime(taken, FileTime.from(Instant.now())));
+            if (FileDigest.sha256(taken.path()).equals(digest)) {
+                return taken;
+            }
         } catch (IOException e) {
+            taken.close();
             throw BackupException.of("cannot read the uploaded backup", e);
         }
+        taken.close();
+        throw new BackupException("the upload is incomplete, or does not have this digest; send it again");
+    }
+
+    private synchronized Taken reserve() throws BackupException {
+        if (inUse.size() >= MAX_IN_USE) {
+            throw new BackupException(
+                    "this node is already working on " + MAX_IN_USE + " token backups; wait, or use another node");
+        }
+        String name = "in-use-" + System.nanoTime();
+        inUse.add(name);
+        return new Taken(directory.resolve(name), () -> inUse.remove(name));
     }
 
     private Path file(String operator, String digest) throws BackupException {
@@ -131,12 +173,13 @@ public final class TokenBackupFiles {
         return directory.resolve(HexFormat.of().formatHex(name));
     }
 
-    private void makeRoom() throws IOException {
+    private synchronized void makeRoom() throws IOException {
         DirectoryStore.createPrivate(directory);
         List<Path> newestFirst;
         try (Stream<Path> files = Files.list(directory)) {
-            newestFirst = files.sorted(
-                            Comparator.comparingLong(file -> -file.toFile().lastModified()))
+            newestFirst = files.filter(
+                            file -> inUse.stream().noneMatch(file.toFile().getName()::startsWith))
+                    .sorted(Comparator.comparingLong(file -> -file.toFile().lastModified()))
                     .toList();
         }
         long limit = Instant.now().minus(LIFETIME).toEpochMilli();

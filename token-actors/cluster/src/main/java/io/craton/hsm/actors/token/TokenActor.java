@@ -2,12 +2,12 @@ package io.craton.hsm.actors.token;
 
 import io.craton.hsm.actors.crypto.PinScheduler;
 import io.craton.hsm.actors.device.DeviceReconciler;
+import io.craton.hsm.actors.journal.SealedRecords;
 import io.craton.hsm.actors.journal.TokenJournal;
 import io.craton.hsm.actors.memory.GroupMemory;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.seal.LoginKeys;
-import io.craton.hsm.actors.seal.Resealer;
 import io.craton.hsm.actors.shard.Tenure;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.OwnerId;
@@ -45,12 +45,13 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
+import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.SnapshotCompleted;
+import org.apache.pekko.persistence.typed.SnapshotFailed;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 import org.jspecify.annotations.Nullable;
 
@@ -65,8 +66,6 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
 
     /** No further change joins a write with this many bytes of objects. The journal has room for the largest on top. */
     private static final int MAX_BATCH_BYTES = 256 * 1024;
-    /** Older events are deleted once per this many events. */
-    private static final int CLEAN_EVERY = 5_000;
 
     private static final Duration ORPHAN_INTERVAL = Duration.ofSeconds(30);
 
@@ -108,8 +107,8 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     private final Orphans orphans;
     private final DeviceReconciler reconciler;
     private final LoginSecretKeeper loginSecret;
-    private final Resealer resealer;
-    private final SnapshotPace snapshots = new SnapshotPace();
+    private final TokenResealing resealing;
+    private final TokenSnapshots snapshots;
     private final Deque<Pending> pending = new ArrayDeque<>();
     private final GroupMemory budgets;
 
@@ -170,20 +169,30 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                 revocations,
                 searches);
         this.limits = new LimitHandler(environment, slot, group, context, vault, reads, this::enqueue);
-        this.budgets = environment.memory().ofTokens(group, term);
+        this.budgets = environment.memory().ofTokens(group, term, environment.clusterKey());
         this.reconciler = new DeviceReconciler(
                 environment.devices(),
                 environment.time(),
                 context.getSelf(),
                 context.getSystem().ignoreRef());
+        SealedRecords records = new SealedRecords(
+                environment.consensus(),
+                environment.clusterKey(),
+                persistenceId().id());
+        this.snapshots = new TokenSnapshots(records);
+        this.resealing = new TokenResealing(
+                environment.clusterKey(),
+                records,
+                (events, then) -> enqueue(
+                        now -> new Decision.Accepted<>(events.apply(now), Result.NOTHING),
+                        (now, _) -> then.accept(now)));
         this.orphans = new Orphans(sinceNanos);
-        this.resealer = new Resealer(environment.clusterKey());
         timers.startTimerWithFixedDelay(TokenMessage.Internal.FindOrphans.FIND_ORPHANS, ORPHAN_INTERVAL);
     }
 
     @Override
     public TokenState emptyState() {
-        return TokenState.blank(slot);
+        return TokenSnapshots.blank(slot);
     }
 
     @Override
@@ -194,9 +203,9 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     @Override
     public EventHandler<TokenState, TokenEvent> eventHandler() {
         return (state, event) -> {
-            TokenState after = TokenMachine.evolve(state, event);
+            TokenState after = snapshots.evolve(state, event);
             ended.addAll(EndedSessions.of(state, event, after));
-            snapshots.applied(event);
+            resealing.written(MemoryAdmission.written(event));
             return after;
         };
     }
@@ -212,26 +221,23 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     }
 
     @Override
-    public RetentionCriteria retentionCriteria() {
-        return RetentionCriteria.snapshotEvery(CLEAN_EVERY, 2).withDeleteEventsOnSnapshot();
+    public SnapshotAdapter<TokenState> snapshotAdapter() {
+        return snapshots;
     }
 
     @Override
     public boolean shouldSnapshot(TokenState state, TokenEvent event, long sequenceNumber) {
-        return snapshots.isDue(state, event, sequenceNumber, memory().objectBytes());
+        return snapshots.isDue(event);
     }
 
     @Override
     public SignalHandler<TokenState> signalHandler() {
         return newSignalHandlerBuilder()
                 .onSignal(RecoveryCompleted.instance(), this::recovered)
-                .onSignal(SnapshotCompleted.class, (_, it) -> {
-                    if (snapshots.compacts()) {
-                        environment
-                                .consensus()
-                                .compactLater(
-                                        persistenceId().id(), it.metadata().sequenceNr());
-                    }
+                .onSignal(SnapshotCompleted.class, (_, _) -> snapshots.saved())
+                .onSignal(SnapshotFailed.class, (_, it) -> {
+                    // It may still take effect, so only a recovery shows which records are stored.
+                    throw new IllegalStateException("a snapshot of slot " + slot.value() + " failed", it.failure());
                 })
                 .onSignal(PostStop.instance(), _ -> {
                     pins.close();
@@ -326,7 +332,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                 }
                 reads.answer(state, it);
             }
-            case TokenMessage.SealAgain it -> sealAgain(it);
+            case TokenMessage.SealAgain it -> sealAgain(state, it);
             case TokenMessage.GiveBackLease it -> {
                 revocations.givenBack(it);
                 it.replyTo().tell(new TokenReply.Answer(Result.NOTHING));
@@ -355,15 +361,10 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
         });
     }
 
-    /** Reseals one batch, and messages itself until nothing is left. */
-    private void sealAgain(TokenMessage.SealAgain it) {
-        enqueue(now -> resealer.next(now, it.thenSnapshot()), (now, decided) -> {
-            if (Resealer.hasSealed(decided.decision())) {
-                context.getSelf().tell(it);
-            } else {
-                environment.endedSessions().forget(EndedSessions.among(it.sessions(), now));
-                it.replyTo().tell(new TokenReply.SealedAgain(resealer.count(now)));
-            }
+    private void sealAgain(TokenState state, TokenMessage.SealAgain it) {
+        resealing.request(state, it.thenSnapshot(), (now, left) -> {
+            environment.endedSessions().forget(EndedSessions.among(it.sessions(), now));
+            it.replyTo().tell(new TokenReply.SealedAgain(left));
         });
     }
 
