@@ -4,6 +4,8 @@
 cloud_cpu_ratio_max=1.3
 # AWS gives up on an external key store after this time.
 xks_answer_ms_max=250
+# Long enough to continue after the slowest election.
+xks_failover_seconds=8
 xks_pause_ms=5
 
 # Each operation is compared with the last one of the REST API before it.
@@ -101,7 +103,7 @@ measure_xks_failover() { # meta|token
     read_status
     victim=$(awk '$4 ~ /meta/ { print $1 }' "$work/status")
     [ "$1" = meta ] || victim=$(leader_of "$CRATON_TOKEN")
-    start_xks_clients "$victim" "$failover_seconds"
+    start_xks_clients "$victim" $xks_failover_seconds
     sleep 1
     "$craton" kill "$victim" >&2
     await_xks_clients

@@ -1,5 +1,4 @@
-# Benchmarks a cluster that has just started, that is idle, or that loses a leader. Sourced by bin/bench; uses its $work,
-# $rounds, $seconds and functions.
+# Benchmarks a cluster that has just started or is idle. Sourced by bin/bench; uses its $work, $seconds and functions.
 
 start_threads=8
 # The target: this percentage of the peak in the second that follows these seconds.
@@ -85,66 +84,4 @@ idle() {
             printf "| idle node, mean | %.1f %% | etcd %.1f %% | %s | ≤ %s %% | %s |\n", ours, theirs, \
                 (theirs > 0 ? sprintf("%.1f", ours / theirs) : "–"), target, ours <= target ? "yes" : "no"
         }' "$work/rows"
-}
-
-# Long enough to log in, to work for a second before the kill, and to continue after the slowest election.
-failover_seconds=8
-
-# Starts a client with one thread in the background, which writes its timeline to $work/client.NUMBER.
-start_client() { # NODE OPERATION
-    prefer_node "$1" "$cluster_configuration" >"$work/$1.conf.${#clients[@]}"
-    : >"$work/client.${#clients[@]}"
-    CRATON_HSM_CONFIG=$work/$1.conf.${#clients[@]} "$load_tool" "$CRATON_MODULE" "$CRATON_TOKEN" "$CRATON_USER_PIN_FILE" \
-        timeline 1 $failover_seconds "$2" >"$work/client.${#clients[@]}" &
-    clients+=($!)
-}
-
-# Whether all clients have completed operations in their last two seconds.
-are_clients_working() {
-    local i
-    for i in "${!clients[@]}"; do
-        [ "$(tail -n 2 "$work/client.$i" | grep -c '^[1-9]')" = 2 ] || return 1
-    done
-}
-
-# Kills the leader, and appends the longest operation of each client after that, in milliseconds, to $work/rows.
-measure_failover() {
-    local leader i elapsed
-    read_status
-    leader=$(leader_of "$CRATON_TOKEN")
-    start_client "$leader" token-ecdsa
-    start_client "$(other_than "$leader")" token-ecdsa
-    start_client "$(other_than "$leader")" durable
-    for ((i = 0; i < 5 * failover_seconds; i++)); do
-        ! are_clients_working || break
-        sleep 0.1
-    done
-    are_clients_working || die "the clients did not begin in time; is the machine idle?"
-    elapsed=$(wc -l <"$work/client.0")
-    "$craton" kill "$leader"
-    for i in "${clients[@]}"; do
-        wait "$i" || die "a client failed after $leader was killed"
-    done
-    are_clients_working || die "a client had not resumed by the end of the round"
-    for i in "${!clients[@]}"; do
-        awk -v elapsed="$elapsed" 'NR > elapsed && $2 > longest { longest = $2 } END { printf "%.0f\n", longest / 1000 }' "$work/client.$i"
-    done | paste -sd ' ' >>"$work/rows"
-    clients=()
-    progress "Killed $leader; longest operations in ms: $(tail -n 1 "$work/rows")"
-    "$craton" start "$leader" >"$work/up.log" 2>&1 || die "$leader did not start: $(tail -n 1 "$work/up.log")"
-}
-
-failover() {
-    local i names=("signing, connected to the leader" "signing, connected to a follower" "generating token keys")
-    [ ${#nodes[@]} -ge 3 ] || die "failover needs at least three nodes"
-    warm_up_nodes
-    for _ in $(seq "$rounds"); do
-        measure_failover
-    done
-    printf '| pause after the leader is killed | median, ms | maximum, ms |\n|---|---|---|\n'
-    for i in 1 2 3; do
-        printf '| %s | %.0f | %s |\n' "${names[i - 1]}" "$(column $i)" "$(cut -d' ' -f$i "$work/rows" | sort -g | tail -n 1)"
-    done
-    printf '\n%s kills; each killed node was started again. %s\n' "$rounds" "$warmth"
-    print_load
 }

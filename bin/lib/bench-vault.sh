@@ -28,6 +28,7 @@ log_level = "warn"
 storage "raft" {
   path = "$work/vault$1"
   node_id = "v$1"
+  ${vault_raft_settings:-}
   retry_join {
     leader_api_addr = "$(vault_url 1)"
     leader_ca_cert_file = "$work/vault.pem"
@@ -40,8 +41,12 @@ listener "tcp" {
   tls_key_file = "$work/vault.key"
 }
 EOT
+    run_vault_server "$1"
+}
+
+run_vault_server() { # NUMBER
     "$vault_program" server -config "$work/vault$1.hcl" >"$work/vault$1.log" 2>&1 &
-    vaults+=($!)
+    vaults[$1 - 1]=$!
     await_vault vault_at "$1" read sys/seal-status
 }
 

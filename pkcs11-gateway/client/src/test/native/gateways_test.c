@@ -37,6 +37,53 @@ static const char *with_log(void) {
     return lines;
 }
 
+#define FOUND_SILENT "does not answer calls or probes"
+
+static CK_SESSION_HANDLE begin_with_probes(unsigned attempt_timeout_ms) {
+    char lines[512];
+    snprintf(lines, sizeof lines, "%s\nattempt_timeout_ms = %u\nreplay_limit_bytes = 10", with_log(), attempt_timeout_ms);
+    return begin(2, lines);
+}
+
+static void exceed_the_replay_limit(CK_SESSION_HANDLE s) {
+    static CK_BYTE data[5000];
+    OK(p11->C_DigestInit(s, &(CK_MECHANISM){CKM_SHA256, NULL, 0}));
+    OK(p11->C_DigestUpdate(s, data, sizeof data));
+    OK(p11->C_DigestUpdate(s, data, sizeof data));
+}
+
+static void leaves_a_silent_node_before_the_attempt_timeout(void) {
+    CK_BYTE digest[32];
+    pid_t first = start_node(0, NULL);
+    start_node(1, NULL);
+    CK_SESSION_HANDLE s = begin_with_probes(6000);
+    exceed_the_replay_limit(s);
+    OK(p11->C_DigestFinal(s, digest, &(CK_ULONG){sizeof digest}));
+    stop_node(first, SIGSTOP);
+    OK(sign(s));
+    CHECK(logged(FOUND_SILENT) == 1 && seen(1, CH_TYPE_SIGN) == 1);
+    OK(p11->C_Finalize(NULL));
+}
+
+static void waits_for_a_silent_node_while_an_operation_cannot_move(void) {
+    pid_t first = start_node(0, NULL);
+    start_node(1, NULL);
+    CK_SESSION_HANDLE s = begin_with_probes(1500);
+    exceed_the_replay_limit(open_session());
+    stop_node(first, SIGSTOP);
+    OK(sign(s));
+    CHECK(logged(FOUND_SILENT) == 0);
+    OK(p11->C_Finalize(NULL));
+}
+
+static void stays_with_a_slow_node_that_answers_probes(void) {
+    start_node(0, "late=4"); /* OpenSession, MechanismList, KeyFacts, Sign */
+    start_node(1, NULL);
+    OK(sign(begin_with_probes(3000)));
+    CHECK(logged(FOUND_SILENT) == 0);
+    OK(p11->C_Finalize(NULL));
+}
+
 static void goes_to_a_node_that_was_added_later(void) {
     start_node(0, "named=1");
     pid_t configured = start_front(0, "node");
@@ -196,5 +243,8 @@ const struct test gateways_tests[] = {
     TEST(goes_from_the_socket_of_its_machine_to_others),
     TEST(does_not_ask_without_a_certificate),
     TEST(a_child_learns_for_itself),
+    {"leaves_a_silent_node_before_the_attempt_timeout", leaves_a_silent_node_before_the_attempt_timeout},
+    {"waits_for_a_silent_node_while_an_operation_cannot_move", waits_for_a_silent_node_while_an_operation_cannot_move},
+    {"stays_with_a_slow_node_that_answers_probes", stays_with_a_slow_node_that_answers_probes},
     {NULL, NULL},
 };

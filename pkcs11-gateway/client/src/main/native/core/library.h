@@ -22,6 +22,7 @@
 #include "pkcs11.h"
 #include "receipts.h"
 #include "session.h"
+#include "silence.h"
 #include "slot.h"
 #include "wire_messages.h"
 
@@ -39,6 +40,7 @@ struct ch_library {
     struct ch_connection connections[CH_MAX_CONNECTIONS];
     atomic_uint starving; /* the number of threads that have long waited for a connection */
     struct ch_gateways gateways;
+    struct ch_silence silence;
     struct ch_receipts receipts;
     /* Addresses of remote gateways, by gateway index, and the TLS context. NULL unless certificates are configured. */
     struct ch_remote *remotes;

@@ -16,6 +16,9 @@ static const CK_FLAGS usages[CH_OPERATION_KINDS] = {
 };
 
 void ch_operation_end(struct ch_operation *operation) {
+    if (operation->pinned != NULL) {
+        (void)atomic_fetch_sub(operation->pinned, 1);
+    }
     ch_buffer_free(&operation->parameters);
     ch_buffer_free(&operation->signature);
     ch_buffer_free(&operation->kept);

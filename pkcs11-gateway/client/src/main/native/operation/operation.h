@@ -5,6 +5,7 @@
 #ifndef CRATON_OPERATION_H
 #define CRATON_OPERATION_H
 
+#include <stdatomic.h>
 #include <stdbool.h>
 #include <stdint.h>
 
@@ -50,6 +51,7 @@ struct ch_operation {
     /* Input kept for replay on another node. */
     struct ch_buffer kept;
     bool replay_dropped; /* the input exceeded the replay limit, so the operation cannot move to another node */
+    atomic_uint *pinned; /* the count in ch_silence that includes it for this reason, or NULL */
     /* The keys passed to C_DigestKey, and how many of them the gateway has received. */
     struct ch_buffer keys;
     size_t keys_fed;

@@ -232,6 +232,10 @@ CK_RV ch_stream_keep(struct ch_session *session, struct ch_operation *operation,
     }
     ch_buffer_free(&operation->kept);
     ch_buffer_free(&operation->keys);
+    if (!operation->replay_dropped) {
+        operation->pinned = &session->library->silence.pinned;
+        (void)atomic_fetch_add(operation->pinned, 1);
+    }
     operation->replay_dropped = true;
     operation->fed = 0;
     operation->keys_fed = 0;

@@ -3,6 +3,7 @@
  * See usage() for the commands. The first call that fails ends the program with exit code 1.
  */
 #include <math.h>
+#include <poll.h>
 #include <pthread.h>
 #include <stdatomic.h>
 #include <stdbool.h>
@@ -65,6 +66,9 @@ __attribute__((noreturn)) static void usage(void) {
           "      Prints operations per second, and p50 and p99 in microseconds. Several operations take turns.\n"
           "  timeline THREADS SECONDS OPERATION[:SIZE]...\n"
           "      Prints for each second since the start the operations completed, and the longest in microseconds.\n"
+          "  paced MILLISECONDS OPERATION[:SIZE]\n"
+          "      Repeats the operation with this pause until the standard input ends. Prints the start and end of each in\n"
+          "      nanoseconds of the monotonic clock.\n"
           "  fill KEYS\n"
           "      Creates the token keys \"key 0\", \"key 1\" and so on, unless they exist. Anyone can guess their values.\n"
           "  slot\n"
@@ -260,6 +264,26 @@ static void measure(int argc, char **argv, bool is_timeline) {
     }
 }
 
+/* ---- paced ---- */
+
+static void pace(char **argv) {
+    struct job *job = &workers[0].jobs[0];
+    struct pollfd input = {.fd = fileno(stdin), .events = POLLIN};
+    int pause_ms = (int)parse_number(argv[5], 0, MAX_SECONDS * 1000);
+    operations[operation_count++] = parse_operation(argv[6]);
+    find_token(argv[1], argv[2]);
+    log_in(argv[3]);
+    prepare_jobs(&workers[0]);
+    while (poll(&input, 1, pause_ms) == 0) {
+        int64_t start = now_nanos();
+        job->serial++;
+        operations[0].workload->run(job);
+        printf("%lld %lld\n", (long long)start, (long long)now_nanos());
+        fflush(stdout);
+    }
+    destroy_token_objects(job);
+}
+
 /* ---- fill ---- */
 
 static void *create_keys(void *unused) {
@@ -297,6 +321,8 @@ int main(int argc, char **argv) {
     bool is_timeline = strcmp(command, "timeline") == 0;
     if ((is_timeline || strcmp(command, "measure") == 0) && argc > 7 && argc <= 7 + MAX_OPERATIONS) {
         measure(argc, argv, is_timeline);
+    } else if (strcmp(command, "paced") == 0 && argc == 7) {
+        pace(argv);
     } else if (strcmp(command, "fill") == 0 && argc == 6) {
         fill(argv);
     } else if (strcmp(command, "slot") == 0 && argc == 5) {

@@ -135,13 +135,13 @@ static enum ch_transfer wait_for_reply(struct ch_attempt *attempt) {
     struct ch_call *call = attempt->call;
     struct ch_library *library = call->library;
     unsigned rounds = attempt->effort == CH_SLOW || attempt->effort == CH_ONCE_SLOW ? SLOW_FACTOR : 1;
-    for (;;) {
+    for (bool first = true;; first = false) {
         uint64_t now = ch_now();
         uint64_t left = attempt->deadline > now ? attempt->deadline - now : 1;
-        uint32_t limit = library->config.attempt_timeout_ms;
+        uint32_t limit = left < library->config.attempt_timeout_ms ? (uint32_t)left : library->config.attempt_timeout_ms;
         size_t before = call->reply.size;
-        enum ch_transfer result =
-            ch_connection_receive(attempt->connection, &call->reply, left < limit ? (uint32_t)left : limit);
+        enum ch_transfer result = first ? ch_receive_unless_silent(library, attempt->connection, &call->reply, limit)
+                                        : ch_connection_receive(attempt->connection, &call->reply, limit);
         if (result != CH_TIMEOUT || ch_now() >= attempt->deadline || ch_closing(library)) {
             return result;
         }
@@ -322,9 +322,9 @@ static enum verdict settle(struct ch_attempt *attempt, enum ch_transfer result) 
     if (result == CH_REPEAT) {
         return AGAIN;
     }
-    if (result == CH_TIMEOUT) {
+    if (result == CH_TIMEOUT || result == CH_SILENT) {
         attempt->unavailable++;
-        ch_gateway_failed(library, node, "does not answer");
+        ch_gateway_failed(library, node, result == CH_SILENT ? "does not answer calls or probes" : "does not answer");
     } else if (attempt->fresh) {
         attempt->closed++;
         ch_gateway_failed(library, node, "closed the connection");

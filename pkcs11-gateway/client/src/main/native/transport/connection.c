@@ -40,11 +40,10 @@ static void close_ours(struct ch_connection *connection) {
     }
 }
 
-static bool set_timeout(struct ch_connection *connection, int fd, uint32_t milliseconds) {
+static bool set_timeout(struct ch_connection *connection, int fd, int option, uint32_t milliseconds) {
     struct timeval limit = {.tv_sec = milliseconds / 1000, .tv_usec = (suseconds_t)(milliseconds % 1000) * 1000};
-    connection->timeout_ms = milliseconds;
-    return setsockopt(fd, SOL_SOCKET, SO_RCVTIMEO, &limit, sizeof limit) == 0
-        && setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &limit, sizeof limit) == 0;
+    *(option == SO_RCVTIMEO ? &connection->receive_timeout_ms : &connection->send_timeout_ms) = milliseconds;
+    return setsockopt(fd, SOL_SOCKET, option, &limit, sizeof limit) == 0;
 }
 
 void ch_connection_close(struct ch_connection *connection) {
@@ -63,16 +62,16 @@ static bool connect_local(int fd, const char *path) {
     return rc == 0;
 }
 
-static bool open_socket(struct ch_library *library, struct ch_connection *connection, unsigned node) {
+bool ch_socket_open(struct ch_library *library, struct ch_connection *connection, unsigned node, uint32_t timeout_ms) {
     const char *gateway = ch_gateway_name(library, node);
-    uint32_t timeout_ms = library->config.connect_timeout_ms;
     bool is_remote = ch_is_remote(gateway);
     struct stat made;
     int fd = is_remote ? ch_remote_connect(&library->remotes[node], timeout_ms) : socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
     if (fd < 0) {
         return false;
     }
-    if (fstat(fd, &made) != 0 || !set_timeout(connection, fd, timeout_ms) || !(is_remote || connect_local(fd, gateway))) {
+    if (fstat(fd, &made) != 0 || !set_timeout(connection, fd, SO_RCVTIMEO, timeout_ms) || !set_timeout(connection, fd, SO_SNDTIMEO, timeout_ms)
+        || !(is_remote || connect_local(fd, gateway))) {
         int why = errno;
         (void)close(fd);
         errno = why;
@@ -101,12 +100,13 @@ static bool connect_node(struct ch_library *library, struct ch_connection *conne
     const struct ch_config *config = &library->config;
     connection->node = node;
     connection->failures = atomic_load(&library->gateways.failures[node]);
-    if (!open_socket(library, connection, node)) {
+    if (!ch_socket_open(library, connection, node, config->connect_timeout_ms)) {
         ch_log(config, "%s: %s", ch_gateway_name(library, node), strerror(errno));
         return false;
     }
     uint64_t accepted = ch_now();
-    if (!secure(library, connection) || !ch_handshake(library, connection)) {
+    if (!secure(library, connection) || !ch_handshake(library, connection)
+        || !set_timeout(connection, atomic_load(&connection->fd), SO_SNDTIMEO, config->attempt_timeout_ms)) {
         /* A refusal comes at once, and a socket's timeout may expire a little early. */
         connection->is_busy |= ch_now() - accepted > config->connect_timeout_ms / 2;
         ch_connection_close(connection);
@@ -276,7 +276,7 @@ enum ch_transfer ch_connection_send(struct ch_connection *connection, const uint
         } else if (n < 0 && errno != EINTR) {
             return errno == EAGAIN ? CH_TIMEOUT : CH_BROKEN;
         }
-        if (sent < size && ch_now() - start > connection->timeout_ms) {
+        if (sent < size && ch_now() - start > connection->send_timeout_ms) {
             return CH_TIMEOUT;
         }
     }
@@ -324,7 +324,7 @@ static size_t frame_size(const struct ch_reply *reply) {
 enum ch_transfer ch_connection_receive(struct ch_connection *connection, struct ch_reply *reply, uint32_t timeout_ms) {
     int fd = atomic_load(&connection->fd);
     uint64_t start = ch_now();
-    if (timeout_ms != connection->timeout_ms && !set_timeout(connection, fd, timeout_ms)) {
+    if (timeout_ms != connection->receive_timeout_ms && !set_timeout(connection, fd, SO_RCVTIMEO, timeout_ms)) {
         return CH_BROKEN;
     }
     if (connection->spin_limit_us > 0 && reply->size == 0) {

@@ -35,7 +35,8 @@ struct ch_connection {
     uint64_t generation; /* see receipts.h; 0 before the first request */
     bool is_prohibited;  /* the handshake was refused because the cluster does not admit the application */
     bool is_busy;        /* the node accepted the connection, and then was too slow or asked for a retry */
-    uint32_t timeout_ms;
+    uint32_t receive_timeout_ms;
+    uint32_t send_timeout_ms;
     uint32_t spin_limit_us; /* 0 for a remote gateway, which never answers in time */
     struct ch_spin spin;
     struct ch_secure_channel *secure; /* NULL for a Unix socket */
@@ -68,6 +69,7 @@ enum ch_transfer {
     CH_DONE,
     CH_BROKEN, /* closed, or malformed data */
     CH_TIMEOUT, /* any partial data is kept */
+    CH_SILENT,  /* see silence.h */
     CH_REFUSED, /* the request was not sent, because the node refused the receipts */
     CH_REPEAT,  /* the request must be sent on another connection; the node has not failed */
 };
@@ -96,6 +98,8 @@ void ch_reply_wipe(struct ch_reply *reply);
 /* Whether the node answers a handshake. */
 bool ch_node_answers(struct ch_library *library, unsigned node);
 
+/* Connects to a node, without TLS or a handshake. Sets errno on failure. */
+bool ch_socket_open(struct ch_library *library, struct ch_connection *connection, unsigned node, uint32_t timeout_ms);
 /* Opens a connection outside the pool. The caller must close it, even on failure. */
 bool ch_connection_open(struct ch_library *library, struct ch_connection *connection);
 

@@ -41,8 +41,7 @@ unsigned ch_gateway_of(unsigned long long route) {
     return (unsigned)(route % CH_MAX_KNOWN);
 }
 
-/* The next usable gateway, or the same one if there is no other. */
-static unsigned next_after(const struct ch_library *library, unsigned gateway) {
+unsigned ch_gateway_after(const struct ch_library *library, unsigned gateway) {
     unsigned known = atomic_load(&library->gateways.known);
     unsigned next = gateway;
     do {
@@ -53,7 +52,7 @@ static unsigned next_after(const struct ch_library *library, unsigned gateway) {
 
 void ch_gateway_leave(struct ch_library *library, unsigned gateway, const char *why) {
     atomic_ullong *route = &library->gateways.route;
-    unsigned next = next_after(library, gateway);
+    unsigned next = ch_gateway_after(library, gateway);
     unsigned long long now = atomic_load(route);
     while (next != gateway && ch_gateway_of(now) == gateway) {
         if (atomic_compare_exchange_weak(route, &now, now - gateway + CH_MAX_KNOWN + next)) {

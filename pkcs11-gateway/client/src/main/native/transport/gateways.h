@@ -47,6 +47,8 @@ const char *ch_gateway_name(const struct ch_library *library, unsigned gateway);
 unsigned ch_gateways_count(const struct ch_library *library);
 /* The index of the route's gateway. */
 unsigned ch_gateway_of(unsigned long long route);
+/* The next usable gateway, or the same one if there is no other. */
+unsigned ch_gateway_after(const struct ch_library *library, unsigned gateway);
 /* Moves calls to the next gateway, if they still go to this one. */
 void ch_gateway_leave(struct ch_library *library, unsigned gateway, const char *why);
 /* Counts a move and keeps the gateway, whose node then takes the sessions over again. */

@@ -67,7 +67,11 @@ public final class AdaptiveTimeouts implements AutoCloseable {
 
     /** The current election timeouts. */
     ElectionTimeouts current() {
-        return base.forDelay(Duration.ofNanos(delays.delayNanos(System.nanoTime())));
+        return base.forDelay(delay());
+    }
+
+    Duration delay() {
+        return Duration.ofNanos(delays.delayNanos(System.nanoTime()));
     }
 
     /**

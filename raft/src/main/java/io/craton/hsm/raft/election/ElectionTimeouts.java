@@ -32,6 +32,15 @@ public record ElectionTimeouts(long minMillis, long maxMillis) {
         return minMillis / 2;
     }
 
+    /**
+     * The silence of a leader after which the first candidate stands: two thirds of the way from the shorter to the
+     * longer timeout. It has no upper bound, so that it exceeds any pause of this node itself.
+     */
+    Duration silenceLimit(Duration delay) {
+        long min = Math.max(minMillis, DELAYS * delay.toMillis());
+        return Duration.ofMillis(min * (minMillis + 2 * maxMillis) / (3 * minMillis));
+    }
+
     /** The timeouts for a measured {@code delay}. They are never shorter than these. */
     ElectionTimeouts forDelay(Duration delay) {
         long longestMin = LONGEST.toMillis() * minMillis / maxMillis;

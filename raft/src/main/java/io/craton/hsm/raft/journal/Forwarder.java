@@ -37,16 +37,16 @@ final class Forwarder extends AbstractActorWithTimers {
 
     private static final Logger LOG = LoggerFactory.getLogger(Forwarder.class);
 
-    /** How often unanswered changes are checked for their timeout, while there are any. */
-    private static final Duration TICK = Duration.ofMillis(100);
+    /** How often unanswered changes are checked for their timeout and their leader, while there are any. */
+    private static final Duration TICK = Duration.ofMillis(25);
 
-    /** Asks the forwarder to send {@code op} to the node at {@code to}. */
-    record Forward(Address to, GroupId group, byte[] op, CompletableFuture<EntryWriter.Done> result)
+    /** Asks the forwarder to send {@code op} to the node {@code leader} at {@code to}. */
+    record Forward(String leader, Address to, GroupId group, byte[] op, CompletableFuture<EntryWriter.Done> result)
             implements NoSerializationVerificationNeeded {}
 
     private record Expire() implements NoSerializationVerificationNeeded {}
 
-    private record Pending(CompletableFuture<EntryWriter.Done> result, long deadlineNanos) {}
+    private record Pending(String leader, GroupId group, CompletableFuture<EntryWriter.Done> result, long deadlineNanos) {}
 
     private final RaftNode node;
     private final Duration timeout;
@@ -81,7 +81,7 @@ final class Forwarder extends AbstractActorWithTimers {
             getTimers().startTimerWithFixedDelay(Expire.class, new Expire(), TICK);
         }
         long id = nextId++;
-        pending.put(id, new Pending(forward.result(), System.nanoTime() + timeout.toNanos()));
+        pending.put(id, new Pending(forward.leader(), forward.group(), forward.result(), System.nanoTime() + timeout.toNanos()));
         peers.computeIfAbsent(
                         forward.to(),
                         to -> getContext()
@@ -131,7 +131,8 @@ final class Forwarder extends AbstractActorWithTimers {
     private void expire() {
         long now = System.nanoTime();
         pending.values().removeIf(waiting -> {
-            boolean late = now - waiting.deadlineNanos() > 0;
+            boolean late = now - waiting.deadlineNanos() > 0
+ || !node.leader(waiting.group()).orElse(waiting.leader()).equals(waiting.leader());
             if (late) {
                 waiting.result().completeExceptionally(new JournalException.Unavailable("the leader did not answer"));
             }

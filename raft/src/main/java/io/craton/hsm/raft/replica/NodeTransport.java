@@ -4,6 +4,7 @@ import io.craton.hsm.raft.election.ElectionTimeouts;
 import io.craton.hsm.raft.election.Followers;
 import io.craton.hsm.raft.election.HeartbeatCover;
 import io.craton.hsm.raft.election.LeaderHeartbeats;
+import io.craton.hsm.raft.election.LeaderWatch;
 import io.craton.hsm.raft.election.Recoveries;
 import io.craton.hsm.raft.election.SharedHeartbeat;
 import io.craton.hsm.raft.transport.OrderedAppends;
@@ -34,6 +35,7 @@ final class NodeTransport implements RpcType {
             Recoveries recoveries,
             RollbackGuard guard,
             LeaderHeartbeats leaders,
+LeaderWatch watch,
             SharedHeartbeats heartbeats,
             ElectionTimeouts timeouts,
             Runnable removed) {}

@@ -3,6 +3,7 @@ package io.craton.hsm.raft.replica;
 import io.craton.hsm.core.codec.proto.HistoryReportProto;
 import io.craton.hsm.core.tls.NodeCredential;
 import io.craton.hsm.raft.election.LeaderHeartbeats;
+import io.craton.hsm.raft.election.LeaderWatch;
 import io.craton.hsm.raft.election.Recoveries;
 import io.craton.hsm.raft.election.SharedHeartbeat;
 import io.craton.hsm.raft.transport.CommitBound;
@@ -46,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param recoveries the replicas that must not vote or acknowledge entries
  * @param guard keeps rolled-back replicas out of their groups
  * @param leaders records the calls that were accepted
+ * @param watch notices that the connection of a leader has ended
  * @param terms answers the leadership checks of other nodes
  * @param heartbeats receives the shared heartbeats of other nodes
  */
@@ -55,6 +57,7 @@ record PeersOnly(
         Recoveries recoveries,
         RollbackGuard guard,
         LeaderHeartbeats leaders,
+LeaderWatch watch,
         TermService terms,
         SharedHeartbeats heartbeats)
         implements GrpcServices.Customizer, ServerInterceptor, ServerCallExecutorSupplier {
@@ -69,7 +72,7 @@ record PeersOnly(
                 .addService(heartbeats.definition())
                 .addService(HistoryCalls.service(guard::answer))
                 .callExecutor(this)
-                .intercept(leaders)
+                .intercept(leaders).intercept(watch)
                 .intercept(new CommitBound())
                 .intercept(new ReadableEntries())
                 .intercept(new RecoveringCalls(recoveries))

@@ -38,7 +38,7 @@ final class RatisConfiguration {
                         peers,
                         node.recoveries(),
                         node.guard(),
-                        node.leaders(),
+                        node.leaders(), node.watch(),
                         terms,
                         node.heartbeats()));
         return parameters;

@@ -9,6 +9,7 @@ import io.craton.hsm.raft.election.AdaptiveTimeouts;
 import io.craton.hsm.raft.election.ElectionTimeouts;
 import io.craton.hsm.raft.election.ElectionTimers;
 import io.craton.hsm.raft.election.Followers;
+import io.craton.hsm.raft.election.LeaderWatch;
 import io.craton.hsm.raft.election.LearnerTimers;
 import io.craton.hsm.raft.election.Recoveries;
 import io.craton.hsm.raft.membership.GroupMembers;
@@ -82,6 +83,7 @@ final class RatisServer implements AutoCloseable {
 
     private final LearnerTimers timers;
     private final ElectionTimers elections;
+    private final LeaderWatch watch;
     private final SharedHeartbeats heartbeats;
     private final TermClient terms;
     private final RollbackGuard guard;
@@ -98,6 +100,7 @@ final class RatisServer implements AutoCloseable {
         PeerCertificates peers = tls == null ? null : new PeerCertificates(settings, tls, seenByTls::get);
         PeerChannels channels = new PeerChannels(peers);
         this.elections = new ElectionTimers(recoveries, timeouts.leaders());
+        this.watch = new LeaderWatch(ElectionTimeouts.of(settings), timeouts, recoveries);
         this.heartbeats = new SharedHeartbeats(settings, channels, elections);
         this.terms = new TermClient(settings, channels);
         this.guard = new RollbackGuard(settings.self(), replicas.values(), PeerMemory.load(directory), channels);
@@ -239,6 +242,7 @@ final class RatisServer implements AutoCloseable {
         RaftServer.Division division = server.getDivision(raftGroup);
         timeouts.install(division);
         elections.add(division);
+        watch.add(group, division);
         CommitSignal.install(division);
         replicas.put(group, new GroupReplica(group, raftGroup, server, machine, health, followers, recoveries, terms));
         // On a new thread, because closing waits for the thread that reports the fault.
@@ -279,6 +283,7 @@ final class RatisServer implements AutoCloseable {
         timeouts.everyHeartbeat(() -> {
             heartbeats.send(members.current(), System.nanoTime());
             replicas.values().forEach(replica -> timers.stop(replica.division()));
+            watch.checkSilence();
             check.run();
         });
     }
@@ -326,6 +331,7 @@ final class RatisServer implements AutoCloseable {
                                 recoveries,
                                 guard,
                                 timeouts.leaders(),
+watch,
                                 heartbeats,
                                 ElectionTimeouts.of(settings),
                                 () -> removed = true),

@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
  * seconds on an overloaded machine. Thread-safe.
  */
 final class Majority implements LeadershipListener {
-    /** The time without a leader after which the majority counts as lost. An election takes about a second. */
+    /** The time without a leader after which the majority counts as lost. An election takes up to a second. */
     static final Duration ELECTION = Duration.ofSeconds(3);
 
     /** The longer allowance at startup, because the nodes of a cluster do not all start at the same moment. */

@@ -53,6 +53,9 @@ final class PendingAsk<T extends ClusterMessage, R> {
     /** The leader named in the last {@link NotLeader}. */
     private Optional<String> hint = Optional.empty();
 
+    /** The leader that this node knew at the latest attempt. A new one ends the pause and resets the backoff. */
+    private Optional<String> knownLeader = Optional.empty();
+
     private int pauses;
 
     PendingAsk(
@@ -99,14 +102,14 @@ final class PendingAsk<T extends ClusterMessage, R> {
     }
 
     private synchronized boolean isDue(long now) {
+        Optional<String> leader = router.consensus().leader(group);
         if (asked == null) {
-            return resumeNanos - now <= 0;
+            return resumeNanos - now <= 0 || (leader.isPresent() && !leader.equals(knownLeader));
         }
         if (overdueNanos - now <= 0) {
             pause(attempts, Optional.empty());
             return false;
         }
-        Optional<String> leader = router.consensus().leader(group);
         return leader.isPresent() && !leader.get().equals(asked) && !leader.equals(hint);
     }
 
@@ -114,7 +117,12 @@ final class PendingAsk<T extends ClusterMessage, R> {
         Optional<String> node;
         int number;
         synchronized (this) {
-            node = hint.or(() -> router.consensus().leader(group));
+            Optional<String> leader = router.consensus().leader(group);
+            if (!leader.equals(knownLeader)) {
+                knownLeader = leader;
+                pauses = 0;
+            }
+            node = hint.or(() -> leader);
             hint = Optional.empty();
             asked = node.orElse(null);
             number = ++attempts;

@@ -11,7 +11,7 @@ import java.time.Duration;
  * @param maxConcurrentAsks maximum pending requests on this node; further ones are refused immediately
  */
 public record RouterLimits(Duration attemptTimeout, Duration backoffMin, Duration backoffMax, int maxConcurrentAsks) {
-    /** A round trip takes milliseconds and an election about a second. A session has at most one pending request. */
+    /** A round trip takes milliseconds and an election up to a second. A session has at most one pending request. */
     public static final RouterLimits DEFAULT =
             new RouterLimits(Duration.ofSeconds(1), Duration.ofMillis(10), Duration.ofMillis(50), 16_384);
 

@@ -1,0 +1,18 @@
+/* Tells a node that is paused or cut off from one that is slow, long before the attempt timeout (ADR 54). */
+#ifndef CRATON_SILENCE_H
+#define CRATON_SILENCE_H
+
+#include "connection.h"
+
+struct ch_silence {
+    /* Both hold a route plus one, or 0: the route whose node a thread is probing, and the last one found silent. */
+    atomic_ullong suspected;
+    atomic_ullong confirmed;
+    /* Multi-part operations that cannot be replayed. While there are any, no node is left early. */
+    atomic_uint pinned;
+};
+
+/* Like ch_connection_receive, but returns CH_SILENT early if the node shows no sign of life while the next one does. */
+enum ch_transfer ch_receive_unless_silent(struct ch_library *library, struct ch_connection *connection, struct ch_reply *reply, uint32_t timeout_ms);
+
+#endif

@@ -1,0 +1,70 @@
+package io.craton.hsm.raft.election;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Decides when a follower whose leader has failed becomes a candidate (ADR 54). The followers take turns in a fixed
+ * order, so that they do not split the vote. If this elects nobody, the random timeouts of Ratis still apply. Used by
+ * one thread, for one term; the caller supplies the time.
+ */
+final class EarlyElection {
+    /** The time between two candidates: enough for a pre-vote on a new connection. */
+    static final Duration TURN = Duration.ofMillis(100);
+
+    /** A pre-vote is repeated after this time, because the voters may have noticed the failure later. */
+    static final Duration RETRY = Duration.ofMillis(15);
+
+    static final int MAX_ATTEMPTS = 3;
+
+    /** A replica in the term of the failed leader. In a later term, no method has an effect. */
+    interface Follower {
+        /** Whether it is a follower that has neither handled a leader's message nor voted for {@code time}. */
+        boolean isIdleFor(Duration time);
+
+        /** Whether it has granted a vote or pre-vote whose election may still be running. */
+        boolean hasJustVoted();
+
+        /** Makes it grant pre-votes, until it hears from a leader again. */
+        void forgetLeader();
+
+        /** Starts a pre-vote if it {@link #isIdleFor} {@code time}, and returns whether it did. */
+        boolean standIfIdleFor(Duration time);
+    }
+
+    private final Follower follower;
+    private final Duration untilTurn;
+    private int attempts;
+
+    /** The first candidate is the voter whose name follows the leader's. Clients usually move to that node too. */
+    EarlyElection(Follower follower, String self, String leader, List<String> voters) {
+        Comparator<String> order = Comparator.<String, Boolean>comparing(name -> name.compareTo(leader) <= 0)
+                .thenComparing(Comparator.naturalOrder());
+        this.follower = follower;
+        this.untilTurn = TURN.multipliedBy(
+                voters.stream().filter(name -> order.compare(name, self) < 0).count());
+    }
+
+    /** One step, {@code elapsed} after the leader's process was found to be gone. Returns whether more are needed. */
+    boolean afterExit(Duration elapsed) {
+        // In every step, because a message of the leader may still have been waiting for a thread.
+        follower.forgetLeader();
+        if (elapsed.compareTo(untilTurn) >= 0
+                && !follower.hasJustVoted()
+                && follower.standIfIdleFor(attempts == 0 ? Duration.ZERO : RETRY)) {
+            attempts++;
+        }
+        return attempts < MAX_ATTEMPTS;
+    }
+
+    /**
+     * One step while the leader is silent. Returns whether more are needed.
+     *
+     * @param delay the current estimate of {@link DelayEstimator}
+     */
+    boolean duringSilence(ElectionTimeouts base, Duration delay) {
+        return follower.isIdleFor(Duration.ofMillis(base.minMillis()))
+                && !follower.standIfIdleFor(base.silenceLimit(delay).plus(untilTurn));
+    }
+}

@@ -1,0 +1,208 @@
+package io.craton.hsm.raft.election;
+
+import io.craton.hsm.raft.GroupId;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.Proxy;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.util.NetUtils;
+import org.apache.ratis.util.ProtoUtils;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Notices that the leader of a group has exited or is silent, and runs an {@link EarlyElection}. A leader has exited if
+ * its stream of entries breaks and its port then refuses a connection. A wrong conclusion costs only a pre-vote, which
+ * the nodes that still hear the leader refuse. Thread-safe; no public method blocks.
+ */
+public final class LeaderWatch implements ServerInterceptor {
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderWatch.class);
+
+    private static final Duration STEP = Duration.ofMillis(5);
+
+    /** A process that ends may close its port after its connections. The pause between probes doubles. */
+    private static final int PROBES = 5;
+
+    private static final int PROBE_TIMEOUT_MILLIS = 200;
+
+    private record Vote(String candidate, long atNanos) {}
+
+    private record Suspect(RaftPeer leader, long term, EarlyElection election) {}
+
+    private final ElectionTimeouts base;
+    private final Duration shortestTimeout;
+    private final AdaptiveTimeouts timeouts;
+    private final Recoveries recoveries;
+    private final FollowerControl control = new FollowerControl();
+    private final Map<RaftGroupId, Replica> replicas = new ConcurrentHashMap<>();
+
+    public LeaderWatch(ElectionTimeouts base, AdaptiveTimeouts timeouts, Recoveries recoveries) {
+        this.base = base;
+        this.shortestTimeout = Duration.ofMillis(base.minMillis());
+        this.timeouts = timeouts;
+        this.recoveries = recoveries;
+    }
+
+    public void add(GroupId group, RaftServer.Division division) {
+        replicas.put(division.getMemberId().getGroupId(), new Replica(group, division));
+    }
+
+    /** Call in every heartbeat interval. */
+    public void checkSilence() {
+        for (Replica replica : replicas.values()) {
+            if (control.isIdleFor(replica.division, shortestTimeout)) {
+                replica.suspect(replica.watchesSilence, replica::watchSilence);
+            }
+        }
+    }
+
+    @Override
+    public <Q, R> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+        return new SimpleForwardingServerCallListener<>(next.startCall(notingVotes(call), headers)) {
+            private @Nullable Replica receiver;
+
+            @Override
+            public void onMessage(Q message) {
+                if (receiver == null && message instanceof AppendEntriesRequestProto append) {
+                    receiver = replica(append.getServerRequest().getRaftGroupId());
+                }
+                super.onMessage(message);
+            }
+
+            @Override
+            public void onCancel() {
+                if (receiver instanceof Replica replica) {
+                    replica.suspect(replica.watchesExit, replica::watchExit);
+                }
+                super.onCancel();
+            }
+        };
+    }
+
+    private <Q, R> ServerCall<Q, R> notingVotes(ServerCall<Q, R> call) {
+        return new SimpleForwardingServerCall<>(call) {
+            @Override
+            public void sendMessage(R message) {
+                if (message instanceof RequestVoteReplyProto vote
+                        && vote.getServerReply().getSuccess()
+                        && replica(vote.getServerReply().getRaftGroupId()) instanceof Replica voter) {
+                    voter.vote = new Vote(vote.getServerReply().getRequestorId().toStringUtf8(), System.nanoTime());
+                }
+                super.sendMessage(message);
+            }
+        };
+    }
+
+    private @Nullable Replica replica(RaftGroupIdProto group) {
+        return replicas.get(ProtoUtils.toRaftGroupId(group));
+    }
+
+    private static boolean refusesConnections(RaftPeer peer) {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(NetUtils.createSocketAddr(peer.getAddress()), PROBE_TIMEOUT_MILLIS);
+            return false;
+        } catch (IOException e) {
+            return e instanceof ConnectException;
+        }
+    }
+
+    private final class Replica {
+        private final GroupId group;
+        private final RaftServer.Division division;
+        private final AtomicBoolean watchesExit = new AtomicBoolean();
+        private final AtomicBoolean watchesSilence = new AtomicBoolean();
+        private volatile @Nullable Vote vote;
+
+        Replica(GroupId group, RaftServer.Division division) {
+            this.group = group;
+            this.division = division;
+        }
+
+        /** Runs {@code watch} on a new thread, if it is not running and this replica is a voter with a leader. */
+        void suspect(AtomicBoolean isRunning, Consumer<Suspect> watch) {
+            long term = division.getInfo().getCurrentTerm();
+            RaftPeerId known = division.getInfo().getLeaderId();
+            RaftPeer leader = known == null ? null : division.getRaftConf().getPeer(known);
+            if (leader == null
+                    || !division.getInfo().isFollower()
+                    || recoveries.recovering(division.getMemberId().getGroupId())
+                    || !isRunning.compareAndSet(false, true)) {
+                return;
+            }
+            Thread.ofPlatform().daemon().name("raft-watch-" + group).start(() -> {
+                try {
+                    watch.accept(new Suspect(leader, term, election(leader.getId().toString(), term)));
+                } catch (RuntimeException e) {
+                    LOG.warn("{}: the check of the leader failed: {}", group, e.toString());
+                } finally {
+                    isRunning.set(false);
+                }
+            });
+        }
+
+        private EarlyElection election(String leader, long term) {
+            List<String> voters = division.getRaftConf().getCurrentPeers().stream()
+                    .map(peer -> peer.getId().toString())
+                    .toList();
+            EarlyElection.Follower follower = control.inTerm(division, term, () -> hasJustVotedAgainst(leader));
+            return new EarlyElection(follower, division.getId().toString(), leader, voters);
+        }
+
+        private boolean hasJustVotedAgainst(String leader) {
+            return vote instanceof Vote(String candidate, long atNanos)
+                    && !candidate.equals(leader)
+                    && System.nanoTime() - atNanos < shortestTimeout.toNanos();
+        }
+
+        void watchSilence(Suspect suspect) {
+            repeat(suspect, _ -> suspect.election().duringSilence(base, timeouts.delay()));
+        }
+
+        void watchExit(Suspect suspect) {
+            for (int probe = 0; probe < PROBES && isCurrent(suspect); probe++) {
+                if (refusesConnections(suspect.leader())) {
+                    LOG.info("{}: the leader {} has exited", group, suspect.leader().getId());
+                    repeat(suspect, suspect.election()::afterExit);
+                    return;
+                }
+                LockSupport.parkNanos(STEP.toNanos() << probe);
+            }
+        }
+
+        private void repeat(Suspect suspect, Predicate<Duration> step) {
+            long startNanos = System.nanoTime();
+            Duration elapsed = Duration.ZERO;
+            while (elapsed.toMillis() < base.maxMillis() && isCurrent(suspect) && step.test(elapsed)) {
+                LockSupport.parkNanos(STEP.toNanos());
+                elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
+            }
+        }
+
+        private boolean isCurrent(Suspect suspect) {
+            return division.getInfo().isAlive() && division.getInfo().getCurrentTerm() == suspect.term();
+        }
+    }
+}
