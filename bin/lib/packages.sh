@@ -42,6 +42,7 @@ missing_packages() {
             openssh-server) [ -x /usr/sbin/sshd ] || echo "openssh-server sshd" ;;
             nginx-light) [ -x /usr/sbin/nginx ] || echo "nginx-light nginx" ;;
             libnss3-tools) command -v certutil >/dev/null || echo "libnss3-tools certutil" ;;
+            python3) [ -x /usr/bin/python3 ] || echo "python3 Python" ;;
             python3-pykcs11) [ -d /usr/lib/python3/dist-packages/PyKCS11 ] || echo "python3-pykcs11 PyKCS11" ;;
             python3-cryptography) [ -d /usr/lib/python3/dist-packages/cryptography ] || echo "python3-cryptography the cryptography library for Python" ;;
             opendnssec) command -v ods-hsmutil >/dev/null || echo "opendnssec ods-hsmutil" ;;

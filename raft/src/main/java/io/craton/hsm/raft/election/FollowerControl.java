@@ -70,7 +70,8 @@ final class FollowerControl {
 
     private static Method method(String type, String name, Class<?>... parameters) {
         try {
-            Method method = Class.forName("org.apache.ratis.server.impl." + type).getDeclaredMethod(name, parameters);
+            Method method =
+                    Class.forName("org.apache.ratis.server.impl." + type).getDeclaredMethod(name, parameters);
             method.setAccessible(true);
             return method;
         } catch (ReflectiveOperationException e) {

@@ -154,7 +154,8 @@ public final class LeaderWatch implements ServerInterceptor {
             }
             Thread.ofPlatform().daemon().name("raft-watch-" + group).start(() -> {
                 try {
-                    watch.accept(new Suspect(leader, term, election(leader.getId().toString(), term)));
+                    watch.accept(
+                            new Suspect(leader, term, election(leader.getId().toString(), term)));
                 } catch (RuntimeException e) {
                     LOG.warn("{}: the check of the leader failed: {}", group, e.toString());
                 } finally {
@@ -184,7 +185,10 @@ public final class LeaderWatch implements ServerInterceptor {
         void watchExit(Suspect suspect) {
             for (int probe = 0; probe < PROBES && isCurrent(suspect); probe++) {
                 if (refusesConnections(suspect.leader())) {
-                    LOG.info("{}: the leader {} has exited", group, suspect.leader().getId());
+                    LOG.info(
+                            "{}: the leader {} has exited",
+                            group,
+                            suspect.leader().getId());
                     repeat(suspect, suspect.election()::afterExit);
                     return;
                 }

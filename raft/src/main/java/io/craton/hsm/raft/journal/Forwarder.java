@@ -46,7 +46,8 @@ final class Forwarder extends AbstractActorWithTimers {
 
     private record Expire() implements NoSerializationVerificationNeeded {}
 
-    private record Pending(String leader, GroupId group, CompletableFuture<EntryWriter.Done> result, long deadlineNanos) {}
+    private record Pending(
+            String leader, GroupId group, CompletableFuture<EntryWriter.Done> result, long deadlineNanos) {}
 
     private final RaftNode node;
     private final Duration timeout;
@@ -81,7 +82,10 @@ final class Forwarder extends AbstractActorWithTimers {
             getTimers().startTimerWithFixedDelay(Expire.class, new Expire(), TICK);
         }
         long id = nextId++;
-        pending.put(id, new Pending(forward.leader(), forward.group(), forward.result(), System.nanoTime() + timeout.toNanos()));
+        pending.put(
+                id,
+                new Pending(
+                        forward.leader(), forward.group(), forward.result(), System.nanoTime() + timeout.toNanos()));
         peers.computeIfAbsent(
                         forward.to(),
                         to -> getContext()
@@ -132,7 +136,7 @@ final class Forwarder extends AbstractActorWithTimers {
         long now = System.nanoTime();
         pending.values().removeIf(waiting -> {
             boolean late = now - waiting.deadlineNanos() > 0
- || !node.leader(waiting.group()).orElse(waiting.leader()).equals(waiting.leader());
+                    || !node.leader(waiting.group()).orElse(waiting.leader()).equals(waiting.leader());
             if (late) {
                 waiting.result().completeExceptionally(new JournalException.Unavailable("the leader did not answer"));
             }

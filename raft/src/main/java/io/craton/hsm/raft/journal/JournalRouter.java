@@ -251,7 +251,8 @@ public final class JournalRouter implements Extension {
         }
         if (forwarder != null) {
             forwarder.tell(
-                    new Forwarder.Forward(leader.get(), setup().address(leader.get()), replica.group(), encoded, result),
+                    new Forwarder.Forward(
+                            leader.get(), setup().address(leader.get()), replica.group(), encoded, result),
                     ActorRef.noSender());
         }
         return result;

@@ -35,7 +35,7 @@ final class NodeTransport implements RpcType {
             Recoveries recoveries,
             RollbackGuard guard,
             LeaderHeartbeats leaders,
-LeaderWatch watch,
+            LeaderWatch watch,
             SharedHeartbeats heartbeats,
             ElectionTimeouts timeouts,
             Runnable removed) {}

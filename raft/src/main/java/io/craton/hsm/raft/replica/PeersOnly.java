@@ -57,7 +57,7 @@ record PeersOnly(
         Recoveries recoveries,
         RollbackGuard guard,
         LeaderHeartbeats leaders,
-LeaderWatch watch,
+        LeaderWatch watch,
         TermService terms,
         SharedHeartbeats heartbeats)
         implements GrpcServices.Customizer, ServerInterceptor, ServerCallExecutorSupplier {
@@ -72,7 +72,8 @@ LeaderWatch watch,
                 .addService(heartbeats.definition())
                 .addService(HistoryCalls.service(guard::answer))
                 .callExecutor(this)
-                .intercept(leaders).intercept(watch)
+                .intercept(leaders)
+                .intercept(watch)
                 .intercept(new CommitBound())
                 .intercept(new ReadableEntries())
                 .intercept(new RecoveringCalls(recoveries))

@@ -38,7 +38,8 @@ final class RatisConfiguration {
                         peers,
                         node.recoveries(),
                         node.guard(),
-                        node.leaders(), node.watch(),
+                        node.leaders(),
+                        node.watch(),
                         terms,
                         node.heartbeats()));
         return parameters;

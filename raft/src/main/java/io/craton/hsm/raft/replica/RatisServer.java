@@ -331,7 +331,7 @@ final class RatisServer implements AutoCloseable {
                                 recoveries,
                                 guard,
                                 timeouts.leaders(),
-watch,
+                                watch,
                                 heartbeats,
                                 ElectionTimeouts.of(settings),
                                 () -> removed = true),
