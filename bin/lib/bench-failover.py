@@ -4,7 +4,8 @@ Usage: bench-failover.py PID SIGNAL SECONDS CLIENT...
 
 A client is "http:PORT", "grpc:PORT", or "OPERATION:PAUSE_MS:CONFIGURATION" for craton-load. The round lasts for SECONDS
 after the signal, and until every client works again. Prints a line for each client: its longest operation after the
-signal in milliseconds, including repetitions, and its number of errors.
+signal in milliseconds, including repetitions, and its number of errors. If a PKCS#11 client leaves its node too early,
+no signal is sent and nothing is printed.
 """
 import http.client
 import os
@@ -142,6 +143,12 @@ def main(pid, signal_name, seconds, *names):
     clients = [Client(name) for name in names]
     await_working(clients, 0)
     await_working(clients, time.monotonic_ns())
+    with open(os.environ["CLIENT_LOG"]) as log:
+        if signal_name != "CONT" and "switching to" in log.read():
+            finished.set()
+            for client in clients:
+                client.join(TIMEOUT_SECONDS)
+            return
     fault = time.monotonic_ns()
     os.kill(int(pid), signal.Signals["SIG" + signal_name])
     try:

@@ -26,16 +26,33 @@ start_proxy() { # PRODUCT SED_SCRIPT URL URL URL
         die "HAProxy did not start: $(tail -n 3 "$work/proxy-$1.log")"
 }
 
+# Waits until HAProxy uses all servers again.
+await_proxy() { # PRODUCT
+    local deadline=$((SECONDS + 60))
+    until awk '/ is DOWN/ { down++ } / is UP/ { down-- } END { exit down != 0 }' "$work/proxy-$1.log"; do
+        [ $SECONDS -lt $deadline ] || die "HAProxy does not use all servers: $(tail -n 1 "$work/proxy-$1.log")"
+        sleep 0.2
+    done
+}
+
+# Prints a client configuration that prefers the node, and logs its moves.
+logging_client() { # NODE
+    prefer_node "$1" "$cluster_configuration"
+    echo "log = $work/clients.log"
+}
+
 # See bench-failover.py.
 run_round() { # PRODUCT PID SIGNAL SECONDS CLIENT...
-    VAULT_TOKEN=${api_tokens[$1]} PROXY_CERTIFICATE=$work/proxy.pem LOAD_TOOL=$load_tool \
+    await_proxy "$1"
+    : >"$work/clients.log"
+    CLIENT_LOG=$work/clients.log VAULT_TOKEN=${api_tokens[$1]} PROXY_CERTIFICATE=$work/proxy.pem LOAD_TOOL=$load_tool \
         /usr/bin/python3 "$repo/bin/lib/bench-failover.py" "${@:2}"
 }
 
 # Runs the clients in $failover_titles.
 run_craton_round() { # NODE OTHER_NODE SIGNAL SECONDS
-    prefer_node "$1" "$cluster_configuration" >"$work/there.conf"
-    prefer_node "$2" "$cluster_configuration" >"$work/elsewhere.conf"
+    logging_client "$1" >"$work/there.conf"
+    logging_client "$2" >"$work/elsewhere.conf"
     run_round craton "$(<"$CRATON_HOME/$1/pid")" "$3" "$4" \
         {token-ecdsa:10,durable:25}:"$work"/{there,elsewhere}.conf {grpc,http}:"${proxy_ports[craton]}"
 }
@@ -61,8 +78,13 @@ measure_craton_failovers() {
     local signal round victim=n2 others=(n1 n3)
     for signal in STOP KILL; do
         for round in $(seq "$rounds"); do
-            await_leadership $victim g1 meta
-            run_craton_round $victim "${others[round % 2]}" $signal "${failover_round_seconds[$signal]}" >"$work/round"
+            for _ in 1 2 3; do
+                await_leadership $victim g1 meta
+                run_craton_round $victim "${others[round % 2]}" $signal "${failover_round_seconds[$signal]}" >"$work/round"
+                [ ! -s "$work/round" ] || break
+                progress "A client moved before the fault: $(grep -m 1 'switching to' "$work/clients.log")"
+            done
+            [ -s "$work/round" ] || die "the clients do not stay with their nodes; is the machine idle?"
             record_round craton $signal
             [ $signal = STOP ] || "$craton" start $victim >"$work/up.log" 2>&1 || die "$victim did not start: $(tail -n 1 "$work/up.log")"
         done
@@ -120,7 +142,6 @@ failover() {
     done
     measure_craton_failovers
     "$craton" down >/dev/null
-    measure_vault_failovers
     printf '| leader | client | rounds | median pause, ms | longest, ms | errors | target, ms | rounds within it |\n'
     printf '|---|---|---|---|---|---|---|---|\n'
     for signal in KILL STOP; do
@@ -129,6 +150,9 @@ failover() {
             [ $signal = KILL ] || target=$failover_silence_ms_max
             print_failover_row craton $signal "$i" "${failover_titles[i]}" "$target"
         done
+    done
+    measure_vault_failovers
+    for signal in KILL STOP; do
         print_failover_row vault $signal 0 "Vault: HTTP signer behind HAProxy"
     done
     cat <<EOT
@@ -138,6 +162,7 @@ between signatures and 25 ms between new keys. The same node failed in every rou
 meta. HAProxy had the settings for silent nodes. Vault ${conda_versions[vault]} had performance_multiplier = 1, its fastest setting.
 EOT
     print_load
+    awk '{ for (i = 2; i <= NF; i += 2) if ($i > 0) exit 1 }' "$work"/craton.{KILL,STOP} || die "clients of Craton HSM had errors"
 }
 
 # The sum of the terms of all groups. Every election increases it.
@@ -148,7 +173,7 @@ sum_of_terms() {
 
 # Runs craton-load through a node until the time is up, and adds a line to $work/failures for each failed run.
 overload_node() { # NODE END_SECONDS
-    { prefer_node "$1" "$cluster_configuration"; echo "log = $work/clients.log"; } >"$work/$1.conf"
+    logging_client "$1" >"$work/$1.conf"
     while [ $SECONDS -lt "$2" ]; do
         CRATON_HSM_CONFIG=$work/$1.conf load "$CRATON_TOKEN" measure 8 $(($2 - SECONDS < 60 ? $2 - SECONDS + 1 : 60)) \
             token-ecdsa rsa token-ecgen >/dev/null || echo "$1" >>"$work/failures"

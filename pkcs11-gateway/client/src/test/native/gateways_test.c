@@ -1,4 +1,5 @@
 /* Gateways that the cluster advertises and that are not in the configuration. */
+#include <pthread.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -62,6 +63,32 @@ static void leaves_a_silent_node_before_the_attempt_timeout(void) {
     stop_node(first, SIGSTOP);
     OK(sign(s));
     CHECK(logged(FOUND_SILENT) == 1 && seen(1, CH_TYPE_SIGN) == 1);
+    OK(p11->C_Finalize(NULL));
+}
+
+static void *sign_in(void *session) {
+    OK(sign(*(CK_SESSION_HANDLE *)session));
+    return NULL;
+}
+
+static void moves_all_threads_past_silent_and_dead_tls_gateways(void) {
+    char lines[512];
+    pid_t fronts[4];
+    pthread_t thread;
+    for (unsigned i = 0; i < 4; i++) {
+        start_node(i, NULL);
+        fronts[i] = start_front(i, "node");
+    }
+    snprintf(lines, sizeof lines, "%s\nattempt_timeout_ms = 6000\nconnect_timeout_ms = 3000", with_log());
+    CK_SESSION_HANDLE s = begin_secure(4, "127.0.0.1", "client", lines);
+    CK_SESSION_HANDLE other = open_session();
+    stop_node(fronts[0], SIGSTOP);
+    stop_node(fronts[1], SIGSTOP);
+    stop_node(fronts[2], SIGKILL);
+    CHECK(pthread_create(&thread, NULL, sign_in, &other) == 0);
+    OK(sign(s));
+    CHECK(pthread_join(thread, NULL) == 0);
+    CHECK(seen(3, CH_TYPE_SIGN) == 2 && logged("skipped") == 2);
     OK(p11->C_Finalize(NULL));
 }
 
@@ -246,5 +273,6 @@ const struct test gateways_tests[] = {
     {"leaves_a_silent_node_before_the_attempt_timeout", leaves_a_silent_node_before_the_attempt_timeout},
     {"waits_for_a_silent_node_while_an_operation_cannot_move", waits_for_a_silent_node_while_an_operation_cannot_move},
     {"stays_with_a_slow_node_that_answers_probes", stays_with_a_slow_node_that_answers_probes},
+    {"moves_all_threads_past_silent_and_dead_tls_gateways", moves_all_threads_past_silent_and_dead_tls_gateways},
     {NULL, NULL},
 };

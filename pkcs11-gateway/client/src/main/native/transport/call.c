@@ -324,7 +324,7 @@ static enum verdict settle(struct ch_attempt *attempt, enum ch_transfer result) 
     }
     if (result == CH_TIMEOUT || result == CH_SILENT) {
         attempt->unavailable++;
-        ch_gateway_failed(library, node, result == CH_SILENT ? "does not answer calls or probes" : "does not answer");
+        ch_gateway_failed(library, node, "does not answer");
     } else if (attempt->fresh) {
         attempt->closed++;
         ch_gateway_failed(library, node, "closed the connection");

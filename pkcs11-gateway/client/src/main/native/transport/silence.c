@@ -11,6 +11,8 @@
 #define MIN_STEP_MS 250
 /* The interval at which a waiting thread looks at the probes. */
 #define POLL_MS 10
+/* The next gateway may be down, or another address of the same node. */
+#define MAX_ALTERNATIVES 4
 
 struct wait {
     struct ch_library *library;
@@ -54,16 +56,39 @@ static bool ignores_probe(struct wait *wait, struct ch_connection probes[2], uns
     return true;
 }
 
-/* If the next node is slow too, the cause is probably the network or a shared machine, and a move would not help. */
-static bool next_node_answers(struct wait *wait) {
-    struct ch_connection probe = {.fd = -1};
-    bool answers = false;
-    start_probe(wait, &probe, ch_gateway_after(wait->library, wait->connection->node));
-    while (!answers && atomic_load(&probe.fd) >= 0 && stays_suspected(wait)) {
-        answers = is_answered(&probe);
+/*
+ * Returns how many places after the suspect the first gateway that answers is, or 0. If all are slow, the cause is
+ * probably the network or a shared machine, and a move would not help.
+ */
+static unsigned find_alternative(struct wait *wait) {
+    struct ch_connection probes[MAX_ALTERNATIVES];
+    unsigned node = wait->connection->node;
+    unsigned count = 0;
+    unsigned distance = 0;
+    do {
+        if (count < MAX_ALTERNATIVES && count + 1 < ch_gateways_count(wait->library)) {
+            node = ch_gateway_after(wait->library, node);
+            probes[count] = (struct ch_connection){.fd = -1};
+            start_probe(wait, &probes[count++], node);
+        }
+        if (!stays_suspected(wait)) {
+            break;
+        }
+        for (unsigned i = count; i > 0; i--) {
+            distance = is_answered(&probes[i - 1]) ? i : distance;
+        }
+    } while (distance == 0);
+    while (count > 0) {
+        ch_connection_close(&probes[--count]);
     }
-    ch_connection_close(&probe);
-    return answers;
+    return distance;
+}
+
+static void move_by(const struct wait *wait, unsigned distance) {
+    for (unsigned node = wait->connection->node; distance > 0; distance--) {
+        ch_gateway_leave(wait->library, node, node == wait->connection->node ? "does not answer calls or probes" : "skipped");
+        node = ch_gateway_after(wait->library, node);
+    }
 }
 
 static void end_suspicion(const struct wait *wait) {
@@ -80,8 +105,9 @@ static bool is_silent(struct wait *wait) {
     unsigned long long none = 0;
     if (atomic_load(&silence->confirmed) != wait->mark && atomic_compare_exchange_strong(&silence->suspected, &none, wait->mark)) {
         struct ch_connection probes[2] = {{.fd = -1}, {.fd = -1}};
-        if (ignores_probe(wait, probes, 0) && next_node_answers(wait) && ignores_probe(wait, probes, 1)
-            && atomic_load(&silence->pinned) == 0) {
+        unsigned distance = ignores_probe(wait, probes, 0) ? find_alternative(wait) : 0;
+        if (distance > 0 && ignores_probe(wait, probes, 1) && atomic_load(&silence->pinned) == 0) {
+            move_by(wait, distance);
             atomic_store(&silence->confirmed, wait->mark);
         }
         end_suspicion(wait);

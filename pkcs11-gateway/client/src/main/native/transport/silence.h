@@ -12,7 +12,7 @@ struct ch_silence {
     atomic_uint pinned;
 };
 
-/* Like ch_connection_receive, but returns CH_SILENT early if the node shows no sign of life while the next one does. */
+/* Like ch_connection_receive, but returns CH_SILENT early if the node shows no sign of life while another one does. */
 enum ch_transfer ch_receive_unless_silent(struct ch_library *library, struct ch_connection *connection, struct ch_reply *reply, uint32_t timeout_ms);
 
 #endif

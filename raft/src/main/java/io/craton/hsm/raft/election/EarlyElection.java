@@ -13,10 +13,8 @@ final class EarlyElection {
     /** The time between two candidates: enough for a pre-vote on a new connection. */
     static final Duration TURN = Duration.ofMillis(100);
 
-    /** A pre-vote is repeated after this time, because the voters may have noticed the failure later. */
+    /** The pause between pre-votes grows by this much. The voters may notice the failure later. */
     static final Duration RETRY = Duration.ofMillis(15);
-
-    static final int MAX_ATTEMPTS = 3;
 
     /** A replica in the term of the failed leader. In a later term, no method has an effect. */
     interface Follower {
@@ -46,16 +44,15 @@ final class EarlyElection {
                 voters.stream().filter(name -> order.compare(name, self) < 0).count());
     }
 
-    /** One step, {@code elapsed} after the leader's process was found to be gone. Returns whether more are needed. */
-    boolean afterExit(Duration elapsed) {
+    /** One step, {@code elapsed} after the leader's process was found to be gone. */
+    void afterExit(Duration elapsed) {
         // In every step, because a message of the leader may still have been waiting for a thread.
         follower.forgetLeader();
         if (elapsed.compareTo(untilTurn) >= 0
                 && !follower.hasJustVoted()
-                && follower.standIfIdleFor(attempts == 0 ? Duration.ZERO : RETRY)) {
+                && follower.standIfIdleFor(RETRY.multipliedBy(attempts))) {
             attempts++;
         }
-        return attempts < MAX_ATTEMPTS;
     }
 
     /**

@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Notices that the leader of a group has exited or is silent, and runs an {@link EarlyElection}. A leader has exited if
- * its stream of entries breaks and its port then refuses a connection. A wrong conclusion costs only a pre-vote, which
- * the nodes that still hear the leader refuse. Thread-safe; no public method blocks.
+ * its stream of entries breaks and its port then refuses a connection. A wrong conclusion costs a pre-vote, and an
+ * election if a majority shares it. Thread-safe; no public method blocks.
  */
 public final class LeaderWatch implements ServerInterceptor {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderWatch.class);
@@ -88,6 +88,9 @@ public final class LeaderWatch implements ServerInterceptor {
             public void onMessage(Q message) {
                 if (receiver == null && message instanceof AppendEntriesRequestProto append) {
                     receiver = replica(append.getServerRequest().getRaftGroupId());
+                    if (receiver != null) {
+                        receiver.hasNewStream = true;
+                    }
                 }
                 super.onMessage(message);
             }
@@ -95,6 +98,7 @@ public final class LeaderWatch implements ServerInterceptor {
             @Override
             public void onCancel() {
                 if (receiver instanceof Replica replica) {
+                    replica.hasNewStream = false;
                     replica.suspect(replica.watchesExit, replica::watchExit);
                 }
                 super.onCancel();
@@ -135,6 +139,9 @@ public final class LeaderWatch implements ServerInterceptor {
         private final AtomicBoolean watchesExit = new AtomicBoolean();
         private final AtomicBoolean watchesSilence = new AtomicBoolean();
         private volatile @Nullable Vote vote;
+
+        /** Whether a leader has connected since a stream last broke. */
+        private volatile boolean hasNewStream;
 
         Replica(GroupId group, RaftServer.Division division) {
             this.group = group;
@@ -189,7 +196,10 @@ public final class LeaderWatch implements ServerInterceptor {
                             "{}: the leader {} has exited",
                             group,
                             suspect.leader().getId());
-                    repeat(suspect, suspect.election()::afterExit);
+                    repeat(suspect, elapsed -> {
+                        suspect.election().afterExit(elapsed);
+                        return !hasNewStream;
+                    });
                     return;
                 }
                 LockSupport.parkNanos(STEP.toNanos() << probe);

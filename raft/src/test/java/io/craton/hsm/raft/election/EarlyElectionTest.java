@@ -76,17 +76,18 @@ class EarlyElectionTest {
     }
 
     @Test
-    void repeatsARefusedPreVoteAfterAPauseAndALimitedNumberOfTimes() {
+    void repeatsARefusedPreVoteAfterGrowingPauses() {
         EarlyElection election = on("n4");
         election.afterExit(ZERO);
         election.afterExit(ZERO);
         assertThat(replica.preVotes).isOne();
 
-        do {
-            replica.idle = EarlyElection.RETRY;
-        } while (election.afterExit(ZERO));
+        for (int retries : new int[] {1, 1, 2, 2, 3}) {
+            replica.idle = EarlyElection.RETRY.multipliedBy(retries);
+            election.afterExit(ZERO);
+        }
 
-        assertThat(replica.preVotes).isEqualTo(EarlyElection.MAX_ATTEMPTS);
+        assertThat(replica.preVotes).isEqualTo(4);
     }
 
     @ParameterizedTest
