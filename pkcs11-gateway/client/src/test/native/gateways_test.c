@@ -1,4 +1,5 @@
 /* Gateways that the cluster advertises and that are not in the configuration. */
+#include <pthread.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -35,6 +36,79 @@ static const char *with_log(void) {
     static char lines[256];
     snprintf(lines, sizeof lines, "log = %s/log", directory);
     return lines;
+}
+
+#define FOUND_SILENT "does not answer calls or probes"
+
+static CK_SESSION_HANDLE begin_with_probes(unsigned attempt_timeout_ms) {
+    char lines[512];
+    snprintf(lines, sizeof lines, "%s\nattempt_timeout_ms = %u\nreplay_limit_bytes = 10", with_log(), attempt_timeout_ms);
+    return begin(2, lines);
+}
+
+static void exceed_the_replay_limit(CK_SESSION_HANDLE s) {
+    static CK_BYTE data[5000];
+    OK(p11->C_DigestInit(s, &(CK_MECHANISM){CKM_SHA256, NULL, 0}));
+    OK(p11->C_DigestUpdate(s, data, sizeof data));
+    OK(p11->C_DigestUpdate(s, data, sizeof data));
+}
+
+static void leaves_a_silent_node_before_the_attempt_timeout(void) {
+    CK_BYTE digest[32];
+    pid_t first = start_node(0, NULL);
+    start_node(1, NULL);
+    CK_SESSION_HANDLE s = begin_with_probes(6000);
+    exceed_the_replay_limit(s);
+    OK(p11->C_DigestFinal(s, digest, &(CK_ULONG){sizeof digest}));
+    stop_node(first, SIGSTOP);
+    OK(sign(s));
+    CHECK(logged(FOUND_SILENT) == 1 && seen(1, CH_TYPE_SIGN) == 1);
+    OK(p11->C_Finalize(NULL));
+}
+
+static void *sign_in(void *session) {
+    OK(sign(*(CK_SESSION_HANDLE *)session));
+    return NULL;
+}
+
+static void moves_all_threads_past_silent_and_dead_tls_gateways(void) {
+    char lines[512];
+    pid_t fronts[4];
+    pthread_t thread;
+    for (unsigned i = 0; i < 4; i++) {
+        start_node(i, NULL);
+        fronts[i] = start_front(i, "node");
+    }
+    snprintf(lines, sizeof lines, "%s\nattempt_timeout_ms = 6000\nconnect_timeout_ms = 3000", with_log());
+    CK_SESSION_HANDLE s = begin_secure(4, "127.0.0.1", "client", lines);
+    CK_SESSION_HANDLE other = open_session();
+    stop_node(fronts[0], SIGSTOP);
+    stop_node(fronts[1], SIGSTOP);
+    stop_node(fronts[2], SIGKILL);
+    CHECK(pthread_create(&thread, NULL, sign_in, &other) == 0);
+    OK(sign(s));
+    CHECK(pthread_join(thread, NULL) == 0);
+    CHECK(seen(3, CH_TYPE_SIGN) == 2 && logged("skipped") == 2);
+    OK(p11->C_Finalize(NULL));
+}
+
+static void waits_for_a_silent_node_while_an_operation_cannot_move(void) {
+    pid_t first = start_node(0, NULL);
+    start_node(1, NULL);
+    CK_SESSION_HANDLE s = begin_with_probes(1500);
+    exceed_the_replay_limit(open_session());
+    stop_node(first, SIGSTOP);
+    OK(sign(s));
+    CHECK(logged(FOUND_SILENT) == 0);
+    OK(p11->C_Finalize(NULL));
+}
+
+static void stays_with_a_slow_node_that_answers_probes(void) {
+    start_node(0, "late=4"); /* OpenSession, MechanismList, KeyFacts, Sign */
+    start_node(1, NULL);
+    OK(sign(begin_with_probes(3000)));
+    CHECK(logged(FOUND_SILENT) == 0);
+    OK(p11->C_Finalize(NULL));
 }
 
 static void goes_to_a_node_that_was_added_later(void) {
@@ -196,5 +270,9 @@ const struct test gateways_tests[] = {
     TEST(goes_from_the_socket_of_its_machine_to_others),
     TEST(does_not_ask_without_a_certificate),
     TEST(a_child_learns_for_itself),
+    {"leaves_a_silent_node_before_the_attempt_timeout", leaves_a_silent_node_before_the_attempt_timeout},
+    {"waits_for_a_silent_node_while_an_operation_cannot_move", waits_for_a_silent_node_while_an_operation_cannot_move},
+    {"stays_with_a_slow_node_that_answers_probes", stays_with_a_slow_node_that_answers_probes},
+    {"moves_all_threads_past_silent_and_dead_tls_gateways", moves_all_threads_past_silent_and_dead_tls_gateways},
     {NULL, NULL},
 };

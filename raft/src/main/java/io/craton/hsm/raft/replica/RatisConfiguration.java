@@ -39,6 +39,7 @@ final class RatisConfiguration {
                         node.recoveries(),
                         node.guard(),
                         node.leaders(),
+                        node.watch(),
                         terms,
                         node.heartbeats()));
         return parameters;
