@@ -19,7 +19,7 @@ public final class HeartbeatCover {
         /** Records that the follower has answered just now. */
         void answered();
 
-        /** Asks for a heartbeat of Ratis. A thread that is just falling asleep may miss this. */
+        /** Asks for a heartbeat of Ratis. */
         void sendHeartbeat();
     }
 

@@ -7,6 +7,7 @@ import io.craton.hsm.raft.election.LeaderHeartbeats;
 import io.craton.hsm.raft.election.Recoveries;
 import io.craton.hsm.raft.election.SharedHeartbeat;
 import io.craton.hsm.raft.transport.OrderedAppends;
+import java.time.Duration;
 import java.util.Objects;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
@@ -19,6 +20,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.util.AwaitForSignal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,6 +82,7 @@ final class NodeTransport implements RpcType {
         private final GrpcServicesImpl services;
         private final long heartbeatMillis;
         private final HeartbeatCover cover;
+        private final LatchedSignal signal;
 
         Appender(
                 RaftServer.Division division,
@@ -89,11 +92,17 @@ final class NodeTransport implements RpcType {
                 Node node) {
             this.services = services; // read by the superclass constructor
             this.heartbeatMillis = node.timeouts().heartbeatMillis();
+            this.signal = new LatchedSignal(follower.getName(), Duration.ZERO);
             super(division, leader, follower);
             SharedHeartbeat.Term term = new SharedHeartbeat.Term(
                     division.getMemberId().getGroupId().getUuid(),
                     division.getInfo().getCurrentTerm());
             this.cover = node.heartbeats().cover(follower.getId().toString(), term, this);
+        }
+
+        @Override
+        public AwaitForSignal getEventAwaitForSignal() {
+            return signal;
         }
 
         @Override

@@ -93,6 +93,8 @@ final class RatisConfiguration {
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(p, TimeDuration.ZERO);
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(p, "ExponentialBackoffRetry,10ms,200ms,1000000");
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(p, SizeInBytes.valueOf("4MB"));
+        // OrderedAppends already runs appends one at a time. Ratis would pass each through two thread pools for that.
+        RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(p, false);
         RaftServerConfigKeys.Log.setCorruptionPolicy(p, RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
         RaftServerConfigKeys.Log.setForceSyncNum(p, LogCheck.SYNC_WINDOW);
         // Otherwise Ratis writes and syncs an extra entry after each of ours, only to record the commit index, which

@@ -239,7 +239,7 @@ final class RatisServer implements AutoCloseable {
         RaftServer.Division division = server.getDivision(raftGroup);
         timeouts.install(division);
         elections.add(division);
-        CommitSignal.install(division);
+        LatchedSignal.installForCommits(division);
         replicas.put(group, new GroupReplica(group, raftGroup, server, machine, health, followers, recoveries, terms));
         // On a new thread, because closing waits for the thread that reports the fault.
         health.onStop(

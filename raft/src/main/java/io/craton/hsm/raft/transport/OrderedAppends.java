@@ -23,13 +23,12 @@ import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prevents a follower from acknowledging entries that it does not hold. If a request begins at the same index as one
- * that is still being written, Ratis reports success without writing it, even if it has more entries or another term
- * ({@code ServerImplUtils.NavigableIndices.alreadyExists}, 3.3.0). The leader could then commit an entry without a
- * majority, and might never send it to this follower again.
+ * Prevents a follower from acknowledging entries that are not on its disk. If a request repeats entries that are still
+ * being written, Ratis finds them in its cache and reports success at once ({@code SegmentedRaftLog.appendImpl},
+ * 3.3.0). The leader could then commit an entry without a majority.
  *
  * <p>Here, a request that repeats or replaces entries waits until all earlier requests are written. Requests that
- * continue the log do not wait. Thread-safe.
+ * continue the log do not wait, but enter Ratis one at a time, as its log requires. Thread-safe.
  */
 public final class OrderedAppends implements InvocationHandler {
     /** The leader repeats a request that fails after this time. */

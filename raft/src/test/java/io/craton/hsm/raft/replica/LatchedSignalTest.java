@@ -2,15 +2,17 @@ package io.craton.hsm.raft.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class CommitSignalTest {
+class LatchedSignalTest {
     @Test
     void keepsASignalThatComesBeforeTheWait() throws InterruptedException {
-        CommitSignal signal = new CommitSignal("test");
+        LatchedSignal signal = new LatchedSignal("test", Duration.ZERO);
         signal.signal();
 
         assertThat(signal.await(1, TimeUnit.MILLISECONDS)).isTrue();
+        assertThat(signal.await(0, TimeUnit.MILLISECONDS)).isFalse();
     }
 }

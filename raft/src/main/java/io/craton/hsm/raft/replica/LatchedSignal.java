@@ -9,27 +9,30 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.AwaitForSignal;
 
 /**
- * Wakes the thread that applies committed entries. Ratis's own signal is lost if it comes just before the wait, so that
- * thread polls every 100 ms. This one is kept until the next wait. Thread-safe, for one waiting thread.
+ * Wakes a thread that replicates or applies entries. Ratis's own signal is lost if it comes just before the wait, and
+ * the entry then waits for the next heartbeat or poll. This one is kept until the next wait. Thread-safe, for one
+ * waiting thread.
  */
-final class CommitSignal extends AwaitForSignal {
-    /** Ratis 3.3.0 signals every event that the thread waits for, so the poll is only a safeguard. */
+final class LatchedSignal extends AwaitForSignal {
+    /** Ratis 3.3.0 signals every event that the applying thread waits for, so the poll is only a safeguard. */
     private static final Duration POLL = Duration.ofSeconds(5);
 
     private final Semaphore signals = new Semaphore(0);
+    private final Duration shortestTimeout;
 
-    CommitSignal(Object name) {
+    LatchedSignal(Object name, Duration shortestTimeout) {
         super(name);
+        this.shortestTimeout = shortestTimeout;
     }
 
-    /** Replaces the signal of a replica. Ratis has no API for this, so its field is set by reflection. */
-    static void install(RaftServer.Division division) {
+    /** Replaces the signal of the applying thread. Ratis has no API for this, so its field is set by reflection. */
+    static void installForCommits(RaftServer.Division division) {
         try {
             Object state = field(division, "state").get(division);
             Method getUpdater = state.getClass().getDeclaredMethod("getStateMachineUpdater");
             getUpdater.setAccessible(true);
             Object updater = getUpdater.invoke(state);
-            CommitSignal signal = new CommitSignal(division.getMemberId());
+            LatchedSignal signal = new LatchedSignal(division.getMemberId(), POLL);
             field(updater, "awaitForSignal").set(updater, signal);
             signal.signal(); // in case the former signal has just got one
         } catch (ReflectiveOperationException e) {
@@ -54,10 +57,11 @@ final class CommitSignal extends AwaitForSignal {
         signals.drainPermits();
     }
 
-    /** Waits at least {@link #POLL}. The caller reads the state afterwards, so one return covers all signals so far. */
+    /** The caller reads the state afterwards, so one return covers all signals so far. */
     @Override
     public boolean await(long time, TimeUnit unit) throws InterruptedException {
-        boolean signalled = signals.tryAcquire(Math.max(POLL.toNanos(), unit.toNanos(time)), TimeUnit.NANOSECONDS);
+        boolean signalled =
+                signals.tryAcquire(Math.max(shortestTimeout.toNanos(), unit.toNanos(time)), TimeUnit.NANOSECONDS);
         return signals.drainPermits() > 0 || signalled;
     }
 }
