@@ -23,14 +23,15 @@ start_api_nodes() {
     api_pids[craton]=$(node_pids)
 }
 
-start_api_servers() {
+start_api_vault() {
+    require_packages wrk curl openssl || exit 1
     require_conda_package vault || exit 1
-    start_api_nodes
     progress "Starting three Vault servers"
     start_vault
     api_tokens[vault]=$vault_token
     api_authorities[vault]=$work/vault.pem
     api_pids[vault]=${vaults[*]}
+    api_urls[vault]=$(active_vault_url)
 }
 
 # Makes later requests go to Vault's active server, and to the token's leader or a follower.
@@ -114,7 +115,8 @@ compare_apis() { # OPERATION CONNECTIONS
 apis() {
     local operation
     require_whole_seconds 1
-    start_api_servers
+    start_api_vault
+    start_api_nodes
     connect_apis "$via"
     create_bench_keys craton
     create_bench_keys vault

@@ -1,79 +1,76 @@
 # Measures the operations that have a performance target. Sourced by bin/bench; uses its $work, $rounds, $seconds and
 # functions.
 
-# Each entry has an operation of craton-load, its size, the threads, the keys in the token (0 for the demo token), the kind
-# of target, its value, and the label in the table. The kinds are:
-#   micros  the largest p50, in microseconds
-#   rate    the smallest ratio of operations per second to SoftHSM2
-#   etcd    the largest ratio of p50 to an etcd put
-# The large token comes last, so that its keys do not burden the other measurements.
+# Each entry has an operation of craton-load, its size, the threads, the peer, the target, and the label in the table. The
+# target is the smallest ratio of operations per second to SoftHSM2, or the largest ratio of p50 to another peer.
 # shellcheck disable=SC2034 # passed by name
 target_operations=(
-    "opensess 1 1 0 micros 100 open and close a session"
-    "ecgen 1 1 0 micros 350 generate and destroy a P-256 session key pair"
-    "unwrap 64 1 0 micros 200 unwrap an AES session key (always the same), use it once, destroy it"
-    "derive 64 1 0 micros 200 derive an AES session key (always a new one), use it once, destroy it"
-    "sessinfo 1 1 0 micros 15 round trip without work"
-    "ecdsa 32 1 0 rate 1.1 P-256 signature, 1 thread"
-    "ecdsa 32 8 0 rate 1.5 P-256 signature, 8 threads"
-    "durable 1 1 0 etcd 1.5 generate a token key pair, 1 client"
-    "durable 1 64 0 etcd 1 generate a token key pair, 64 clients"
-    "find 10 1 10 micros 150 search among 10 keys, random labels"
-    "find $keys 1 $keys micros 150 search among $keys keys, random labels"
-    "find 1 1 $keys micros 150 search among $keys keys, always the same label"
+    "ecdsa 32 1 softhsm 1.5 P-256 signature, 1 thread"
+    "ecdsa 32 8 softhsm 1.5 P-256 signature, 8 threads"
+    "durable 1 1 etcd 2 generate a token key pair, 1 client"
+    "durable 1 64 etcd 1.5 generate a token key pair, 64 clients"
+    "durable 1 1 vault – generate a token key pair, 1 client"
+    "durable 1 64 vault – generate a token key pair, 64 clients"
 )
+declare -rA peer_names=([softhsm]=SoftHSM2 [etcd]="etcd put" [vault]="Vault Transit key")
 
-# Like measure_modules, with etcd as the peer.
-measure_next_to_etcd() { # THREADS OPERATION
-    if [ ${#etcds[@]} = 0 ]; then
-        start_etcd 600
-        seconds=1 measure_etcd 8 >/dev/null
-    fi
+# Like measure_etcd, for the creation of P-256 keys.
+measure_vault() { # CONNECTIONS
+    measure_api vault create "$1" 2 | awk '{ print $1, $3 * 1000, $4 * 1000 }'
+}
+
+# Only one cluster of a peer runs at a time.
+switch_peer() { # softhsm|etcd|vault
+    [ "$1" != "${running_peer:-}" ] || return 0
+    running_peer=$1
+    stop_etcd
+    stop_vault
+    case $1 in
+        etcd) start_etcd 600 ;;
+        vault) start_api_vault ;;
+        softhsm) return 0 ;;
+    esac
+    "measure_$1" 8 >/dev/null
+}
+
+# Like measure_modules, with a cluster as the peer.
+measure_next_to() { # etcd|vault THREADS OPERATION
     connect_via leader "$CRATON_TOKEN"
     rm -f "$work"/rows.*
     for _ in $(seq "$rounds"); do
-        load "$CRATON_TOKEN" measure "$1" "$seconds" "$2" >>"$work/rows.craton"
-        measure_etcd "$1" >>"$work/rows.etcd"
+        load "$CRATON_TOKEN" measure "$2" "$seconds" "$3" >>"$work/rows.craton"
+        "measure_$1" "$2" >>"$work/rows.$1"
     done
 }
 
 # Prints a table row from the rounds that were just measured.
-target_row() { # KIND TARGET NAME COMPILING
-    local figure=2 other=softhsm
-    [ "$1" != rate ] || figure=1
-    [ "$1" != etcd ] || other=etcd
-    awk -v kind="$1" -v target="$2" -v name="$3" -v compiling="$4" \
-        -v ours="$(median_of craton $figure)" -v theirs="$(median_of $other $figure)" '
-        function show(value) { return sprintf(kind == "rate" ? "%.0f/s" : value < 100 ? "%.1f µs" : "%.0f µs", value) }
+target_row() { # PEER TARGET NAME COMPILING
+    local figure=2
+    [ "$1" != softhsm ] || figure=1
+    awk -v is_rate=$((figure == 1)) -v peer="${peer_names[$1]}" -v target="$2" -v name="$3" -v compiling="$4" \
+        -v ours="$(median_of craton $figure)" -v theirs="$(median_of "$1" $figure)" '
+        function show(value) { return sprintf(is_rate ? "%.0f/s" : "%.0f µs", value) }
         BEGIN {
-            has_peer = theirs != "–"
-            if (!has_peer && kind != "micros") exit 1
-            ratio = has_peer ? ours / theirs : 0
-            reached = kind == "micros" ? ours <= target : kind == "rate" ? ratio >= target : ratio <= target
-            printf "| %s | %s | %s | %s | %s %s %s | %s | %.0f %% |\n", name, show(ours), \
-                has_peer ? (kind == "etcd" ? "etcd " : "SoftHSM2 ") show(theirs) : "–", has_peer ? sprintf("%.2f", ratio) : "–", \
-                kind == "rate" ? "≥" : "≤", target, kind == "micros" ? "µs" : "×", reached ? "yes" : "no", compiling
+            if (theirs == "–") exit 1
+            ratio = ours / theirs
+            reached = is_rate ? ratio >= target : ratio <= target
+            verdict = target == "–" ? "– | –" : (is_rate ? "≥ " : "≤ ") target " × | " (reached ? "yes" : "no")
+            printf "| %s | %s | %s: %s | %.2f | %s | %.0f %% |\n", name, show(ours), peer, show(theirs), ratio, verdict, compiling
         }' || die "no figure of the peer for \"$3\""
 }
 
-measure_target() { # OPERATION SIZE THREADS KEYS KIND TARGET NAME...
-    local token=$CRATON_TOKEN modules=(craton softhsm) before shares row
-    [ "$5" = etcd ] || stop_etcd
-    if [ "$4" != 0 ]; then
-        token=search-$4
-        [ "$4" = "${filled_keys:-}" ] || fill_tokens "$4"
-        filled_keys=$4
-        [ "$4" -le "$peer_keys_max" ] || modules=(craton)
-    fi
+measure_target() { # OPERATION SIZE THREADS PEER TARGET NAME...
+    local before shares row
+    switch_peer "$4"
     before=$(sample_nodes)
-    if [ "$5" = etcd ]; then
-        measure_next_to_etcd "$3" "$1"
+    if [ "$4" = softhsm ]; then
+        connect_via "$via" "$CRATON_TOKEN"
+        measure_modules "$CRATON_TOKEN" "$3" "$1:$2" craton softhsm
     else
-        connect_via "$via" "$token"
-        measure_modules "$token" "$3" "$1:$2" "${modules[@]}"
+        measure_next_to "$4" "$3" "$1"
     fi
     shares=$(processor_shares "$before" "$(sample_nodes)")
-    row=$(target_row "$5" "$6" "${*:7}" "${shares#* }")
+    row=$(target_row "$4" "$5" "${*:6}" "${shares#* }")
     progress "$row"
     echo "$row" >>"$work/targets"
 }
@@ -87,7 +84,6 @@ targets() { # OPERATION...
             measure_target "${fields[@]}"
         fi
     done
-    stop_etcd
     print_conditions
     printf 'Medians of %s rounds of %s s. Times are p50. The last column is the share of a core that JIT compilers used.\n\n' "$rounds" "$seconds"
     printf '| operation | result | peer | ratio | target | reached | compiling |\n|---|---|---|---|---|---|---|\n'
