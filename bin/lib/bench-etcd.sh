@@ -32,9 +32,12 @@ start_etcd() { # BYTES
 # Extracts a JSON string field that consists of digits.
 field() { sed -n "s/.*\"$1\":\"\([0-9]*\)\".*/\1/p" <<<"$2"; } # NAME JSON
 
-# Prints puts per second, and p50 and p99 in microseconds. A round lasts whole seconds.
+# The length of a round for wrk, which takes no fractions.
+whole_seconds() { awk -v s="$seconds" 'BEGIN { print int(s + 0.999) }'; }
+
+# Prints puts per second, and p50 and p99 in microseconds.
 measure_etcd() { # CONNECTIONS
-    wrk -t1 -c"$1" -d"$(awk -v s="$seconds" 'BEGIN { print int(s + 0.999) }')s" --latency -s "$work/put.lua" "$etcd_leader/v3/kv/put" |
+    wrk -t1 -c"$1" -d"$(whole_seconds)s" --latency -s "$work/put.lua" "$etcd_leader/v3/kv/put" |
         awk '$1 == "50%" || $1 == "99%" { v = $2 + 0; if ($2 ~ /ms$/) v *= 1000; else if ($2 ~ /[0-9]s$/) v *= 1000000; p[$1] = v }
              /Non-2xx|Socket errors/ { failed = 1 }
              $1 == "Requests/sec:" && !failed { rate = $2 }

@@ -16,7 +16,7 @@ declare -rA peer_names=([softhsm]=SoftHSM2 [etcd]="etcd put" [vault]="Vault Tran
 
 # Like measure_etcd, for the creation of P-256 keys.
 measure_vault() { # CONNECTIONS
-    measure_api vault create "$1" 2 | awk '{ print $1, $3 * 1000, $4 * 1000 }'
+    measure_api vault create "$1" "$(whole_seconds)" | awk '{ print $1, $3 * 1000, $4 * 1000 }'
 }
 
 # Only one cluster of a peer runs at a time.
@@ -61,6 +61,10 @@ target_row() { # PEER TARGET NAME COMPILING
 
 measure_target() { # OPERATION SIZE THREADS PEER TARGET NAME...
     local before shares row
+    if [ "$4" = vault ] && ! require_conda_package vault; then
+        echo "| ${*:6} | – | Vault is not installed | – | – | – | – |" >>"$work/targets"
+        return 0
+    fi
     switch_peer "$4"
     before=$(sample_nodes)
     if [ "$4" = softhsm ]; then
