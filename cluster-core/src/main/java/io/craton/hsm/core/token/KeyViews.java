@@ -54,6 +54,9 @@ public final class KeyViews {
     /** What one page may scan and contain, while lease renewals wait. A single key may be larger. */
     private static final int MAX_SCANNED = 512;
 
+    /** A large object counts as one more for each of these. */
+    private static final int SCANNED_BYTES = 4 * 1024;
+
     private static final int MAX_PAGE_BYTES = 512 * 1024;
 
     /** Estimates for a version without its attributes, and for an attribute without its value. */
@@ -140,7 +143,9 @@ public final class KeyViews {
     private Optional<Key> around(ObjectHandle selected, int distance) {
         List<VersionRecord> series = keys.seriesOf(selected);
         ObjectHandle named = keys.mainOf(selected);
-        ObjectHandle current = keys.inStage(selected, Key.Stage.CURRENT)
+        ObjectHandle current = series.stream()
+                .filter(it -> it.stage() == Key.Stage.CURRENT)
+                .findFirst()
                 .orElseGet(series::getLast)
                 .key();
         int at = series.stream().map(VersionRecord::key).toList().indexOf(named);
@@ -254,11 +259,12 @@ public final class KeyViews {
         List<Key> found = new ArrayList<>();
         ObjectHandle reached = it.after();
         long bytes = 0;
-        for (int looked = 0;
-                rest.hasNext() && looked < MAX_SCANNED && found.size() < Math.max(1, it.limit());
-                looked++) {
+        long looked = 0;
+        while (rest.hasNext() && looked < MAX_SCANNED && found.size() < Math.max(1, it.limit())) {
             ObjectHandle next = rest.next();
-            Optional<Key> key = isListed(next) && isSearched(next, text) ? listed(next) : Optional.empty();
+            boolean isListed = isListed(next);
+            looked += isListed ? costOfVersions(next) : cost(next);
+            Optional<Key> key = isListed && isSearched(next, text) ? listed(next) : Optional.empty();
             bytes += key.map(KeyViews::bytesOf).orElse(0L);
             if (bytes > MAX_PAGE_BYTES && !found.isEmpty()) {
                 return new KeyPage(
@@ -287,12 +293,12 @@ public final class KeyViews {
         List<Part> found = new ArrayList<>();
         ObjectHandle reached = query.after();
         long bytes = 0;
-        for (int looked = 0;
+        for (long looked = 0;
                 rest.hasNext()
                         && looked < MAX_SCANNED
                         && found.size() < Math.max(1, query.limit())
                         && bytes < MAX_PAGE_BYTES;
-                looked++) {
+                looked += cost(reached)) {
             reached = rest.next();
             Optional<Part> object = Optional.of(reached)
                     .filter(access::sees)
@@ -310,7 +316,7 @@ public final class KeyViews {
         List<SearchPage.Hit> hits = new ArrayList<>();
         ObjectHandle reached = it.after();
         long bytes = 0;
-        for (int looked = 0; rest.hasNext() && looked < MAX_SCANNED; looked++) {
+        for (long looked = 0; rest.hasNext() && looked < MAX_SCANNED; looked += costOfVersions(reached)) {
             ObjectHandle next = rest.next();
             Optional<SearchPage.Hit> hit = Optional.of(next)
                     .filter(access::sees)
@@ -325,6 +331,15 @@ public final class KeyViews {
             reached = next;
         }
         return new SearchPage(List.copyOf(hits), reached, !rest.hasNext());
+    }
+
+    /** The share of {@link #MAX_SCANNED} that reading an object takes. */
+    private long cost(ObjectHandle object) {
+        return 1 + state.object(object).orElseThrow().bytes() / SCANNED_BYTES;
+    }
+
+    private long costOfVersions(ObjectHandle object) {
+        return cost(object) * keys.seriesOf(object).size();
     }
 
     private SearchPage.Hit hit(Key key, Part object) {

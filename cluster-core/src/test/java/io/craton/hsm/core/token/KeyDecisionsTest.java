@@ -88,6 +88,19 @@ final class KeyDecisionsTest {
     }
 
     @Test
+    void endsAPageAfterReadingLargeObjectsThatDoNotMatch() {
+        for (int i = 0; i < 40; i++) {
+            create(secret("large " + i).toBuilder()
+                    .put(AttributeType.VALUE, Octets.wrap(new byte[60_000]))
+                    .build());
+        }
+
+        KeyPage page = ((KeyQuestion.Listed) ask(new KeyQuestion.ListPage("other", new ObjectHandle(0), 1))).page();
+
+        assertThat(page.isLast()).isFalse();
+    }
+
+    @Test
     void doesNotGiveAPrivateKeyToAPublicKeyThatWasPlantedBeforeIt() {
         actAs("tenant", "label=dns-* allow=use,create");
         ObjectHandle planted = create(publicKey("dns-old", "www"));
