@@ -94,6 +94,10 @@ public final class RecordPurge {
             if (!Collections.disjoint(earlierPins, machine.store().pins())) {
                 return new Remaining(journal, machine.snapshots() + 1, entries);
             }
+            if (!machine.hasRoomForCopy()) {
+                throw new IOException(
+                        "the disk has no room to rewrite a database of " + (machine.snapshotBytes() >> 20) + " MiB");
+            }
             machine.store().compact();
             // A snapshot begun before now links the old files. This waits for it, so that it is counted.
             replica.takeSnapshot(SNAPSHOT_DEADLINE);

@@ -111,7 +111,7 @@ final class ReplicaSnapshots {
 
     LogRetention retention() throws IOException {
         long[] next = division.getInfo().getFollowerNextIndices();
-        if (next == null) {
+        if (next == null || !machine.hasRoomForCopy()) {
             return LogRetention.NONE;
         }
         var contacts = division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList();

@@ -337,6 +337,11 @@ public final class JournalStateMachine extends BaseStateMachine {
         return checkpoints.latest().map(CheckpointStorage.Checkpoint::bytes).orElse(0L);
     }
 
+    /** Snapshots keep the files that the database rewrites, so the disk may have to hold it twice. */
+    public boolean hasRoomForCopy() {
+        return logDirectory().toFile().getUsableSpace() > snapshotBytes() * 5 / 4;
+    }
+
     /** The number of snapshots on disk. */
     public int snapshots() throws IOException {
         return snapshotsUpTo(Long.MAX_VALUE);
