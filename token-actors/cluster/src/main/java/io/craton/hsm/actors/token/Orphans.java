@@ -3,7 +3,9 @@ package io.craton.hsm.actors.token;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.token.ApplicationState;
 import io.craton.hsm.core.token.ResidencyName;
+import io.craton.hsm.core.token.RestoreStep;
 import io.craton.hsm.core.token.TokenCommand;
+import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,7 +15,8 @@ import java.util.Map;
 
 /**
  * Finds applications whose nodes have been silent for so long that their sessions are abandoned. Until then, an
- * application that lost its node keeps its sessions. Owned by the token actor; not thread-safe.
+ * application that lost its node keeps its sessions. Also finds a restore whose node has ended.
+ * Owned by the token actor; not thread-safe.
  */
 final class Orphans {
     /** How long a session outlives its node if its application does not connect to another. */
@@ -28,8 +31,10 @@ final class Orphans {
 
     private final long sinceNanos;
     private final Map<String, Long> heardNanos = new HashMap<>();
+    private long restoreStepNanos;
 
     Orphans(long sinceNanos) {
+        this.restoreStepNanos = sinceNanos;
         this.sinceNanos = sinceNanos;
     }
 
@@ -55,5 +60,17 @@ final class Orphans {
             }
         }
         return due;
+    }
+
+    void restoreContinued(long nowNanos) {
+        restoreStepNanos = nowNanos;
+    }
+
+    /** Cancels an abandoned restore. Its objects are invisible, but take space from the other tokens. */
+    List<TokenEvent> cancellations(TokenState state, long nowNanos) {
+        return state.initialization().stream()
+                .filter(_ -> state.identity().isEmpty() && nowNanos - restoreStepNanos > TIMEOUT.toNanos())
+                .<TokenEvent>map(it -> new TokenEvent.Restoring(it.request(), new RestoreStep.Cancel()))
+                .toList();
     }
 }

@@ -227,7 +227,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
 
     @Override
     public boolean shouldSnapshot(TokenState state, TokenEvent event, long sequenceNumber) {
-        return snapshots.isDue(event);
+        return snapshots.isDue(state, event);
     }
 
     @Override
@@ -313,8 +313,10 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
             case TokenMessage.AboutUnattended it -> pins.handle(state, it);
             case TokenMessage.ChangeAttributes it ->
                 enqueue(now -> reader.changed(now, it, environment.time().millis()), answering(true, it.replyTo()));
-            case TokenMessage.RestoreToken it ->
+            case TokenMessage.RestoreToken it -> {
+                orphans.restoreContinued(System.nanoTime());
                 enqueue(now -> WholeTokens.decide(now, it), answering(true, it.replyTo()));
+            }
             case TokenMessage.ChangeKey it
             when MemoryAdmission.overloads(it, pending.size())
                     || (it.command().needsTime() && !environment.time().isAgreed()) -> reads.askAgain(it.replyTo());
@@ -345,7 +347,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
             case TokenMessage.Internal.Tick _ -> revocations.tick();
             case TokenMessage.Internal.Release _ -> searches.release();
             case TokenMessage.Internal.FindOrphans _ -> {
-                detachOrphans(state);
+                removeOrphans(state);
                 loginSecret.shareAgain(state);
             }
             case TokenMessage.Internal.Continue it -> it.next().accept(state);
@@ -536,8 +538,13 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
         };
     }
 
-    private void detachOrphans(TokenState state) {
+    private void removeOrphans(TokenState state) {
         orphans.detachments(state, System.nanoTime()).forEach(detach -> enqueue(detach, (_, _) -> {}));
+        if (!orphans.cancellations(state, System.nanoTime()).isEmpty()) {
+            enqueue(
+                    now -> new Decision.Accepted<>(orphans.cancellations(now, System.nanoTime()), Result.NOTHING),
+                    (_, _) -> {});
+        }
     }
 
     /** Connects the {@link PinService} to this actor. */

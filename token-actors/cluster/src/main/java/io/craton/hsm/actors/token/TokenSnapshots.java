@@ -12,6 +12,7 @@ import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenPart;
 import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.core.token.UnattendedChange;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
 
@@ -46,8 +47,12 @@ final class TokenSnapshots implements SnapshotAdapter<TokenState> {
     TokenState evolve(TokenState state, TokenEvent event) {
         TokenState before = isJustSaved ? TokenRecords.rebased(state, records.source()) : state;
         isJustSaved = false;
-        workBytes += (1L + concerned(state, event)) * UNIT_BYTES + MemoryAdmission.writtenBytes(event);
+        workBytes += work(state, event);
         return TokenMachine.evolve(before, event);
+    }
+
+    private static long work(TokenState state, TokenEvent event) {
+        return (1L + concerned(state, event)) * UNIT_BYTES + MemoryAdmission.writtenBytes(event);
     }
 
     private static int concerned(TokenState state, TokenEvent event) {
@@ -61,17 +66,27 @@ final class TokenSnapshots implements SnapshotAdapter<TokenState> {
                 part.objects().size()
                         + part.lifecycles().states().destroyed().size()
                         + part.encryptions().counts().size();
-            // The snapshot deletes their records.
-            case TokenEvent.TokenInitialized _, TokenEvent.TokenBlanked _, TokenEvent.Restoring _ ->
-                state.objects().size();
             case TokenEvent _ -> 1;
         };
     }
 
-    /** Whether to take a snapshot after the write that contains this event. */
-    boolean isDue(TokenEvent event) {
-        return workBytes >= Math.max(WORK_BYTES, headBytes)
+    /** Whether to take a snapshot after the write that contains this event. Pekko asks before it applies the event. */
+    boolean isDue(TokenState before, TokenEvent event) {
+        return workBytes + work(before, event) >= Math.max(WORK_BYTES, headBytes)
+                || dropsKeys(before, event)
                 || (event instanceof TokenEvent.SealedAgain it && it.isEmpty());
+    }
+
+    /** No further event may follow these, and the stored keys must not go into every later backup. */
+    private static boolean dropsKeys(TokenState before, TokenEvent event) {
+        return switch (event) {
+            case TokenEvent.TokenInitialized _,
+                    TokenEvent.TokenBlanked _,
+                    TokenEvent.Restoring(var _, RestoreStep.Cancel _) ->
+                !before.objects().isEmpty();
+            case TokenEvent.UnattendedChanged it -> it.change() instanceof UnattendedChange.Disabled;
+            case TokenEvent _ -> false;
+        };
     }
 
     @Override

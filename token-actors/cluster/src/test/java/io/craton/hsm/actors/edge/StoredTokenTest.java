@@ -46,10 +46,7 @@ class StoredTokenTest {
             Consensus consensus = cluster.consensus().viewOf("n1");
             String id = TokenJournal.persistenceId(consensus, slot, 1);
             cluster.log().loseAnswerToSnapshot(id);
-            for (int i = 0; i < OBJECTS; i++) {
-                TestApplication.done(
-                        user.at().ask(user.call(), new HsmRequest.CreateObject(session, Template.of(LARGE))));
-            }
+            fill(user, session);
 
             ClusterKey key = cluster.clusterKey("n1");
             Sealer sealer = key.sealer(Purpose.JOURNAL);
@@ -68,6 +65,30 @@ class StoredTokenTest {
             assertThatThrownBy(() -> new SealedRecords(consensus, key, id)
                             .load(RecordSnapshot.loaded(snapshot.generation() + 1, snapshot.head())))
                     .hasMessageContaining("cannot be decrypted");
+        }
+    }
+
+    @Test
+    void deletesItsRecordsWhenItIsInitialisedAgain() throws IOException {
+        try (FakeCluster cluster = FakeCluster.ofOneNode()) {
+            SlotId slot = cluster.freshSlot();
+            TestApplication user = new TestApplication(cluster, "n1");
+            user.initToken(slot);
+            SessionHandle session = user.open(slot);
+            String id = TokenJournal.persistenceId(cluster.consensus().viewOf("n1"), slot, 1);
+            fill(user, session);
+            assertThat(stored(cluster, id)).isNotEmpty();
+
+            TestApplication.done(user.at().ask(user.call(), new HsmRequest.CloseAllSessions(slot)));
+            user.initToken(slot);
+
+            Awaitility.await().until(() -> stored(cluster, id).isEmpty());
+        }
+    }
+
+    private static void fill(TestApplication user, SessionHandle session) {
+        for (int i = 0; i < OBJECTS; i++) {
+            TestApplication.done(user.at().ask(user.call(), new HsmRequest.CreateObject(session, Template.of(LARGE))));
         }
     }
 

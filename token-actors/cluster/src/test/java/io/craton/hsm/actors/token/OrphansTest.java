@@ -7,6 +7,7 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.token.RestoreStep;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenEvent.Cause;
@@ -75,5 +76,19 @@ class OrphansTest {
     void aLaterRunOfTheSameNodeIsAnotherOne() {
         orphans.heard("n1/z", LATER);
         assertThat(orphans.detachments(state, LATER + 1)).contains(new TokenCommand.Detach(STAYED, "n1/a/2"));
+    }
+
+    @Test
+    void cancelsARestoreThatMakesNoProgress() {
+        RequestId by = new RequestId(MOVED, 1);
+        TokenState begun =
+                TokenMachine.evolve(TokenState.blank(SLOT), new TokenEvent.Restoring(by, new RestoreStep.Begin(1)));
+        TokenEvent cancel = new TokenEvent.Restoring(by, new RestoreStep.Cancel());
+
+        assertThat(orphans.cancellations(begun, LATER + 1)).containsExactly(cancel);
+        assertThat(orphans.cancellations(TokenMachine.evolve(begun, cancel), LATER + 1))
+                .isEmpty();
+        orphans.restoreContinued(LATER);
+        assertThat(orphans.cancellations(begun, LATER + 1)).isEmpty();
     }
 }
