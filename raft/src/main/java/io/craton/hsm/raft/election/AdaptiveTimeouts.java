@@ -79,6 +79,7 @@ public final class AdaptiveTimeouts implements AutoCloseable {
      * reflection.
      */
     public void install(RaftServer.Division division) {
+        leaders.add(division.getMemberId().getGroupId(), division.getInfo()::getCurrentTerm);
         try {
             Field properties = division.getClass().getDeclaredField("divisionProperties");
             properties.setAccessible(true);

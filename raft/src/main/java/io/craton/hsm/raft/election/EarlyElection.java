@@ -3,6 +3,7 @@ package io.craton.hsm.raft.election;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Decides when a follower whose leader has failed becomes a candidate (ADR 54). The followers take turns in a fixed
@@ -32,23 +33,33 @@ final class EarlyElection {
     }
 
     private final Follower follower;
-    private final Duration untilTurn;
+    private final List<String> earlier;
+    private final Predicate<String> isBehind;
     private int attempts;
 
-    /** The first candidate is the voter whose name follows the leader's. Clients usually move to that node too. */
-    EarlyElection(Follower follower, String self, String leader, List<String> voters) {
+    /**
+     * The first candidate is the voter whose name follows the leader's. Clients usually move to that node too.
+     *
+     * @param isBehind whether a candidate has just shown a shorter log than this follower's, which ends its turn
+     */
+    EarlyElection(Follower follower, String self, String leader, List<String> voters, Predicate<String> isBehind) {
         Comparator<String> order = Comparator.<String, Boolean>comparing(name -> name.compareTo(leader) <= 0)
                 .thenComparing(Comparator.naturalOrder());
         this.follower = follower;
-        this.untilTurn = TURN.multipliedBy(
-                voters.stream().filter(name -> order.compare(name, self) < 0).count());
+        this.earlier =
+                voters.stream().filter(name -> order.compare(name, self) < 0).toList();
+        this.isBehind = isBehind;
+    }
+
+    private Duration untilTurn() {
+        return TURN.multipliedBy(earlier.stream().filter(isBehind.negate()).count());
     }
 
     /** One step, {@code elapsed} after the leader's process was found to be gone. */
     void afterExit(Duration elapsed) {
         // In every step, because a message of the leader may still have been waiting for a thread.
         follower.forgetLeader();
-        if (elapsed.compareTo(untilTurn) >= 0
+        if (elapsed.compareTo(untilTurn()) >= 0
                 && !follower.hasJustVoted()
                 && follower.standIfIdleFor(RETRY.multipliedBy(attempts))) {
             attempts++;
@@ -62,6 +73,6 @@ final class EarlyElection {
      */
     boolean duringSilence(ElectionTimeouts base, Duration delay) {
         return follower.isIdleFor(Duration.ofMillis(base.minMillis()))
-                && !follower.standIfIdleFor(base.silenceLimit(delay).plus(untilTurn));
+                && !follower.standIfIdleFor(base.silenceLimit(delay).plus(untilTurn()));
     }
 }

@@ -33,12 +33,13 @@ public record ElectionTimeouts(long minMillis, long maxMillis) {
     }
 
     /**
-     * The silence of a leader after which the first candidate stands: two thirds of the way from the shorter to the
-     * longer timeout. It has no upper bound, so that it exceeds any pause of this node itself.
+     * The silence of a leader after which the first candidate stands: a heartbeat interval and the longest tolerated
+     * stall, which is 500 ms by default. It has no upper bound, so that it exceeds any pause of this node itself.
      */
     Duration silenceLimit(Duration delay) {
-        long min = Math.max(minMillis, DELAYS * delay.toMillis());
-        return Duration.ofMillis(min * (minMillis + 2 * maxMillis) / (3 * minMillis));
+        long stallMillis = (minMillis + 2 * maxMillis) / 3;
+        long underLoadMillis = stallMillis * DELAYS * delay.toMillis() / minMillis;
+        return Duration.ofMillis(Math.max(heartbeatMillis() + stallMillis, underLoadMillis));
     }
 
     /** The timeouts for a measured {@code delay}. They are never shorter than these. */

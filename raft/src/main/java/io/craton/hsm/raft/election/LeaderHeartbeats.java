@@ -2,6 +2,7 @@ package io.craton.hsm.raft.election;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
@@ -21,6 +22,7 @@ public final class LeaderHeartbeats implements ServerInterceptor {
     private final DelayEstimator delays;
     private final long heartbeatNanos;
     private final Map<RaftGroupId, Heartbeat> latest = new ConcurrentHashMap<>();
+    private final Map<RaftGroupId, LongSupplier> currentTerms = new ConcurrentHashMap<>();
 
     /** @param heartbeatNanos heartbeat interval of an idle leader */
     LeaderHeartbeats(DelayEstimator delays, long heartbeatNanos) {
@@ -45,7 +47,14 @@ public final class LeaderHeartbeats implements ServerInterceptor {
         };
     }
 
+    void add(RaftGroupId group, LongSupplier currentTerm) {
+        currentTerms.put(group, currentTerm);
+    }
+
     void onHeartbeat(RaftGroupId group, long term, long nowNanos) {
+        if (currentTerms.get(group) instanceof LongSupplier current && term < current.getAsLong()) {
+            return; // a deposed leader has resumed
+        }
         Heartbeat before = latest.put(group, new Heartbeat(term, nowNanos));
         if (before != null && before.term() == term) {
             delays.recordDelay(nowNanos - before.atNanos() - heartbeatNanos, nowNanos);

@@ -6,6 +6,7 @@ import java.net.ConnectException;
 import java.net.Proxy;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,10 +17,12 @@ import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
@@ -78,6 +81,12 @@ public final class LeaderWatch implements ServerInterceptor {
         }
     }
 
+    /** Whether this node has lost contact with the leader, or as the leader with the majority, in every group. */
+    public boolean isCutOff() {
+        Duration limit = base.silenceLimit(timeouts.delay());
+        return replicas.values().stream().noneMatch(replica -> replica.hadContactWithin(limit));
+    }
+
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
@@ -91,6 +100,9 @@ public final class LeaderWatch implements ServerInterceptor {
                     if (receiver != null) {
                         receiver.hasNewStream = true;
                     }
+                } else if (message instanceof RequestVoteRequestProto request
+                        && replica(request.getServerRequest().getRaftGroupId()) instanceof Replica voter) {
+                    voter.compareLogs(request);
                 }
                 super.onMessage(message);
             }
@@ -140,6 +152,9 @@ public final class LeaderWatch implements ServerInterceptor {
         private final AtomicBoolean watchesSilence = new AtomicBoolean();
         private volatile @Nullable Vote vote;
 
+        /** The latest request of a candidate with a shorter log. */
+        private volatile @Nullable Vote refused;
+
         /** Whether a leader has connected since a stream last broke. */
         private volatile boolean hasNewStream;
 
@@ -175,18 +190,47 @@ public final class LeaderWatch implements ServerInterceptor {
             List<String> voters = division.getRaftConf().getCurrentPeers().stream()
                     .map(peer -> peer.getId().toString())
                     .toList();
-            EarlyElection.Follower follower = control.inTerm(division, term, () -> hasJustVotedAgainst(leader));
-            return new EarlyElection(follower, division.getId().toString(), leader, voters);
+            EarlyElection.Follower follower =
+                    control.inTerm(division, term, () -> isRecent(vote, name -> !name.equals(leader)));
+            return new EarlyElection(
+                    follower, division.getId().toString(), leader, voters, name -> isRecent(refused, name::equals));
         }
 
-        private boolean hasJustVotedAgainst(String leader) {
-            return vote instanceof Vote(String candidate, long atNanos)
-                    && !candidate.equals(leader)
+        private boolean isRecent(@Nullable Vote latest, Predicate<String> isFor) {
+            return latest instanceof Vote(String candidate, long atNanos)
+                    && isFor.test(candidate)
                     && System.nanoTime() - atNanos < shortestTimeout.toNanos();
+        }
+
+        void compareLogs(RequestVoteRequestProto request) {
+            if (division.getInfo().isAlive()
+                    && division.getRaftLog().getLastEntryTermIndex() instanceof TermIndex own
+                    && own.compareTo(TermIndex.valueOf(request.getCandidateLastEntry())) > 0) {
+                refused = new Vote(request.getServerRequest().getRequestorId().toStringUtf8(), System.nanoTime());
+            }
+        }
+
+        boolean hadContactWithin(Duration limit) {
+            if (!division.getInfo().isLeader()) {
+                return division.getInfo().getLeaderId() != null && !control.isIdleFor(division, limit);
+            }
+            Collection<RaftPeer> voters = division.getRaftConf().getCurrentPeers();
+            long answering = division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
+                    .filter(follower -> follower.getLastRpcElapsedTimeMs() < limit.toMillis())
+                    .filter(follower -> voters.contains(ProtoUtils.toRaftPeer(follower.getId())))
+                    .count();
+            return answering + 1 > voters.size() / 2;
         }
 
         void watchSilence(Suspect suspect) {
             repeat(suspect, _ -> suspect.election().duringSilence(base, timeouts.delay()));
+            if (!division.getInfo().isFollower()) {
+                LOG.info(
+                        "{}: the leader {} is silent; the limit is {} ms",
+                        group,
+                        suspect.leader().getId(),
+                        base.silenceLimit(timeouts.delay()).toMillis());
+            }
         }
 
         void watchExit(Suspect suspect) {

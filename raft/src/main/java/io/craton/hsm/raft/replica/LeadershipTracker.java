@@ -96,6 +96,7 @@ final class LeadershipTracker implements AutoCloseable {
         if (!now.leader().equals(before.leader())) {
             announced = new Leadership(announced.readyTerm(), now.leader());
             announce(l -> l.leaderChanged(group, now.leader()));
+            LOG.info("{}: the leader is {}", group, now.leader().orElse("unknown"));
         }
         if (termChanged && now.readyTerm().isPresent()) {
             announced = now;

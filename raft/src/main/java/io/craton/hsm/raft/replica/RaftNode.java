@@ -203,6 +203,11 @@ public final class RaftNode implements AutoCloseable {
         server.reconnect();
     }
 
+    /** See {@code LeaderWatch.isCutOff}. Only a hint for clients: leases may still be valid. */
+    public boolean isCutOff() {
+        return server.watch().isCutOff();
+    }
+
     RaftSettings settings() {
         return settings;
     }

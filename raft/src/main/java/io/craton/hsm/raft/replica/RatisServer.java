@@ -191,6 +191,10 @@ final class RatisServer implements AutoCloseable {
         return guard;
     }
 
+    LeaderWatch watch() {
+        return watch;
+    }
+
     TermClient terms() {
         return terms;
     }

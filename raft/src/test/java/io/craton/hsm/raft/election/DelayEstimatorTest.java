@@ -3,6 +3,7 @@ package io.craton.hsm.raft.election;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.junit.jupiter.api.Test;
 
@@ -69,6 +70,20 @@ class DelayEstimatorTest {
         leaders.onHeartbeat(group, 7, now);
         leaders.onHeartbeat(RaftGroupId.randomId(), 7, now + 500 * MILLI);
         leaders.onHeartbeat(group, 8, now + 900 * MILLI);
+        assertThat(delays.delayNanos(now)).isZero();
+    }
+
+    @Test
+    void doNotCountThePauseOfALeaderThatThisNodeHasReplaced() {
+        LeaderHeartbeats leaders = new LeaderHeartbeats(delays, 150 * MILLI);
+        RaftGroupId group = RaftGroupId.randomId();
+        AtomicLong term = new AtomicLong(7);
+        leaders.add(group, term::get);
+        leaders.onHeartbeat(group, 7, now);
+
+        term.set(8);
+        leaders.onHeartbeat(group, 7, now + 2_000 * MILLI);
+
         assertThat(delays.delayNanos(now)).isZero();
     }
 

@@ -5,7 +5,9 @@ import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,9 +50,10 @@ class EarlyElectionTest {
     }
 
     private final Replica replica = new Replica();
+    private final Set<String> behind = new HashSet<>();
 
     private EarlyElection on(String self) {
-        return new EarlyElection(replica, self, "n3", List.of("n5", "n1", "n3", "n2", "n4"));
+        return new EarlyElection(replica, self, "n3", List.of("n5", "n1", "n3", "n2", "n4"), behind::contains);
     }
 
     @ParameterizedTest
@@ -63,6 +66,16 @@ class EarlyElectionTest {
         assertThat(replica.preVotes).isZero();
 
         election.afterExit(ofMillis(turnMillis));
+        assertThat(replica.preVotes).isOne();
+    }
+
+    @Test
+    void doesNotWaitForACandidateWithAShorterLog() {
+        EarlyElection election = on("n5");
+        behind.add("n4");
+
+        election.afterExit(ZERO);
+
         assertThat(replica.preVotes).isOne();
     }
 
@@ -91,7 +104,7 @@ class EarlyElectionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"n4, 0, 500", "n5, 75, 600", "n4, 150, 1000"})
+    @CsvSource({"n4, 0, 650", "n5, 75, 750", "n4, 150, 1000"})
     void standsAfterASilenceThatGrowsWithTheLoad(String self, long delayMillis, long limitMillis) {
         replica.idle = ofMillis(limitMillis - 1);
         assertThat(on(self).duringSilence(BASE, ofMillis(delayMillis))).isTrue();

@@ -22,6 +22,9 @@ final class PendingAsk<T extends ClusterMessage, R> {
     /** Replies are accepted for this many attempt timeouts. Otherwise a slow leader would never be heard. */
     private static final int LATE_ANSWER_FACTOR = 10;
 
+    /** A leader that refuses but names itself is committing its first entry. It is asked this often without backoff. */
+    static final int PROMPT_RETRIES = 20;
+
     private final ShardRouter<T> router;
     private final int group;
     private final int slot;
@@ -199,10 +202,12 @@ final class PendingAsk<T extends ClusterMessage, R> {
             return;
         }
         hint = leader.filter(name -> !name.equals(asked));
+        boolean isPrompt = leader.isPresent() && hint.isEmpty() && pauses < PROMPT_RETRIES;
         asked = null;
         RouterLimits limits = router.limits();
         long nanos = limits.backoffMin().toNanos() << Math.min(pauses++, 16);
-        resumeNanos = System.nanoTime() + Math.min(nanos, limits.backoffMax().toNanos());
+        resumeNanos = System.nanoTime()
+                + (isPrompt ? 0 : Math.min(nanos, limits.backoffMax().toNanos()));
     }
 
     private void expire() {

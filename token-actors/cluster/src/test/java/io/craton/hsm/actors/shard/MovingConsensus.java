@@ -37,6 +37,13 @@ final class MovingConsensus {
         view(node).listeners.forEach(listener -> listener.leaderReady(1, term));
     }
 
+    /** Makes {@code node} a leader that is not ready yet. */
+    synchronized void elect(String node) {
+        loseLeader();
+        leader = Optional.of(node);
+        withoutMajority = false;
+    }
+
     synchronized void loseLeader() {
         leader.ifPresent(old -> view(old).listeners.forEach(listener -> listener.leadershipLost(1)));
         leader = Optional.empty();

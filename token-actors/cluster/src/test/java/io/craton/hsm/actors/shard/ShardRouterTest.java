@@ -104,6 +104,19 @@ class ShardRouterTest {
     }
 
     @Test
+    void asksALeaderThatIsAlmostReadyAgainWithoutBackoff() {
+        Duration never = Duration.ofHours(1);
+        ShardRouter<Ping> usual = router("n1");
+        moving.elect("n1");
+        try (ShardRouter<Ping> slow = new ShardRouter<>(
+                usual.system(), usual.consensus(), usual.guardians(), new RouterLimits(never, never, never, 1))) {
+            var _ = slow.<Pong>ask(1, 0, replyTo -> new Ping("hello", replyTo), System.nanoTime() + never.toNanos());
+
+            await().until(() -> slow.status().retries() == PendingAsk.PROMPT_RETRIES);
+        }
+    }
+
+    @Test
     void givesUpAtOnceWhenThereIsNoMajority() throws Exception {
         moving.loseLeader();
         CompletableFuture<Pong> waiting = ask("n1", 20);

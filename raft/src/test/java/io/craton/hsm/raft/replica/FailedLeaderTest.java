@@ -13,8 +13,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,14 +24,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
 @Tag("full")
-class KilledLeaderTest {
+class FailedLeaderTest {
     private static final Duration NEVER = Duration.ofHours(1);
     private static final Duration PATIENCE = TestCluster.PATIENCE.multipliedBy(4);
 
     @TempDir
     private Path directory;
 
-    /** The only node whose election timer expires. */
+    /** The node that fails. */
     static final class Leader {
         private Leader() {}
 
@@ -40,8 +42,8 @@ class KilledLeaderTest {
         }
     }
 
-    @Test
-    void followersStartAnElectionWithoutATimeout() throws IOException, InterruptedException {
+    @BeforeEach
+    void writeSettings() throws IOException {
         TestAuthority authority = TestAuthority.create(directory, "ca");
         List<Integer> ports = TestCluster.freePorts(3);
         for (int i = 1; i <= 3; i++) {
@@ -52,6 +54,10 @@ class KilledLeaderTest {
                             .map(String::valueOf)
                             .toList());
         }
+    }
+
+    @Test
+    void followersOfAKilledLeaderNeedNoTimeout() throws IOException, InterruptedException {
         try (RaftNode second = start(directory, "n2", NEVER);
                 RaftNode third = start(directory, "n3", NEVER)) {
             Process leader = ChildProcess.start(Leader.class, directory);
@@ -67,6 +73,49 @@ class KilledLeaderTest {
             // Only a pre-vote that the other follower has granted raises the term.
             await().atMost(PATIENCE).until(() -> second.status(TestCluster.G1).term() > term);
         }
+    }
+
+    @Test
+    void followersOfAPausedLeaderNeedNoTimerOfRatis() throws IOException, InterruptedException {
+        try (RaftNode second = start(directory, "n2", RaftSettings.DEFAULT_ELECTION_TIMEOUT_MIN);
+                RaftNode third = start(directory, "n3", NEVER)) {
+            Process leader = ChildProcess.start(Leader.class, directory);
+            try {
+                await().atMost(PATIENCE).until(() -> follows(third) && handsOver(second));
+                String timer = second.replica(TestCluster.G1).division().getMemberId() + "-FollowerState";
+                Thread.getAllStackTraces().keySet().stream()
+                        .filter(thread -> thread.getName().equals(timer))
+                        .forEach(Thread::interrupt);
+
+                Process pause = new ProcessBuilder("sh", "-c", "kill -STOP " + leader.pid()).start();
+                assertThat(pause.waitFor(30, TimeUnit.SECONDS)).isTrue();
+
+                // A candidate forgets its leader.
+                await().atMost(PATIENCE)
+                        .until(() -> !second.leader(TestCluster.G1).equals(Optional.of("n1")));
+            } finally {
+                assertThat(leader.destroyForcibly().waitFor(30, TimeUnit.SECONDS))
+                        .isTrue();
+            }
+        }
+    }
+
+    @Test
+    void aLeaderIsCutOffWhenItsLastFollowerStops() throws IOException {
+        try (RaftNode leader = start(directory, "n1", RaftSettings.DEFAULT_ELECTION_TIMEOUT_MIN)) {
+            try (RaftNode follower = start(directory, "n2", NEVER)) {
+                await().atMost(PATIENCE).until(() -> !leader.isCutOff() && !follower.isCutOff());
+            }
+
+            await().atMost(PATIENCE).until(leader::isCutOff);
+        }
+    }
+
+    private static boolean handsOver(RaftNode node) {
+        if (TestCluster.isReady(node, TestCluster.G1)) {
+            var _ = node.transferLeadership(TestCluster.G1, "n1", TestCluster.PATIENCE);
+        }
+        return follows(node) && node.leader(TestCluster.G1).equals(Optional.of("n1"));
     }
 
     private static boolean follows(RaftNode node) {
