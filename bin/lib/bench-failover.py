@@ -7,6 +7,7 @@ after the signal, and until every client works again. Prints a line for each cli
 signal in milliseconds, including repetitions, and its number of errors. If a PKCS#11 client leaves its node too early,
 no signal is sent and nothing is printed.
 """
+import datetime
 import http.client
 import os
 import signal
@@ -97,6 +98,15 @@ class Client(threading.Thread):
         self.errors = []
         self.start()
 
+    def works(self, since):
+        return len(self.operations) >= WORKING and self.operations[-WORKING][0] >= since
+
+    def pause_nanos(self, fault):
+        """The time since the last operation counts too, in case the client has failed."""
+        done = self.operations[:]
+        stuck = [(done[-1][1], time.monotonic_ns())] if self.errors else []
+        return max(end - max(start, fault) for start, end in done + stuck)
+
     def run(self):
         kind, *arguments = self.name.split(":", 2)
         if kind in ("http", "grpc"):
@@ -131,41 +141,52 @@ class Client(threading.Thread):
 
 
 def await_working(clients, since):
+    """Returns whether all clients work. The others get an error."""
     deadline = time.monotonic() + TIMEOUT_SECONDS
     for client in clients:
-        while len(client.operations) < WORKING or client.operations[-WORKING][0] < since:
-            if not client.is_alive() or time.monotonic() > deadline:
-                sys.exit(f"the client {client.name} does not work: {set(client.errors) or 'no answer'}")
+        while not client.works(since) and client.is_alive() and time.monotonic() < deadline:
             time.sleep(0.05)
+        if not client.works(since):
+            client.errors.append("does not work")
+    return all(client.works(since) for client in clients)
 
 
-def main(pid, signal_name, seconds, *names):
-    clients = [Client(name) for name in names]
-    await_working(clients, 0)
-    await_working(clients, time.monotonic_ns())
-    with open(os.environ["CLIENT_LOG"]) as log:
-        if signal_name != "CONT" and "switching to" in log.read():
-            finished.set()
-            for client in clients:
-                client.join(TIMEOUT_SECONDS)
-            return
-    fault = time.monotonic_ns()
-    os.kill(int(pid), signal.Signals["SIG" + signal_name])
-    try:
-        time.sleep(float(seconds))
-        await_working(clients, fault)
-        finished.set()
-        for client in clients:
-            client.join(TIMEOUT_SECONDS + float(seconds))
-    finally:
-        if signal_name == "STOP":
-            os.kill(int(pid), signal.SIGCONT)
+def finish(clients, seconds):
+    finished.set()
     for client in clients:
+        client.join(TIMEOUT_SECONDS + seconds)
         if client.is_alive():
             client.errors.append("did not end")
         if client.errors:
             print(f"Errors of {client.name}: {', '.join(sorted(set(client.errors)))}", file=sys.stderr)
-        print(round(max(end - start for start, end in client.operations if end > fault) / 1e6), len(client.errors))
+
+
+def main(pid, signal_name, seconds, *names):
+    clients = [Client(name) for name in names]
+    if not (await_working(clients, 0) and await_working(clients, time.monotonic_ns())):
+        finish(clients, 0)
+        sys.exit(1)
+    with open(os.environ["CLIENT_LOG"], "a+") as log:
+        log.seek(0)
+        if signal_name != "CONT" and "switching to" in log.read():
+            finish(clients, 0)
+            return
+        now = datetime.datetime.now(datetime.timezone.utc)
+        print(f"{now:%FT%T}.{now.microsecond // 1000:03}Z sending SIG{signal_name}", file=log)
+    for client in clients:
+        client.errors.clear()
+    fault = time.monotonic_ns()
+    os.kill(int(pid), signal.Signals["SIG" + signal_name])
+    try:
+        time.sleep(float(seconds))
+        await_working(clients, time.monotonic_ns())
+        pauses = [client.pause_nanos(fault) for client in clients]
+    finally:
+        if signal_name == "STOP":
+            os.kill(int(pid), signal.SIGCONT)
+    finish(clients, float(seconds))
+    for client, pause in zip(clients, pauses):
+        print(round(pause / 1e6), len(client.errors))
 
 
 main(*sys.argv[1:])

@@ -16,7 +16,10 @@ overload_loops_per_processor=8
 start_proxy() { # PRODUCT SED_SCRIPT URL URL URL
     [ -e "$work/proxy.pem" ] || openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -subj /CN=proxy \
         -addext subjectAltName=IP:127.0.0.1 -keyout "$work/proxy.pem.key" -out "$work/proxy.pem" 2>/dev/null
-    awk '/^## / { wanted = /Set up|Silent nodes/ } /^```/ { inside = /haproxy/; next } wanted && inside' "$repo/docs/integrate/haproxy.md" |
+    awk '/^## / { wanted = /Set up|Silent nodes/ }
+        /^```/ { inside = wanted && /haproxy/; count += inside; next }
+        inside { block[count] = block[count] $0 "\n" }
+        END { sub(/ *default_backend/, block[2] "&", block[1]); print block[1] block[3] }' "$repo/docs/integrate/haproxy.md" |
         sed -e "s|:8200|127.0.0.1:${proxy_ports[$1]}|; s|/etc/haproxy/kms.pem|$work/proxy.pem|" \
             -e "s|/etc/craton-hsm/ca.pem|${api_authorities[$1]}|" -e "$2" \
             -e "s|192.0.2.11:7110|${3#*//}|; s|192.0.2.12:7110|${4#*//}|; s|192.0.2.13:7110|${5#*//}|" >"$work/proxy-$1.cfg"
@@ -63,6 +66,32 @@ record_round() { # PRODUCT SIGNAL
     progress "Leader of $1 ${failover_faults[$2]}; longest operations in ms: $(cut -d' ' -f1 "$work/round" | paste -sd ' ')"
 }
 
+# Prints the first lines that the nodes have logged since a time in the format of their logs.
+print_logs_since() { # TIME
+    local node
+    for node in "${nodes[@]}"; do
+        awk -v since="$1" -v node="$node" '/^[0-9]+-/ && $1 >= since && count++ < 15 { $1 = $1 " " node; print substr($0, 1, 200) }' \
+            "$CRATON_HOME/$node/log/node.log"
+    done | sort -s -k 1,1
+}
+
+failover_target() { # SIGNAL CLIENT_INDEX
+    if [ "$1" = KILL ]; then echo "${failover_kill_ms_max[$2]}"; else echo $failover_silence_ms_max; fi
+}
+
+# Prints the logs of the last round if it has missed a target.
+explain_round() { # SIGNAL
+    local pause errors i=0
+    while read -r pause errors; do
+        if [[ $pause -gt $(failover_target "$1" $i) || $errors != 0 ]]; then
+            grep -m 10 -e 'sending SIG' -e 'switching to' "$work/clients.log"
+            print_logs_since "$(awk '/sending SIG/ { print $1 }' "$work/clients.log")"
+            return
+        fi
+        i=$((i + 1))
+    done <"$work/round"
+}
+
 await_leadership() { # NODE GROUP...
     local group deadline=$((SECONDS + 60))
     for group in "${@:2}"; do
@@ -86,6 +115,7 @@ measure_craton_failovers() {
             done
             [ -s "$work/round" ] || die "the clients do not stay with their nodes; is the machine idle?"
             record_round craton $signal
+            explain_round $signal >&2
             [ $signal = STOP ] || "$craton" start $victim >"$work/up.log" 2>&1 || die "$victim did not start: $(tail -n 1 "$work/up.log")"
         done
     done
@@ -128,7 +158,7 @@ print_failover_row() { # PRODUCT SIGNAL CLIENT_INDEX TITLE [TARGET]
 }
 
 failover() {
-    local signal i target
+    local signal i
     require_packages haproxy python3 && require_conda_package vault || exit 1
     start_api_nodes
     connect_apis leader
@@ -146,9 +176,7 @@ failover() {
     printf '|---|---|---|---|---|---|---|---|\n'
     for signal in KILL STOP; do
         for i in "${!failover_titles[@]}"; do
-            target=${failover_kill_ms_max[i]}
-            [ $signal = KILL ] || target=$failover_silence_ms_max
-            print_failover_row craton $signal "$i" "${failover_titles[i]}" "$target"
+            print_failover_row craton $signal "$i" "${failover_titles[i]}" "$(failover_target $signal "$i")"
         done
     done
     measure_vault_failovers
@@ -181,7 +209,7 @@ overload_node() { # NODE END_SECONDS
 }
 
 overload() {
-    local node before elections loads=() loops=$((overload_loops_per_processor * $(nproc)))
+    local node before since elections loads=() loops=$((overload_loops_per_processor * $(nproc)))
     require_whole_seconds 1
     start_api_nodes
     # Otherwise the groups would move to their preferred leaders during the measurement.
@@ -191,6 +219,7 @@ overload() {
     progress "Waiting $warm_up s, so that the overload meets the shortest election timeouts"
     sleep "$warm_up"
     before=$(sum_of_terms)
+    since=$(date -u +%FT%T)
     touch "$work/failures" "$work/clients.log"
     progress "Overloading the machine for $seconds s"
     for _ in $(seq $loops); do
@@ -206,6 +235,7 @@ overload() {
     clients=()
     elections=$(sum_of_terms)
     elections=$((elections - before))
+    [ $elections = 0 ] || print_logs_since "$since" >&2
     printf '| overload | leader changes | moves of clients | failed clients |\n|---|---|---|---|\n| %s s | %s | %s | %s |\n\n' \
         "$seconds" $elections "$(grep -c 'switching to' "$work/clients.log")" "$(wc -l <"$work/failures")"
     printf '%s busy loops, and 8 threads for each node that sign and create keys. ' $loops
