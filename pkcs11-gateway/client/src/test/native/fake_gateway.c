@@ -17,6 +17,7 @@
  *   blank=1         slot 1 has no token until C_InitToken
  *   minority=N      has no majority from request N on
  *   majority=N      has a majority again from request N on
+ *   cut-off=N       reports that it is cut off from probe N on
  *   late=N          delays every Nth request
  *   named=1         advertises the gateways currently listed in the file SOCKET.named, one per line
  *   parks=N         parks every session, and resumes all (1) or none (2); otherwise it knows neither request
@@ -45,6 +46,7 @@
 #include "fake_notes.h"
 #include "frame.h"
 #include "pkcs11.h"
+#include "silence.h"
 #include "wire_messages.h"
 
 #define RSA_KEY 7
@@ -73,6 +75,8 @@ struct parts {
 };
 
 static struct parts operations[MAX_OPERATIONS];
+static unsigned cut_off;
+static atomic_uint probes;
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static FILE *notes;
 static atomic_uint requests;
@@ -836,6 +840,9 @@ static void *serve(void *argument) {
     int fd = (int)(intptr_t)argument;
     uint8_t length[4];
     uint64_t told = 0;
+    if (cut_off != 0 && recv(fd, length, 1, MSG_PEEK) == 0 && atomic_fetch_add(&probes, 1) + 1 >= cut_off) {
+        (void)write_all(fd, &(uint8_t){CH_PROBE_CUT_OFF}, 1);
+    }
     while (read_all(fd, length, 4)) {
         struct ch_reader in;
         ch_reader_init(&in, length, 4);
@@ -861,7 +868,7 @@ static void option(const char *text_of) {
         {"parks=", &parks}, {"sessions=", &max_sessions},
         {"blank=", &blank}, {"minority=", &minority}, {"majority=", &majority}, {"late=", &late}, {"named=", &named},
         {"approved=", &approved}, {"absent=", &absent}, {"grows=", &grows}, {"closes=", &closes},
-        {"holds=", &holds}, {"receipts=", &receipts},
+        {"holds=", &holds}, {"cut-off=", &cut_off}, {"receipts=", &receipts},
         {"uncommitted=", &uncommitted}, {"restarts=", &restarts}, {"busy=", &busy}, {"cold=", &cold},
     };
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {

@@ -111,6 +111,22 @@ static void stays_with_a_slow_node_that_answers_probes(void) {
     OK(p11->C_Finalize(NULL));
 }
 
+static void leaves_a_node_that_reports_that_it_is_cut_off(void) {
+    start_node(0, "silent=4 cut-off=3");
+    start_node(1, NULL);
+    OK(sign(begin_with_probes(6000)));
+    CHECK(logged("is cut off") == 1 && seen(1, CH_TYPE_SIGN) == 1);
+    OK(p11->C_Finalize(NULL));
+}
+
+static void stays_if_all_nodes_are_cut_off(void) {
+    start_node(0, "late=4 cut-off=1");
+    start_node(1, "cut-off=1");
+    OK(sign(begin_with_probes(3000)));
+    CHECK(logged("is cut off") == 0);
+    OK(p11->C_Finalize(NULL));
+}
+
 static void goes_to_a_node_that_was_added_later(void) {
     start_node(0, "named=1");
     pid_t configured = start_front(0, "node");
@@ -273,6 +289,8 @@ const struct test gateways_tests[] = {
     {"leaves_a_silent_node_before_the_attempt_timeout", leaves_a_silent_node_before_the_attempt_timeout},
     {"waits_for_a_silent_node_while_an_operation_cannot_move", waits_for_a_silent_node_while_an_operation_cannot_move},
     {"stays_with_a_slow_node_that_answers_probes", stays_with_a_slow_node_that_answers_probes},
+    {"leaves_a_node_that_reports_that_it_is_cut_off", leaves_a_node_that_reports_that_it_is_cut_off},
+    {"stays_if_all_nodes_are_cut_off", stays_if_all_nodes_are_cut_off},
     {"moves_all_threads_past_silent_and_dead_tls_gateways", moves_all_threads_past_silent_and_dead_tls_gateways},
     {NULL, NULL},
 };

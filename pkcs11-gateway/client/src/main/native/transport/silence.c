@@ -7,6 +7,8 @@
 
 /* A node is silent after three steps: the wait for its reply, and one for each of two probes. */
 #define STEPS 3
+/* A node needs almost three steps to notice that it is cut off. It is asked until this many have passed. */
+#define CUT_OFF_STEPS 5
 #define STEPS_PER_ATTEMPT 10
 #define MIN_STEP_MS 250
 /* The interval at which a waiting thread looks at the probes. */
@@ -36,11 +38,20 @@ static bool is_answered(struct ch_connection *probe) {
     return poll(&closed, 1, 0) > 0;
 }
 
-/* Waits briefly for the reply. Returns false if any thread has heard from the node, or if the wait is over. */
-static bool stays_suspected(struct wait *wait) {
+static bool reports_cut_off(struct ch_connection *probe) {
+    uint8_t answer = 0;
+    return is_answered(probe) && recv(atomic_load(&probe->fd), &answer, 1, MSG_PEEK | MSG_DONTWAIT) == 1 && answer == CH_PROBE_CUT_OFF;
+}
+
+/* Waits briefly for the reply. Returns false if the wait is over. */
+static bool stays_unanswered(struct wait *wait) {
     wait->result = ch_connection_receive(wait->connection, wait->reply, POLL_MS);
-    return wait->result == CH_TIMEOUT && wait->reply->size == 0 && ch_now() < wait->deadline
-        && atomic_load(&wait->library->silence.suspected) == wait->mark;
+    return wait->result == CH_TIMEOUT && wait->reply->size == 0 && ch_now() < wait->deadline;
+}
+
+/* The same, but also false if another thread has heard from the node. */
+static bool stays_suspected(struct wait *wait) {
+    return stays_unanswered(wait) && atomic_load(&wait->library->silence.suspected) == wait->mark;
 }
 
 /* The clock is read before the sockets, so that a pause of this process does not look like silence. */
@@ -58,9 +69,11 @@ static bool ignores_probe(struct wait *wait, struct ch_connection probes[2], uns
 
 /*
  * Returns how many places after the suspect the first gateway that answers is, or 0. If all are slow, the cause is
- * probably the network or a shared machine, and a move would not help.
+ * probably the network or a shared machine, and a move would not help. A node that is cut off still answers some calls,
+ * and is left only for one that reports within a step that it is not.
  */
-static unsigned find_alternative(struct wait *wait) {
+static unsigned find_alternative(struct wait *wait, bool is_cut_off) {
+    uint64_t end = ch_now() + wait->step_ms;
     struct ch_connection probes[MAX_ALTERNATIVES];
     unsigned node = wait->connection->node;
     unsigned count = 0;
@@ -71,11 +84,11 @@ static unsigned find_alternative(struct wait *wait) {
             probes[count] = (struct ch_connection){.fd = -1};
             start_probe(wait, &probes[count++], node);
         }
-        if (!stays_suspected(wait)) {
+        if (is_cut_off ? !stays_unanswered(wait) || ch_now() >= end : !stays_suspected(wait)) {
             break;
         }
         for (unsigned i = count; i > 0; i--) {
-            distance = is_answered(&probes[i - 1]) ? i : distance;
+            distance = is_answered(&probes[i - 1]) && !(is_cut_off && reports_cut_off(&probes[i - 1])) ? i : distance;
         }
     } while (distance == 0);
     while (count > 0) {
@@ -84,11 +97,19 @@ static unsigned find_alternative(struct wait *wait) {
     return distance;
 }
 
-static void move_by(const struct wait *wait, unsigned distance) {
+static bool has_moved(const struct wait *wait) {
+    return atomic_load(&wait->library->silence.confirmed) == wait->mark;
+}
+
+static void move_by(const struct wait *wait, unsigned distance, const char *why) {
+    if (distance == 0 || has_moved(wait) || atomic_load(&wait->library->silence.pinned) != 0) {
+        return;
+    }
     for (unsigned node = wait->connection->node; distance > 0; distance--) {
-        ch_gateway_leave(wait->library, node, node == wait->connection->node ? "does not answer calls or probes" : "skipped");
+        ch_gateway_leave(wait->library, node, node == wait->connection->node ? why : "skipped");
         node = ch_gateway_after(wait->library, node);
     }
+    atomic_store(&wait->library->silence.confirmed, wait->mark);
 }
 
 static void end_suspicion(const struct wait *wait) {
@@ -100,15 +121,14 @@ static void end_suspicion(const struct wait *wait) {
 }
 
 /* One thread probes, and the others wait for its result. */
-static bool is_silent(struct wait *wait) {
+static void leave_if_silent(struct wait *wait) {
     struct ch_silence *silence = &wait->library->silence;
     unsigned long long none = 0;
-    if (atomic_load(&silence->confirmed) != wait->mark && atomic_compare_exchange_strong(&silence->suspected, &none, wait->mark)) {
+    if (!has_moved(wait) && atomic_compare_exchange_strong(&silence->suspected, &none, wait->mark)) {
         struct ch_connection probes[2] = {{.fd = -1}, {.fd = -1}};
-        unsigned distance = ignores_probe(wait, probes, 0) ? find_alternative(wait) : 0;
-        if (distance > 0 && ignores_probe(wait, probes, 1) && atomic_load(&silence->pinned) == 0) {
-            move_by(wait, distance);
-            atomic_store(&silence->confirmed, wait->mark);
+        unsigned distance = ignores_probe(wait, probes, 0) ? find_alternative(wait, false) : 0;
+        if (distance > 0 && ignores_probe(wait, probes, 1)) {
+            move_by(wait, distance, "does not answer calls or probes");
         }
         end_suspicion(wait);
         ch_connection_close(&probes[0]);
@@ -117,7 +137,23 @@ static bool is_silent(struct wait *wait) {
         while (stays_suspected(wait)) {
         }
     }
-    return wait->result == CH_TIMEOUT && atomic_load(&silence->confirmed) == wait->mark;
+}
+
+/* All waiting threads together send one probe per step. */
+static void leave_if_cut_off(struct wait *wait, uint64_t end) {
+    atomic_ullong *next_probe = &wait->library->silence.next_probe;
+    struct ch_connection probe = {.fd = -1};
+    while (wait->result == CH_TIMEOUT && !has_moved(wait) && ch_now() < end && stays_unanswered(wait)) {
+        unsigned long long due = atomic_load(next_probe);
+        if (reports_cut_off(&probe)) {
+            ch_connection_close(&probe);
+            move_by(wait, find_alternative(wait, true), "is cut off from its cluster");
+        } else if (ch_now() >= due && atomic_compare_exchange_strong(next_probe, &due, ch_now() + wait->step_ms)) {
+            ch_connection_close(&probe);
+            start_probe(wait, &probe, wait->connection->node);
+        }
+    }
+    ch_connection_close(&probe);
 }
 
 enum ch_transfer ch_receive_unless_silent(struct ch_library *library, struct ch_connection *connection, struct ch_reply *reply, uint32_t timeout_ms) {
@@ -129,8 +165,13 @@ enum ch_transfer ch_receive_unless_silent(struct ch_library *library, struct ch_
     struct wait wait = {.library = library, .connection = connection, .reply = reply, .step_ms = step_ms, .mark = connection->route + 1};
     wait.result = ch_connection_receive(connection, reply, step_ms);
     if (wait.result == CH_TIMEOUT) {
-        wait.deadline = ch_now() + timeout_ms - step_ms;
-        if (ch_gateways_count(library) > 1 && is_silent(&wait)) {
+        uint64_t start = ch_now() - step_ms;
+        wait.deadline = start + timeout_ms;
+        if (ch_gateways_count(library) > 1) {
+            leave_if_silent(&wait);
+            leave_if_cut_off(&wait, start + (uint64_t)CUT_OFF_STEPS * step_ms);
+        }
+        if (wait.result == CH_TIMEOUT && has_moved(&wait)) {
             return CH_SILENT;
         }
     }

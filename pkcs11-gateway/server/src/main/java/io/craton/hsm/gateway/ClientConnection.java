@@ -4,6 +4,7 @@ import io.craton.hsm.auth.application.ClientIdentity;
 import io.craton.hsm.auth.application.CommonName;
 import io.craton.hsm.auth.application.LocalUser;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
@@ -12,8 +13,18 @@ import java.util.function.Predicate;
 
 /** A connected client that has not been identified yet. */
 sealed interface ClientConnection {
+
+    /** The answer to a probe on a node that is cut off. No refusal and no TLS record begins with it. */
+    byte CUT_OFF = (byte) 0xFF;
+
     /** The blocking channel to the client. */
     ByteChannel channel();
+
+    /** Answers a probe, which is a connection without data and therefore without TLS (ADR 54). */
+    default void reportCutOff() throws IOException {
+        ByteChannel plain = channel() instanceof TlsChannel tls ? tls.socket() : channel();
+        plain.write(ByteBuffer.wrap(new byte[] {CUT_OFF}));
+    }
 
     /** Identifies the client. Call after its first frame has arrived. */
     ClientIdentity identity() throws IOException;

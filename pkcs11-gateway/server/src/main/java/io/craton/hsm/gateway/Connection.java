@@ -119,7 +119,11 @@ final class Connection implements Runnable {
     }
 
     private void serve(FrameReader frames, FrameSender sender) throws IOException {
-        boolean open = arrived(frames) && handshake(frames, sender);
+        boolean isProbe = !arrived(frames);
+        if (isProbe && service.settings().isCutOff().getAsBoolean()) {
+            client.reportCutOff();
+        }
+        boolean open = !isProbe && handshake(frames, sender);
         Optional<Spin> spin = client.spin();
         while (open && arrived(frames)) {
             open = answer(frames, sender);

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -24,6 +25,7 @@ import java.util.function.Consumer;
  * @param network empty if remote applications cannot connect
  * @param limits the limits of an application that has none of its own
  * @param approvedMode whether this node runs in approved mode (FIPS 140-3); sent to clients
+ * @param isCutOff whether the node has lost contact with its cluster; sent in answer to probes
  */
 public record GatewaySettings(
         Path socket,
@@ -36,7 +38,8 @@ public record GatewaySettings(
         Optional<NetworkSettings> network,
         AdmissionControl admission,
         ApplicationLimits limits,
-        boolean approvedMode) {
+        boolean approvedMode,
+        BooleanSupplier isCutOff) {
     /** Threads of blocked connections are cheap, and a process needs one connection for each of its busy threads. */
     public static final int DEFAULT_MAX_CONNECTIONS = 256;
 
@@ -63,7 +66,8 @@ public record GatewaySettings(
                 Optional.empty(),
                 AdmissionControl.fixed(new AllowList(List.of())),
                 ApplicationLimits.DEFAULT,
-                false);
+                false,
+                () -> false);
     }
 
     public GatewaySettings withMaxConnections(int connections) {
@@ -94,6 +98,10 @@ public record GatewaySettings(
         return with(draft -> draft.approvedMode = approved);
     }
 
+    public GatewaySettings withCutOff(BooleanSupplier check) {
+        return with(draft -> draft.isCutOff = check);
+    }
+
     private GatewaySettings with(Consumer<Draft> change) {
         Draft draft = new Draft(this);
         change.accept(draft);
@@ -108,7 +116,8 @@ public record GatewaySettings(
                 draft.network,
                 draft.admission,
                 draft.limits,
-                draft.approvedMode);
+                draft.approvedMode,
+                draft.isCutOff);
     }
 
     /** A mutable copy of the settings that can be changed. */
@@ -121,6 +130,7 @@ public record GatewaySettings(
         AdmissionControl admission;
         ApplicationLimits limits;
         boolean approvedMode;
+        BooleanSupplier isCutOff;
 
         Draft(GatewaySettings from) {
             maxConnections = from.maxConnections;
@@ -131,6 +141,7 @@ public record GatewaySettings(
             admission = from.admission;
             limits = from.limits;
             approvedMode = from.approvedMode;
+            isCutOff = from.isCutOff;
         }
     }
 

@@ -58,6 +58,10 @@ final class TlsChannel implements ByteChannel {
         this.outgoing = ByteBuffer.allocateDirect(packet);
     }
 
+    SocketChannel socket() {
+        return socket;
+    }
+
     String address() {
         return address;
     }
@@ -70,6 +74,9 @@ final class TlsChannel implements ByteChannel {
     @Override
     public int read(ByteBuffer plain) throws IOException {
         if (!handshakeDone) {
+            if (!receive()) {
+                return -1;
+            }
             handshake();
         }
         while (true) {

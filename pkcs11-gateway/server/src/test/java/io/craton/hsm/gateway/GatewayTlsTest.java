@@ -21,7 +21,12 @@ import io.craton.hsm.gateway.wire.Slice;
 import io.craton.hsm.gateway.wire.Wire;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketAddress;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -34,6 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -393,6 +399,29 @@ class GatewayTlsTest {
             try (GatewayClient local = gateway.client()) {
                 assertThat(local.code(new Request.Ping())).isEqualTo(Ckr.OK);
             }
+        }
+    }
+
+    @Test
+    void tellsAProbeWhetherTheNodeIsCutOff() throws IOException, GatewayStartException {
+        AtomicBoolean isCutOff = new AtomicBoolean();
+        NetworkSettings network = new NetworkSettings("127.0.0.1", 0, TestAuthority.foreign(node), 8);
+        try (RunningGateway gateway = RunningGateway.start(
+                settings -> settings.withNetwork(Optional.of(network)).withCutOff(isCutOff::get))) {
+            for (SocketAddress address : List.of(
+                    UnixDomainSocketAddress.of(gateway.socket), new InetSocketAddress("127.0.0.1", port(gateway)))) {
+                isCutOff.set(false);
+                assertThat(probe(address)).isEmpty();
+                isCutOff.set(true);
+                assertThat(probe(address)).containsExactly(0xFF);
+            }
+            assertThat(gateway.metrics().handshakesRefused()).isZero();
+        }
+    }
+
+    private static byte[] probe(SocketAddress address) throws IOException {
+        try (SocketChannel channel = SocketChannel.open(address)) {
+            return Channels.newInputStream(channel.shutdownOutput()).readAllBytes();
         }
     }
 }

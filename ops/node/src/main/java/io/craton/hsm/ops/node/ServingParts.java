@@ -300,6 +300,7 @@ final class ServingParts implements AutoCloseable {
                     applications,
                     gateway(configuration.gateway(), certificates, raft.name())
                             .withAdmission(applications.admission())
+                            .withCutOff(raft::isCutOff)
                             .withApprovedMode(crypto.isInApprovedMode()),
                     kms);
             if (membership.mayServe()) {
