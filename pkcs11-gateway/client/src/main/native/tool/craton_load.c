@@ -23,7 +23,7 @@
 #define DEFAULT_SIZE 32
 /* Concurrent changes share one log entry, so more threads fill a token faster. */
 #define KEYS_PER_FILLER 100
-#define MAX_FILLERS 128
+#define MAX_FILLERS 64 /* the calls that our module has in flight */
 /* How long a thread stays with one of several operations. */
 #define TURN_NANOS 20000000
 #define NANOS_PER_SECOND 1000000000
@@ -51,6 +51,7 @@ static struct operation operations[MAX_OPERATIONS];
 static int operation_count;
 static int64_t duration_nanos;
 static int64_t timeline_start_nanos; /* 0 unless the command is "timeline" */
+static unsigned long first_key;
 static unsigned long keys_wanted;
 static bool has_some_keys;
 
@@ -71,6 +72,8 @@ __attribute__((noreturn)) static void usage(void) {
           "      nanoseconds of the monotonic clock.\n"
           "  fill KEYS\n"
           "      Creates the token keys \"key 0\", \"key 1\" and so on, unless they exist. Anyone can guess their values.\n"
+          "  create FIRST END\n"
+          "      Creates these keys from FIRST to END - 1 without a check, so that processes can share the work.\n"
           "  slot\n"
           "      Prints the token's slot.\n\n"
           "Operations:\n",
@@ -294,8 +297,8 @@ static void *create_keys(void *unused) {
         if (!has_some_keys || count_keys_numbered(&job, number) == 0) {
             create_numbered_key(&job, number);
         }
-        if (number > 0 && number % 10000 == 0) {
-            fprintf(stderr, "%lu of %lu keys\n", number, keys_wanted);
+        if (number > first_key && (number - first_key) % 10000 == 0) {
+            fprintf(stderr, "%lu of %lu keys\n", number - first_key, keys_wanted - first_key);
         }
     }
     return unused;
@@ -316,6 +319,14 @@ static void fill(char **argv) {
     }
 }
 
+static void create(char **argv) {
+    next_key = first_key = (unsigned long)parse_number(argv[5], 0, MAX_KEYS);
+    keys_wanted = (unsigned long)parse_number(argv[6], 1, MAX_KEYS);
+    find_token(argv[1], argv[2]);
+    log_in(argv[3]);
+    run_workers(MAX_FILLERS, create_keys);
+}
+
 int main(int argc, char **argv) {
     const char *command = argc > 4 ? argv[4] : "";
     bool is_timeline = strcmp(command, "timeline") == 0;
@@ -325,6 +336,8 @@ int main(int argc, char **argv) {
         pace(argv);
     } else if (strcmp(command, "fill") == 0 && argc == 6) {
         fill(argv);
+    } else if (strcmp(command, "create") == 0 && argc == 7) {
+        create(argv);
     } else if (strcmp(command, "slot") == 0 && argc == 5) {
         find_token(argv[1], argv[2]);
         printf("%lu\n", token.slot);
