@@ -24,6 +24,17 @@ public final class InventorySummary {
         return summary;
     }
 
+    public InventorySummary copy() {
+        InventorySummary copy = new InventorySummary();
+        copy.keysByRule.putAll(keysByRule);
+        copy.lockedByToken.putAll(lockedByToken);
+        copy.unavailableSlots.addAll(unavailableSlots);
+        copy.rules = rules;
+        copy.keys = keys;
+        copy.hasMore = hasMore;
+        return copy;
+    }
+
     public void add(InventoryPage page) {
         rules = page.rules();
         keys += page.keys().size();

@@ -10,6 +10,7 @@ import io.craton.hsm.ops.api.inventory.InventoryPage.InventoryKey;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.Frame;
+import io.craton.hsm.ops.console.page.InventoryTotals;
 import io.craton.hsm.ops.console.page.Listing;
 import io.craton.hsm.ops.console.page.Page;
 import io.craton.hsm.ops.console.page.PageRequest;
@@ -24,12 +25,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The key inventory, and its downloads. Thread-safe. */
 public final class InventoryPages implements Area {
-    /** A page reads the inventory into memory, with at most this many requests. The command line has no limit. */
+    /** The console reads the inventory in parts of at most this many requests, and holds one part in memory. */
     private static final int MAX_REQUESTS = 20;
 
     /** No further request begins after this time. */
@@ -42,8 +44,14 @@ public final class InventoryPages implements Area {
 
     private final RouteCaller api;
     private final PageWriter writer;
+    private final int keysPerRequest;
 
     public InventoryPages(RouteCaller api, PageWriter writer) {
+        this(api, writer, Cursor.MAX_LIMIT);
+    }
+
+    InventoryPages(RouteCaller api, PageWriter writer, int keysPerRequest) {
+        this.keysPerRequest = keysPerRequest;
         this.api = api;
         this.writer = writer;
     }
@@ -54,62 +62,100 @@ public final class InventoryPages implements Area {
     }
 
     private Page inventory(SignedInRequest request, PageRequest parameters) {
-        Map<String, String> query = new HashMap<>(Map.of("limit", Integer.toString(Cursor.MAX_LIMIT)));
-        Optional<String> policy = parameters
+        Map<String, String> filter = new TreeMap<>();
+        parameters
                 .queryParam("policy")
                 .filter(it -> Stream.of(InventoryRule.Policy.values())
-                        .anyMatch(known -> known.id().equals(it)));
-        policy.ifPresent(it -> query.put("policies", it));
-        Optional<String> slot = parameters.queryParam("slot").filter(it -> it.matches("\\d{1,3}"));
-        slot.ifPresent(it -> query.put("slot", it));
-        Frame frame = writer.frame(
-                request,
-                Frame.Section.INVENTORY,
-                "Key inventory",
-                "craton-admin key inventory"
-                        + policy.map(it -> " --policy " + it).orElse("")
-                        + slot.map(it -> " --slot " + it).orElse(""));
-        return writer.answered(
-                api.get(request.caller(), InventoryApi.LIST.operation(), Map.of(), query), frame, first -> {
-                    InventoryPage report = whole(first, request, query);
-                    return switch (parameters.queryParam("format").orElse("")) {
-                        case "cbom" ->
-                            Page.download(
-                                    "cbom.json",
-                                    Cbom.CONTENT_TYPE,
-                                    Cbom.of(report).toPrettyString());
-                        case "json" ->
-                            Page.download(
-                                    "key-inventory.json",
-                                    "application/json",
-                                    JSON.valueToTree(report).toPrettyString());
-                        default ->
-                            writer.page(
-                                    "inventory.jte",
-                                    frame,
-                                    Map.of(
-                                            "report",
-                                            report,
-                                            "policy",
-                                            policy.orElse(""),
-                                            "slot",
-                                            slot.orElse(""),
-                                            "list",
-                                            listing(report, parameters)));
-                    };
-                });
+                        .anyMatch(known -> known.id().equals(it)))
+                .ifPresent(it -> filter.put("policy", it));
+        parameters.queryParam("slot").filter(it -> it.matches("\\d{1,3}")).ifPresent(it -> filter.put("slot", it));
+        Optional<String> check = parameters.queryParam("check");
+        if (check.isPresent()) {
+            return check(request, filter, check.get().equals("start"));
+        }
+        StringBuilder command = new StringBuilder("craton-admin key inventory");
+        filter.forEach((name, value) -> command.append(" --" + name + " " + value));
+        Frame frame = writer.frame(request, Frame.Section.INVENTORY, "Key inventory", command.toString());
+        String format = parameters.queryParam("format").orElse("");
+        // A download could not say that earlier keys are missing.
+        String cursor =
+                parameters.queryParam("cursor").filter(_ -> format.isEmpty()).orElse("");
+        return writer.answered(get(request, filter, cursor), frame, first -> {
+            InventoryPage report = part(first, request, filter);
+            return switch (format) {
+                case "cbom" ->
+                    Page.download(
+                            "cbom.json", Cbom.CONTENT_TYPE, Cbom.of(report).toPrettyString());
+                case "json" ->
+                    Page.download(
+                            "key-inventory.json",
+                            "application/json",
+                            JSON.valueToTree(report).toPrettyString());
+                default -> {
+                    boolean isPart = !cursor.isEmpty() || report.next() != null;
+                    InventoryTotals totals = saved(request, filter)
+                            .filter(_ -> isPart)
+                            .orElseGet(() -> cursor.isEmpty()
+                                    ? InventoryTotals.of(filter).plus(report)
+                                    : InventoryTotals.of(filter));
+                    yield writer.page(
+                            "inventory.jte",
+                            frame,
+                            Map.of(
+                                    "report",
+                                    report,
+                                    "totals",
+                                    totals,
+                                    "isPart",
+                                    isPart,
+                                    "list",
+                                    listing(report, parameters)));
+                }
+            };
+        });
     }
 
-    /** If a request fails, the report says that it is incomplete. */
-    private InventoryPage whole(JsonNode first, SignedInRequest request, Map<String, String> query) {
+    /** Adds one part to the totals of the sign-in. The browser asks for the next, so leaving the page stops the work. */
+    private Page check(SignedInRequest request, Map<String, String> filter, boolean isStart) {
+        Optional<InventoryTotals> before = isStart ? Optional.of(InventoryTotals.of(filter)) : saved(request, filter);
+        Optional<InventoryTotals> after = before.flatMap(totals -> totals.next()
+                .flatMap(cursor -> get(request, filter, cursor).answer())
+                .map(first -> totals.plus(part(first, request, filter))));
+        after.ifPresent(request.session()::setInventory);
+        return writer.page(
+                "inventory-findings.jte",
+                writer.fragment(request, Frame.Section.INVENTORY),
+                Map.of(
+                        "totals", after.or(() -> before).orElseGet(() -> InventoryTotals.of(filter)),
+                        "continues", after.flatMap(InventoryTotals::next).isPresent()));
+    }
+
+    private static Optional<InventoryTotals> saved(SignedInRequest request, Map<String, String> filter) {
+        return request.session().inventory().filter(it -> it.filter().equals(filter));
+    }
+
+    private RouteCaller.Reply get(SignedInRequest request, Map<String, String> filter, String cursor) {
+        Map<String, String> query = new HashMap<>(Map.of(
+                "limit",
+                Integer.toString(keysPerRequest),
+                "cursor",
+                cursor,
+                "policies",
+                filter.getOrDefault("policy", ""),
+                "slot",
+                filter.getOrDefault("slot", "")));
+        query.values().removeIf(String::isEmpty);
+        return api.get(request.caller(), InventoryApi.LIST.operation(), Map.of(), query);
+    }
+
+    /** Ends early if a request fails. */
+    private InventoryPage part(JsonNode first, SignedInRequest request, Map<String, String> filter) {
         InventoryPage report = Change.read(InventoryApi.LIST, first);
         long endNanos = System.nanoTime() + MAX_TIME.toNanos();
         for (int requests = 1;
                 requests < MAX_REQUESTS && endNanos - System.nanoTime() > 0 && report.next() != null;
                 requests++) {
-            query.put("cursor", report.next());
-            Optional<JsonNode> page = api.get(request.caller(), InventoryApi.LIST.operation(), Map.of(), query)
-                    .answer();
+            Optional<JsonNode> page = get(request, filter, report.next()).answer();
             if (page.isEmpty()) {
                 break;
             }

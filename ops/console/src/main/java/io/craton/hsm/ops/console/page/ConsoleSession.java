@@ -6,12 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** This node's state for one sign-in: the notice for the next page and the open token. Thread-safe. */
+/** This node's state for one sign-in: the notice for the next page, the open token and an inventory. Thread-safe. */
 public final class ConsoleSession {
     private final RouteCaller.Caller owner;
     private final String formToken;
     private final AtomicReference<Optional<Frame.Notice>> notice = new AtomicReference<>(Optional.empty());
     private final AtomicReference<Optional<OpenToken>> token = new AtomicReference<>(Optional.empty());
+    private volatile Optional<InventoryTotals> inventory = Optional.empty();
 
     /** The operator's token session, with the ID that the API assigned. */
     public record OpenToken(String slot, String tokenSession, boolean loggedIn) {
@@ -56,5 +57,14 @@ public final class ConsoleSession {
     /** Replaces the open token and returns the previous one. */
     public Optional<OpenToken> use(Optional<OpenToken> opened) {
         return token.getAndSet(opened);
+    }
+
+    /** The latest check of a large inventory. */
+    public Optional<InventoryTotals> inventory() {
+        return inventory;
+    }
+
+    public void setInventory(InventoryTotals totals) {
+        inventory = Optional.of(totals);
     }
 }

@@ -32,6 +32,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -90,6 +93,34 @@ class KeyPagesTest {
         keys.logOut();
         assertThat(page("/inventory", "", Map.of()))
                 .contains("Key with handle " + secret + " (log in to see its name)", "Incomplete");
+    }
+
+    @Test
+    void checksALargeInventoryInPartsAndLinksToItsLastKey() throws IOException {
+        IntStream.range(0, 21).forEach(i -> keys.withAllSlots().generate("aes", "key-" + i));
+        keys.generate("ec", "last");
+        Routes small = new Routes(keys.api);
+        new InventoryPages(keys.api, new PageWriter(keys.node(), "test", Assets.load()), 1).addTo(small);
+        Function<Map<String, String>, String> page =
+                query -> Objects.requireNonNull(small.pages().get("/inventory"))
+                        .render(request, new PageRequest(Map.of(), query, false))
+                        .html();
+        assertThat(page.apply(Map.of()))
+                .contains("Incomplete", "Check all keys", "Next part")
+                .doesNotContain("finding=");
+
+        String findings = page.apply(Map.of("check", "start"));
+        assertThat(findings).contains("keys so far");
+        while (findings.contains("check=next")) {
+            findings = page.apply(Map.of("check", "next"));
+        }
+
+        assertThat(findings).contains("Checked 22 keys:").doesNotContain("Incomplete");
+        Matcher link = Pattern.compile("cursor=([\\w-]+)&amp;finding=([\\w-]+)").matcher(findings);
+        assertThat(link.find()).isTrue();
+        assertThat(page.apply(Map.of("cursor", link.group(1), "finding", link.group(2))))
+                .contains(">last<", "Checked 22 keys:", "First part");
+        assertThat(page.apply(Map.of("check", "next", "policy", "age"))).doesNotContain("check=next", "Checked 22");
     }
 
     @Test

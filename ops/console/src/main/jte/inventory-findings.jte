@@ -1,0 +1,47 @@
+@import io.craton.hsm.ops.api.inventory.InventoryPage
+@import io.craton.hsm.ops.api.inventory.InventorySummary
+@import io.craton.hsm.ops.console.page.Format
+@import io.craton.hsm.ops.console.page.Frame
+@import io.craton.hsm.ops.console.page.InventoryTotals
+@import java.util.List
+@import java.util.Objects
+@param Frame frame
+@param InventoryTotals totals
+@param boolean isPart = true
+@param boolean continues = false
+!{InventorySummary summary = totals.summary();}
+!{List<InventoryPage.InventoryCheck> broken = summary.broken();}
+!{List<String> gaps = summary.gaps();}
+<div hx-target="this" hx-swap="outerHTML">
+@if(!continues && !gaps.isEmpty())
+<p>@template.ui.badge(text = "Incomplete", tone = "warn") ${String.join(" ", gaps.subList(0, Math.min(2, gaps.size())))}@if(gaps.size() > 2) The command line lists ${gaps.size() - 2} more.@endif</p>
+@endif
+<h2>Findings</h2>
+@if(continues)
+<p role="status" hx-get="${totals.link("check", "next")}" hx-trigger="load">Checked ${Format.count(summary.keys())} keys so far...</p>
+@elseif(isPart)
+<p>
+@if(totals.next().isEmpty())Checked ${Format.count(summary.keys())} keys: @template.ui.time(frame = frame, at = totals.checkedAt())@endif
+<button type="button" class="quiet" hx-get="${totals.link("check", "start")}" hx-disabled-elt="this">Check all keys</button>
+</p>
+@endif
+@if(broken.isEmpty())
+<p class="muted">${totals.checkedAt().isEmpty() ? "Not checked yet." : "No checked key has a finding."}</p>
+@else
+<table class="stack">
+<thead><tr><th scope="col">Finding</th><th scope="col" class="num">Keys</th><th scope="col">Severity</th><th scope="col">Allowed until</th><th scope="col" class="wide-only">Source</th></tr></thead>
+<tbody>
+@for(InventoryPage.InventoryCheck rule : broken)
+!{boolean isViolation = rule.severity().equals("violation");}
+<tr>
+<th scope="row"><a href="${totals.linkTo(rule.rule())}">${rule.rule()}</a><span class="sub">${rule.description()}</span></th>
+<td data-label="Keys" class="num">${summary.count(rule)}</td>
+<td data-label="Severity">@template.ui.badge(text = isViolation ? "Violation" : "Warning", tone = isViolation ? "bad" : "warn")</td>
+<td data-label="Allowed until">${Objects.toString(rule.lastDay(), "no date")}</td>
+<td class="wide-only">${rule.source()}</td>
+</tr>
+@endfor
+</tbody>
+</table>
+@endif
+</div>
