@@ -39,6 +39,9 @@
   <dl class="facts">
     @template.ui.fact(name = "Destination of " + report.path("node").asText(), content = @`<span class="details">${report.path("destination").asText()}</span>`)
     @template.ui.fact(name = "Schedule", value = schedule.path("intervalSeconds").asLong() == 0 ? "None" : "Every " + Format.duration(schedule.path("intervalSeconds").asLong()))
+    @for(var line : report.path("progress"))
+      @template.ui.fact(name = "In progress", value = line.asText())
+    @endfor
     @if(schedule.has("next"))
       @template.ui.fact(name = "Next backup", content = @`@template.ui.time(frame = frame, at = schedule.path("next").asText())`)
     @endif

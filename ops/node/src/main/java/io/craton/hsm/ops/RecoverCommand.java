@@ -30,7 +30,7 @@ final class RecoverCommand extends ConfiguredCommand {
     void run(NodeConfiguration configuration) throws NodeStartException {
         DisasterRecovery.Result result;
         try (KeyFileAccess keyFile = unseal.open(configuration)) {
-            result = new DisasterRecovery(configuration, keyFile).recover(acceptLoss);
+            result = new DisasterRecovery(configuration, keyFile, this::print).recover(acceptLoss);
         }
         result.positions().forEach(it -> print(it.group() + ": up to entry " + it.index() + " of term " + it.term()));
         if (acceptLoss) {

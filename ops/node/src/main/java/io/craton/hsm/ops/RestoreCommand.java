@@ -76,7 +76,7 @@ final class RestoreCommand extends ConfiguredCommand {
         }
         DisasterRecovery.Restored restored;
         try (KeyFileAccess keyFile = unseal.open(configuration)) {
-            DisasterRecovery recovery = new DisasterRecovery(configuration, keyFile);
+            DisasterRecovery recovery = new DisasterRecovery(configuration, keyFile, this::print);
             restored = check ? recovery.verify(file, logs) : recovery.restore(file, logs);
         }
         Manifest manifest = restored.manifest();

@@ -50,9 +50,10 @@ public final class BackupFile {
     }
 
     /** Writes the backup atomically and durably, with mode 0600. */
-    static void write(Path target, Manifest manifest, Path directory, ClusterKey key) throws IOException {
+    static void write(Path target, Manifest manifest, Path directory, ClusterKey key, BackupProgress progress)
+            throws IOException {
         byte[] contents = manifest.encode();
-        BackupProgress progress = new BackupProgress("writing", bytes(directory));
+        progress.begin("Writing", bytes(directory));
         PrivateFile.Content archive = out -> {
             ZipOutputStream zip = new ZipOutputStream(out);
             // Encrypted data does not compress.
@@ -75,12 +76,13 @@ public final class BackupFile {
      *
      * @throws BackupException if it was created with a different cluster key, or is damaged, truncated or replaced
      */
-    public static Manifest unpack(Path backup, ClusterKey key, Path directory) throws BackupException {
+    public static Manifest unpack(Path backup, ClusterKey key, Path directory, BackupProgress progress)
+            throws BackupException {
         try {
             DirectoryStore.createPrivate(directory);
             Path decrypted = directory.resolve("archive.zip");
             try {
-                BackupProgress.announce("decrypting", Files.size(backup));
+                progress.begin("Decrypting", Files.size(backup));
                 decrypt(backup, key, decrypted);
                 // As a stream, because ZipFile would first load a directory of any size that the file declares.
                 try (ZipInputStream zip =
@@ -90,8 +92,8 @@ public final class BackupFile {
                     if (name.isPresent()) {
                         name.get().require(manifest);
                     }
-                    extract(zip, backup, manifest, directory);
-                    BackupProgress.announce("checking", Files.size(backup));
+                    extract(zip, backup, manifest, directory, progress);
+                    progress.begin("Checking", Files.size(backup));
                     SnapshotCheck.checkAll(directory, manifest.tokenGroups());
                     return manifest;
                 }
@@ -153,11 +155,12 @@ public final class BackupFile {
      *
      * @throws BackupException if a file is missing, is not listed or does not match its digest
      */
-    private static void extract(ZipInputStream zip, Path backup, Manifest manifest, Path directory)
+    private static void extract(
+            ZipInputStream zip, Path backup, Manifest manifest, Path directory, BackupProgress progress)
             throws IOException, BackupException {
         TreeMap<String, String> missing = new TreeMap<>(manifest.files());
         long room = Files.size(backup);
-        BackupProgress progress = new BackupProgress("unpacking", room);
+        progress.begin("Unpacking", room);
         for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
             String expected = missing.remove(entry.getName());
             if (expected == null) {

@@ -1,35 +1,52 @@
 package io.craton.hsm.ops.backup;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Optional;
+import java.util.function.Consumer;
 
-/** Logs how far a pass over a large backup has come. A small one logs nothing. Not thread-safe. */
-final class BackupProgress {
-    private static final long STEP_BYTES = 256L << 20;
-    private static final Logger LOG = LoggerFactory.getLogger(BackupProgress.class);
+/** How far the work on a cluster backup has come. One thread works at a time; any thread may ask. */
+public final class BackupProgress {
+    static final long STEP_BYTES = 128L << 20;
 
-    private final String activity;
-    private final long totalBytes;
+    private final Consumer<String> lines;
+    private String activity = "";
+    private long totalBytes;
     private long doneBytes;
+    private volatile Optional<String> now = Optional.empty();
 
-    /** @param activity such as "writing" */
-    BackupProgress(String activity, long totalBytes) {
-        this.activity = activity;
-        this.totalBytes = totalBytes;
-        announce(activity, totalBytes);
+    /** @param lines gets a line for each pass and every 128 MiB, and none for a smaller backup */
+    public BackupProgress(Consumer<String> lines) {
+        this.lines = lines;
     }
 
-    /** For a pass that cannot be counted. */
-    static void announce(String activity, long totalBytes) {
-        if (totalBytes >= STEP_BYTES) {
-            LOG.info("{} a backup of {} MiB", activity, totalBytes >> 20);
-        }
+    /**
+     * @param pass such as "Writing"
+     * @param bytes 0 if the size is not known yet
+     */
+    public void begin(String pass, long bytes) {
+        activity = pass + " a backup";
+        totalBytes = bytes;
+        doneBytes = 0;
+        show(activity + (bytes == 0 ? "" : " of " + (bytes >> 20) + " MiB"), bytes >= STEP_BYTES);
     }
 
     void add(long bytes) {
-        if ((doneBytes + bytes) / STEP_BYTES > doneBytes / STEP_BYTES) {
-            LOG.info("{} a backup: {} of {} MiB", activity, (doneBytes + bytes) >> 20, totalBytes >> 20);
-        }
+        boolean isStep = (doneBytes + bytes) / STEP_BYTES > doneBytes / STEP_BYTES;
         doneBytes += bytes;
+        show(activity + ": " + (doneBytes >> 20) + " of " + (totalBytes >> 20) + " MiB", isStep);
+    }
+
+    private void show(String line, boolean isStep) {
+        now = Optional.of(line);
+        if (isStep) {
+            lines.accept(line);
+        }
+    }
+
+    void end() {
+        now = Optional.empty();
+    }
+
+    Optional<String> now() {
+        return now;
     }
 }

@@ -20,9 +20,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Creates backups of a running node, one at a time, and stores them. Thread-safe. */
 public final class Backups {
+    private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
     private static final Duration SNAPSHOT_TIMEOUT = Duration.ofMinutes(2);
 
     /** A request waits this long for a backup that is in progress, such as a scheduled one. */
@@ -51,6 +55,7 @@ public final class Backups {
     private final BackupStore store;
     private final StoredBackups stored;
     private final ReentrantLock lock = new ReentrantLock();
+    private final BackupProgress progress = new BackupProgress(LOG::info);
 
     /**
      * @param version the program version
@@ -78,6 +83,12 @@ public final class Backups {
     /** The backups in the configured destination. */
     public StoredBackups stored() {
         return stored;
+    }
+
+    /** A line each for the backup and the verification that this node is working on. */
+    public List<String> progress() {
+        return Stream.concat(progress.now().stream(), stored.progress().stream())
+                .toList();
     }
 
     /** See {@link StoredBackups#expire}. */
@@ -126,6 +137,7 @@ public final class Backups {
         } catch (IOException e) {
             throw BackupException.of("backup failed", e);
         } finally {
+            progress.end();
             lock.unlock();
         }
     }
@@ -137,6 +149,7 @@ public final class Backups {
         DirectoryStore.createPrivate(work);
         try {
             Path snapshots = work.resolve("groups");
+            progress.begin("Taking and checking the snapshots for", 0);
             List<Position> groups = raft.copySnapshots(snapshots, SNAPSHOT_TIMEOUT);
             DataDiskReserve.requireRoomToWork(work, BackupFile.bytes(snapshots));
             Manifest manifest = new Manifest(
@@ -152,7 +165,8 @@ public final class Backups {
                             .toList(),
                     BackupFile.digests(snapshots));
             Path file = work.resolve(name.toString());
-            BackupFile.write(file, manifest, snapshots, key);
+            BackupFile.write(file, manifest, snapshots, key, progress);
+            progress.begin("Storing", Files.size(file));
             target.put(name, file);
             return new Backup(name, target.locate(name.toString()), Files.size(file), groups);
         } finally {

@@ -17,6 +17,15 @@ final class DataDiskReserve {
 
     private DataDiskReserve() {}
 
+    /**
+     * As {@link #requireRoom}, for a cluster backup. Older ones expire only after its verification, which takes three
+     * times its size. The last backup that fits must leave that much, and a margin.
+     */
+    static void requireRoomToKeep(Path directory, long bytes) throws IOException {
+        requireRoom(directory, bytes);
+        requireRoomToWork(directory, 4 * bytes);
+    }
+
     /** As {@link #requireRoom}, for files that are deleted when a backup has been made or verified. */
     static void requireRoomToWork(Path directory, long bytes) throws IOException {
         if (bytes > SMALL_BYTES) {
@@ -29,8 +38,8 @@ final class DataDiskReserve {
         File disk = directory.toFile();
         long reserve = Math.min(DiskReserve.BYTES + disk.getTotalSpace() / DISK_DIVISOR, MAX_BYTES);
         if (disk.getTotalSpace() > 0 && disk.getUsableSpace() - bytes < reserve) {
-            throw new IOException("the node needs " + (reserve >> 20) + " MiB of free space on the disk of " + directory
-                    + "; delete old backups there, enlarge the volume, or keep backups on another disk");
+            throw new IOException("the node needs " + ((reserve + bytes) >> 20) + " MiB of free space on the disk of "
+                    + directory + "; delete old backups there, enlarge the volume, or keep backups on another disk");
         }
     }
 }

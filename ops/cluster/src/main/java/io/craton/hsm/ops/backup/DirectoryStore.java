@@ -34,7 +34,7 @@ record DirectoryStore(Path directory) implements BackupStore {
             deleteDrafts(name.cluster());
             // The backup was made in the node's data directory. A FileStore cannot be looked up inside a chroot.
             if (Files.getAttribute(file, "unix:dev").equals(Files.getAttribute(directory, "unix:dev"))) {
-                DataDiskReserve.requireRoom(directory, Files.size(file));
+                DataDiskReserve.requireRoomToKeep(directory, Files.size(file));
             }
             PrivateFile.replace(directory.resolve(name.toString()), out -> Files.copy(file, out));
         } catch (FileSystemException e) {

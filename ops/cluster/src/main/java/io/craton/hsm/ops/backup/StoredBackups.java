@@ -32,6 +32,7 @@ public final class StoredBackups {
     private final ClusterKey key;
     private final Path scratch;
     private final ReentrantLock verifying = new ReentrantLock();
+    private final BackupProgress progress = new BackupProgress(LOG::info);
 
     /** The listed backups whose latest verification by this object succeeded. */
     private final Set<BackupName> verified = ConcurrentHashMap.newKeySet();
@@ -46,6 +47,11 @@ public final class StoredBackups {
 
     public String location() {
         return store.locate("");
+    }
+
+    /** Empty unless a backup is being verified. */
+    Optional<String> progress() {
+        return progress.now();
     }
 
     /** The newest first. */
@@ -88,8 +94,9 @@ public final class StoredBackups {
                         .sum();
                 // The copy, the decrypted archive and its files.
                 DataDiskReserve.requireRoomToWork(scratch, 3 * bytes);
+                progress.begin("Fetching", bytes);
                 store.copy(name, copy);
-                Manifest manifest = BackupFile.unpack(copy, key, scratch.resolve("unpacked"));
+                Manifest manifest = BackupFile.unpack(copy, key, scratch.resolve("unpacked"), progress);
                 verified.add(name);
                 return manifest;
             } finally {
@@ -98,6 +105,7 @@ public final class StoredBackups {
         } catch (IOException e) {
             throw BackupException.of("cannot read " + name, e);
         } finally {
+            progress.end();
             verifying.unlock();
         }
     }

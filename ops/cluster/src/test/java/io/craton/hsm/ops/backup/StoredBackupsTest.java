@@ -44,6 +44,8 @@ class StoredBackupsTest {
     private static final String TABLE = SNAPSHOT + "000017.sst";
 
     private final ClusterKey key = ClusterKey.of(new byte[ClusterKey.BYTES]);
+    private final List<String> lines = new ArrayList<>();
+    private final BackupProgress progress = new BackupProgress(lines::add);
 
     @TempDir
     private Path directory;
@@ -104,7 +106,7 @@ class StoredBackupsTest {
                 0,
                 List.of(),
                 BackupFile.digests(snapshots));
-        BackupFile.write(file(name), manifest, snapshots, key);
+        BackupFile.write(file(name), manifest, snapshots, key, progress);
         return name;
     }
 
@@ -216,7 +218,8 @@ class StoredBackupsTest {
         compress(name, entries, Deflater.BEST_SPEED);
         Path unpacked = directory.resolve("unpacked");
 
-        assertThatThrownBy(() -> BackupFile.unpack(file(name), key, unpacked)).hasMessageContaining("is damaged");
+        assertThatThrownBy(() -> BackupFile.unpack(file(name), key, unpacked, progress))
+                .hasMessageContaining("is damaged");
 
         assertThat(Files.size(unpacked.resolve(FILE))).isLessThanOrEqualTo(Files.size(file(name)));
     }
@@ -248,7 +251,7 @@ class StoredBackupsTest {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = threads.getCurrentThreadAllocatedBytes();
 
-        assertThatThrownBy(() -> BackupFile.unpack(file(name), key, directory.resolve("unpacked")))
+        assertThatThrownBy(() -> BackupFile.unpack(file(name), key, directory.resolve("unpacked"), progress))
                 .hasMessageContaining("is not a backup");
 
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(directoryBytes);
@@ -391,5 +394,24 @@ class StoredBackupsTest {
 
         assertThatThrownBy(() -> backups.read(name, 0)).isInstanceOf(BackupException.class);
         assertThat(backups.named("../" + name)).isEmpty();
+    }
+
+    @Test
+    void showsProgressWhileItWorksAndPrintsItOnlyForLargeBackups() throws Exception {
+        backups.verify(store("prod", 0, 1 << 20));
+        assertThat(progress.now()).contains("Writing a backup: 1 of 1 MiB");
+        assertThat(backups.progress()).isEmpty();
+
+        progress.begin("Unpacking", 2 * BackupProgress.STEP_BYTES);
+        progress.add(BackupProgress.STEP_BYTES - 1);
+        progress.add(1);
+        assertThat(lines).containsExactly("Unpacking a backup of 256 MiB", "Unpacking a backup: 128 of 256 MiB");
+    }
+
+    @Test
+    void keepsNoBackupThatWouldLeaveNoRoomToExpireOthers() {
+        long half = directory.toFile().getUsableSpace() / 2;
+        assertThatThrownBy(() -> DataDiskReserve.requireRoomToKeep(directory, half))
+                .hasMessageContaining("free space");
     }
 }

@@ -5,6 +5,7 @@ import io.craton.hsm.crypto.seal.ClusterKeyException;
 import io.craton.hsm.formats.file.Directories;
 import io.craton.hsm.ops.backup.BackupException;
 import io.craton.hsm.ops.backup.BackupFile;
+import io.craton.hsm.ops.backup.BackupProgress;
 import io.craton.hsm.ops.backup.Manifest;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.config.NodeConfiguration.Member;
@@ -22,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Creates a single-node cluster on a stopped node, either from the node's own data after the loss of a majority, or
@@ -32,9 +34,14 @@ public final class DisasterRecovery {
     private final KeyFileAccess keyFile;
     private final Path raft;
     private final Path draft;
+    private final BackupProgress progress;
 
-    /** @param configuration the node's configuration, with the name of the new cluster */
-    public DisasterRecovery(NodeConfiguration configuration, KeyFileAccess keyFile) {
+    /**
+     * @param configuration the node's configuration, with the name of the new cluster
+     * @param lines gets the progress with a large backup
+     */
+    public DisasterRecovery(NodeConfiguration configuration, KeyFileAccess keyFile, Consumer<String> lines) {
+        this.progress = new BackupProgress(lines);
         this.keyFile = keyFile;
         this.configuration = configuration;
         this.raft = raftDirectory(configuration);
@@ -165,7 +172,7 @@ public final class DisasterRecovery {
     /** Creates a Raft directory from a backup. */
     private Manifest unpack(Path backup, ClusterKey key, Path unpacked, Path directory)
             throws BackupException, NodeStartException {
-        Manifest manifest = BackupFile.unpack(backup, key, unpacked);
+        Manifest manifest = BackupFile.unpack(backup, key, unpacked, progress);
         if (manifest.tokenGroups() != configuration.cluster().tokenGroups()) {
             throw new NodeStartException("the backup has " + manifest.tokenGroups()
                     + " token groups, but cluster.token-groups is "
@@ -174,6 +181,7 @@ public final class DisasterRecovery {
         if (manifest.approvedMode() && !configuration.crypto().mechanisms().approvedOnly()) {
             throw new NodeStartException("the backup is from a cluster in approved mode; set crypto.profile = fips");
         }
+        progress.begin("Loading", backup.toFile().length());
         Refounding.fromSnapshots(unpacked, into(directory));
         return manifest;
     }

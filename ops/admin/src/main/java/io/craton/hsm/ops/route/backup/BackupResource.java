@@ -93,8 +93,17 @@ public final class BackupResource {
         }
     }
 
-    /** @param backups the newest of {@code total} backups, the newest first */
-    record BackupList(String node, String destination, Schedule schedule, int total, List<StoredBackup> backups) {}
+    /**
+     * @param backups the newest of {@code total} backups, the newest first
+     * @param progress a line for each backup that this node is creating or verifying
+     */
+    record BackupList(
+            String node,
+            String destination,
+            Schedule schedule,
+            int total,
+            List<StoredBackup> backups,
+            List<String> progress) {}
 
     /** @param node the node that created the backup */
     record Verified(String name, String node, String version, String created, List<Group> groups, String words) {}
@@ -189,7 +198,13 @@ public final class BackupResource {
         StoredBackups stored = service.backups().stored();
         List<BackupStore.Entry> all = stored.list();
         Schedule schedule = view(service, latestSchedule(service));
-        return new BackupList(access.self().node(), stored.location(), schedule, all.size(), shown(all));
+        return new BackupList(
+                access.self().node(),
+                stored.location(),
+                schedule,
+                all.size(),
+                shown(all),
+                service.backups().progress());
     }
 
     private static BackupSchedule latestSchedule(BackupScheduler service) {

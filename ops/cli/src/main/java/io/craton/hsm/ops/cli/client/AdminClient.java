@@ -39,7 +39,7 @@ public final class AdminClient {
 
     private final List<String> endpoints;
     private final ApiTransport transport;
-    private int preferred;
+    private volatile int preferred;
     private Duration readTimeout = READ_TIMEOUT;
 
     /** @param token bearer token of a saved sign-in */

@@ -39,6 +39,13 @@ import picocli.CommandLine.Parameters;
 public final class BackupCommands {
     private BackupCommands() {}
 
+    private static AdminClient.Attempt<String> status(AdminClient client) {
+        return () -> client.ofSameNode()
+                .call(AdminOperation.BACKUP_LIST)
+                .at("/progress/0")
+                .asText("Waiting for the node");
+    }
+
     @Command(
             name = "create",
             description = {
@@ -55,7 +62,8 @@ public final class BackupCommands {
         public Integer call() throws CliException {
             progress("Creating backup...");
             try (RequestBody body = local ? new RequestBody().put("local", true) : new RequestBody()) {
-                JsonNode made = client().patient().send(AdminOperation.BACKUP_CREATE, body);
+                AdminClient client = client().patient();
+                JsonNode made = withProgress(() -> client.send(AdminOperation.BACKUP_CREATE, body), status(client));
                 return done(
                         made,
                         "Created " + made.path("file").asText() + " on "
@@ -133,6 +141,9 @@ public final class BackupCommands {
                             schedule.has("problem")
                                     ? "Problem:     " + schedule.path("problem").asText()
                                     : "",
+                            list.path("progress").isEmpty()
+                                    ? ""
+                                    : "In progress: " + list.at("/progress/0").asText(),
                             "Backups:     " + list.path("total").asInt())
                     .filter(line -> !line.isEmpty())
                     .map(line -> PlainText.of(line) + "\n")
@@ -211,7 +222,8 @@ public final class BackupCommands {
         public Integer call() throws CliException {
             AdminClient client = client().patient();
             progress("Verifying...");
-            JsonNode verified = client.call(AdminOperation.BACKUP_VERIFY, name(client));
+            JsonNode verified =
+                    withProgress(() -> client.call(AdminOperation.BACKUP_VERIFY, name(client)), status(client));
             return done(verified, verified.path("words").asText());
         }
     }

@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -131,6 +132,31 @@ public abstract class AdminCommand implements Callable<Integer> {
         if (System.nanoTime() - progressNanos >= PROGRESS_INTERVAL.toNanos()) {
             progressNanos = System.nanoTime();
             progress(sentence);
+        }
+    }
+
+    /** Makes a request that can take minutes. Meanwhile, another thread prints {@code status} as its {@link #progress}. */
+    public final <T> T withProgress(AdminClient.Attempt<T> request, AdminClient.Attempt<String> status)
+            throws CliException {
+        if (!isTerminal()) {
+            return request.make();
+        }
+        Thread poller = Thread.ofPlatform().daemon().start(() -> {
+            LockSupport.parkNanos(PROGRESS_INTERVAL.toNanos());
+            while (!Thread.currentThread().isInterrupted()) {
+                try {
+                    note(status.make() + "...");
+                } catch (CliException e) {
+                    // The request itself reports a failure.
+                    note("Waiting for the node...");
+                }
+                LockSupport.parkNanos(PROGRESS_INTERVAL.toNanos());
+            }
+        });
+        try {
+            return request.make();
+        } finally {
+            poller.interrupt();
         }
     }
 

@@ -27,13 +27,11 @@ import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,8 +40,6 @@ import picocli.CommandLine.Parameters;
 
 /** The commands {@code token backup} and {@code token restore}. */
 final class TokenBackupCommands {
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
-
     private TokenBackupCommands() {}
 
     /** Sends a request that can take minutes, and meanwhile asks the node how far it is. */
@@ -51,26 +47,11 @@ final class TokenBackupCommands {
             AdminCommand command, AdminClient client, AdminOperation operation, RequestBody body, int slot)
             throws CliException {
         AdminClient node = client.ofSameNode();
-        Thread poller = Thread.ofPlatform().daemon().start(() -> {
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-            while (!Thread.currentThread().isInterrupted()) {
-                try {
-                    TokenBackupApi.BackupProgress now = node.call(TokenBackupApi.PROGRESS, new Nothing(), slot)
-                            .value();
-                    command.progress(
-                            "The node is " + now.step() + " objects: " + now.done() + " of " + now.objects() + "...");
-                } catch (CliException e) {
-                    // The request itself reports a failure.
-                    command.progress("Waiting for the node...");
-                }
-                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-            }
+        return command.withProgress(() -> client.send(operation, body, slot), () -> {
+            TokenBackupApi.BackupProgress now =
+                    node.call(TokenBackupApi.PROGRESS, new Nothing(), slot).value();
+            return "The node is " + now.step() + " objects: " + now.done() + " of " + now.objects();
         });
-        try {
-            return client.send(operation, body, slot);
-        } finally {
-            poller.interrupt();
-        }
     }
 
     @Command(
