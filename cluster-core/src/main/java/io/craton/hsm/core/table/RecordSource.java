@@ -20,4 +20,7 @@ public interface RecordSource {
      * result means that there are no more.
      */
     List<Map.Entry<Octets, Octets>> scan(Octets from, Octets to, int limit);
+
+    /** Called before a read fails because the value under this key cannot be decoded. */
+    default void reportUnreadable(Octets key) {}
 }

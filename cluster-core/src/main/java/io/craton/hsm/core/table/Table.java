@@ -6,6 +6,7 @@ import java.util.AbstractSet;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.Spliterators;
@@ -108,7 +109,7 @@ public final class Table<K, V> extends AbstractMap<K, V> {
     public Optional<V> find(K key) {
         Octets stored = storedKey(key);
         Optional<V> changed = changes.get(stored);
-        return changed != null ? changed : read(stored).map(this::value);
+        return changed != null ? changed : read(stored).map(it -> value(stored, it));
     }
 
     @Override
@@ -121,6 +122,13 @@ public final class Table<K, V> extends AbstractMap<K, V> {
     @SuppressWarnings("unchecked") // as above
     public boolean containsKey(Object key) {
         return has(storedKey((K) key));
+    }
+
+    /** Fails as {@link #find} does if this table has an unreadable record under the stored key. */
+    public void check(Octets stored) {
+        if (Byte.toUnsignedInt(stored.at(0)) == layout.id()) {
+            var _ = read(stored).map(it -> value(stored, it));
+        }
     }
 
     public Table<K, V> plus(K key, V value) {
@@ -243,7 +251,12 @@ public final class Table<K, V> extends AbstractMap<K, V> {
         return layout.readKey().apply(Arrays.copyOfRange(stored.toByteArray(), 1, stored.length()));
     }
 
-    private V value(Octets stored) {
-        return layout.readValue().apply(stored.toByteArray());
+    private V value(Octets key, Octets stored) {
+        try {
+            return layout.readValue().apply(stored.toByteArray());
+        } catch (RuntimeException e) {
+            Objects.requireNonNull(source).reportUnreadable(key);
+            throw e;
+        }
     }
 }

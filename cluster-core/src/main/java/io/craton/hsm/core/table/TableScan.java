@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Spliterators;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,7 @@ final class TableScan<K, V> extends Spliterators.AbstractSpliterator<Map.Entry<K
     private final NavigableMap<Octets, Optional<V>> changes;
     private final Octets to;
     private final Function<Octets, K> readKey;
-    private final Function<Octets, V> readValue;
+    private final BiFunction<Octets, Octets, V> readValue;
     private final Deque<Map.Entry<Octets, Octets>> page = new ArrayDeque<>();
 
     /** Null when it has no more records. */
@@ -37,7 +38,7 @@ final class TableScan<K, V> extends Spliterators.AbstractSpliterator<Map.Entry<K
             Octets from,
             Octets to,
             Function<Octets, K> readKey,
-            Function<Octets, V> readValue) {
+            BiFunction<Octets, Octets, V> readValue) {
         super(Long.MAX_VALUE, ORDERED | NONNULL);
         this.source = source;
         this.changes = changes;
@@ -60,7 +61,8 @@ final class TableScan<K, V> extends Spliterators.AbstractSpliterator<Map.Entry<K
                     return false;
                 }
                 page.remove();
-                action.accept(Map.entry(readKey.apply(stored.getKey()), readValue.apply(stored.getValue())));
+                action.accept(
+                        Map.entry(readKey.apply(stored.getKey()), readValue.apply(stored.getKey(), stored.getValue())));
                 return true;
             }
             if (stored != null && stored.getKey().equals(change.getKey())) {

@@ -17,6 +17,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +29,7 @@ public final class SealedRecords {
     /** The records that one step of resealing looks at. It takes some milliseconds. */
     static final int RESEAL_STEP = 1024;
 
-    private final Consensus consensus;
+    private final BiFunction<String, Long, RecordSource> generations;
     private final Sealer sealer;
     private final String id;
     private final byte[] contextPrefix;
@@ -37,8 +39,19 @@ public final class SealedRecords {
     /** Stored records that the next snapshot writes again. */
     private final Map<Octets, Octets> resealed = new HashMap<>();
 
-    public SealedRecords(Consensus consensus, ClusterKey clusterKey, String persistenceId) {
-        this.consensus = consensus;
+    private final Map<String, Octets> unreadable;
+
+    /**
+     * @param generations see {@link Consensus#records}
+     * @param unreadable the key of the last record that could not be read, by persistence id; outlives the actor
+     */
+    public SealedRecords(
+            BiFunction<String, Long, RecordSource> generations,
+            ClusterKey clusterKey,
+            String persistenceId,
+            Map<String, Octets> unreadable) {
+        this.unreadable = unreadable;
+        this.generations = generations;
         this.sealer = clusterKey.sealer(Purpose.JOURNAL);
         this.id = persistenceId;
         this.contextPrefix = ("record of " + id + "\n").getBytes(StandardCharsets.UTF_8);
@@ -47,7 +60,8 @@ public final class SealedRecords {
 
     /** As {@link Consensus#pin}, with the head and the records opened. The result is thread-safe. */
     public static PinnedHistory pin(Consensus consensus, ClusterKey clusterKey, String persistenceId) {
-        SealedRecords records = new SealedRecords(consensus, clusterKey, persistenceId);
+        SealedRecords records =
+                new SealedRecords(consensus::records, clusterKey, persistenceId, new ConcurrentHashMap<>());
         PinnedHistory sealed = consensus.pin(persistenceId);
         try {
             List<Object> history = sealed.history().stream()
@@ -70,8 +84,17 @@ public final class SealedRecords {
     /** Continues from a stored snapshot, and returns its head. */
     public byte[] load(RecordSnapshot snapshot) {
         generation = snapshot.generation();
-        source = new Opened(consensus.records(id, generation));
+        source = new Opened(generations.apply(id, generation));
         return head(snapshot);
+    }
+
+    /** Fails while a record that an earlier actor could not read is still unreadable in the loaded tables. */
+    public void requireReadable(List<? extends Table<?, ?>> tables) {
+        Octets suspect = unreadable.get(id);
+        if (suspect != null) {
+            tables.forEach(table -> table.check(suspect));
+            unreadable.remove(id);
+        }
     }
 
     /**
@@ -98,7 +121,7 @@ public final class SealedRecords {
      */
     public void saved() {
         generation++;
-        source.sealed = consensus.records(id, generation);
+        source.sealed = generations.apply(id, generation);
         source = new Opened(source.sealed);
     }
 
@@ -194,7 +217,17 @@ public final class SealedRecords {
         }
 
         private Octets opened(Octets key, Octets value) {
-            return Octets.wrap(open(value, context(key)));
+            try {
+                return Octets.wrap(open(value, context(key)));
+            } catch (IllegalStateException e) {
+                reportUnreadable(key);
+                throw e;
+            }
+        }
+
+        @Override
+        public void reportUnreadable(Octets key) {
+            unreadable.put(id, key);
         }
     }
 }

@@ -9,6 +9,7 @@ import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.seal.LoginKeys;
 import io.craton.hsm.actors.shard.Tenure;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.SessionHandle;
@@ -29,6 +30,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -124,9 +126,10 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     private boolean isIdle;
 
     /** The actor of {@code slot}'s token in {@code group}. */
-    public static Behavior<TokenMessage> create(TokenEnvironment environment, SlotId slot, int group, Tenure tenure) {
-        return Behaviors.setup(context ->
-                Behaviors.withTimers(timers -> new TokenActor(environment, slot, group, tenure, context, timers)));
+    public static Behavior<TokenMessage> create(
+            TokenEnvironment environment, SlotId slot, int group, Tenure tenure, Map<String, Octets> unreadable) {
+        return Behaviors.setup(context -> Behaviors.withTimers(
+                timers -> new TokenActor(environment, slot, group, tenure, unreadable, context, timers)));
     }
 
     private TokenActor(
@@ -134,6 +137,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
             SlotId slot,
             int group,
             Tenure tenure,
+            Map<String, Octets> unreadable,
             ActorContext<TokenMessage> context,
             TimerScheduler<TokenMessage> timers) {
         super(PersistenceId.ofUniqueId(TokenJournal.persistenceId(environment.consensus(), slot, group)));
@@ -176,9 +180,10 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                 context.getSelf(),
                 context.getSystem().ignoreRef());
         SealedRecords records = new SealedRecords(
-                environment.consensus(),
+                environment.consensus()::records,
                 environment.clusterKey(),
-                persistenceId().id());
+                persistenceId().id(),
+                unreadable);
         this.snapshots = new TokenSnapshots(records);
         this.resealing = new TokenResealing(
                 environment.clusterKey(),

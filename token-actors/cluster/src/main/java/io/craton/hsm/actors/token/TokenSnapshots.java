@@ -100,7 +100,9 @@ final class TokenSnapshots implements SnapshotAdapter<TokenState> {
     public TokenState fromJournal(Object snapshot) {
         byte[] head = records.load((RecordSnapshot) snapshot);
         headBytes = head.length;
-        return TokenRecords.read(head, records.source());
+        TokenState state = TokenRecords.read(head, records.source());
+        records.requireReadable(TokenRecords.tables(state));
+        return state;
     }
 
     void saved() {

@@ -21,6 +21,7 @@ import io.craton.hsm.crypto.seal.Sealer;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
@@ -60,9 +61,9 @@ class StoredTokenTest {
             assertThat(List.copyOf(cluster.inReplica("n1", slot).objects().values()))
                     .hasSize(OBJECTS);
             RecordSnapshot snapshot = cluster.log().saved(id).orElseThrow().snapshot();
-            assertThatThrownBy(() -> new SealedRecords(consensus, key, id + "0").load(snapshot))
+            assertThatThrownBy(() -> new SealedRecords(consensus::records, key, id + "0", Map.of()).load(snapshot))
                     .hasMessageContaining("cannot be decrypted");
-            assertThatThrownBy(() -> new SealedRecords(consensus, key, id)
+            assertThatThrownBy(() -> new SealedRecords(consensus::records, key, id, Map.of())
                             .load(RecordSnapshot.loaded(snapshot.generation() + 1, snapshot.head())))
                     .hasMessageContaining("cannot be decrypted");
         }

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -97,7 +98,7 @@ class ResealerTest {
             state = initial;
             resealing = new TokenResealing(
                     key,
-                    new SealedRecords(FakeConsensus.idle(), key, "token"),
+                    new SealedRecords(FakeConsensus.idle()::records, key, "token", Map.of()),
                     (events, then) -> mailbox.add(() -> {
                         events.apply(state).forEach(this::apply);
                         then.accept(state);
