@@ -1,13 +1,10 @@
 package io.craton.hsm.keys;
 
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.Printable;
-import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.KeyRequest;
@@ -60,14 +57,6 @@ public final class KeyService {
     /** The most keys that {@link #list} returns. They are held in memory. */
     public static final int MAX_LISTED = 10_000;
 
-    /** The same limit for keys with very long labels, IDs or public keys. */
-    private static final long MAX_LISTED_BYTES = 32L << 20;
-
-    private static final int PAGE = 250;
-
-    /** The keys that the refusal of an ambiguous name lists. */
-    private static final int MAX_NAMED = 5;
-
     /**
      * @param keys oldest first
      * @param isComplete false if the token has more than the limits allow, or than can be searched in time
@@ -118,7 +107,8 @@ public final class KeyService {
     public Key find(KeySelector selector) {
         return lookUp(selector)
                 .orElseThrow(() -> Refusal.of(
-                        Fault.OBJECT_HANDLE_INVALID, "Token " + token.name() + " has no key " + words(selector) + "."));
+                        Fault.OBJECT_HANDLE_INVALID,
+                        "Token " + token.name() + " has no key " + KeyWords.selection(selector) + "."));
     }
 
     /** As {@link #find}, but empty if there is no such key. */
@@ -127,7 +117,7 @@ public final class KeyService {
             return Optional.of(token.ask(new KeyRequest.Find(token.scope(), selector)));
         } catch (Refusal refusal) {
             if (refusal.kind() == ProblemKind.AMBIGUOUS_NAME) {
-                throw ambiguous(selector);
+                throw KeyScan.ambiguous(this, selector);
             }
             // The session and the slot can be missing too.
             if (refusal.is(KeyRefusal.NO_SUCH_KEY.fault())) {
@@ -135,34 +125,6 @@ public final class KeyService {
             }
             throw refusal;
         }
-    }
-
-    private static String words(KeySelector selector) {
-        return switch (selector) {
-            case KeySelector.Named(String name) -> "named " + Wording.quote(Printable.shortened(name));
-            case KeySelector.WithId(Octets id) -> "with the ID " + Printable.shortened(id.toHex());
-            case KeySelector.WithHandle(ObjectHandle handle) -> "with the handle " + KeyWords.handle(handle);
-        };
-    }
-
-    private Refusal ambiguous(KeySelector selector) {
-        Attributes.Builder wanted = switch (selector) {
-            case KeySelector.Named(String name) -> Attributes.builder().put(AttributeType.LABEL, KeyWords.utf8(name));
-            case KeySelector.WithId(Octets id) -> Attributes.builder().put(AttributeType.ID, id);
-            case KeySelector.WithHandle _ -> throw new IllegalStateException("a handle names one key");
-        };
-        List<String> matches = objects(new ObjectQuery(wanted.build(), "", FoundObjects.START, PAGE)).objects().stream()
-                .flatMap(part -> lookUp(new KeySelector.WithHandle(part.handle())).stream())
-                .map(Key::selectedVersion)
-                .map(it -> KeyWords.handle(it.handle()) + " for "
-                        + TokenObject.of(it.main()).inWords())
-                .distinct()
-                .limit(MAX_NAMED)
-                .toList();
-        return new Refusal(
-                ProblemKind.AMBIGUOUS_NAME,
-                "Token " + token.name() + " has several keys " + words(selector) + ". Select one by its handle"
-                        + (matches.isEmpty() ? "" : ": " + String.join(", ", matches)) + ".");
     }
 
     /**
@@ -178,20 +140,7 @@ public final class KeyService {
 
     /** As {@link #list(String)}, but holds only one page in memory. Returns whether the list is complete. */
     public boolean list(String search, Consumer<Key> each) {
-        int[] count = {0};
-        long[] bytes = {0};
-        return token.scan(
-                        FoundObjects.START,
-                        after -> page(search, after, Math.min(PAGE, MAX_LISTED - count[0])),
-                        page -> {
-                            page.keys().forEach(each);
-                            count[0] += page.keys().size();
-                            bytes[0] += page.keys().stream()
-                                    .mapToLong(KeyNameCache::valueBytes)
-                                    .sum();
-                            return count[0] < MAX_LISTED && bytes[0] < MAX_LISTED_BYTES;
-                        })
-                .isLast();
+        return KeyScan.list(this, search, each);
     }
 
     /** One page of {@link #list}, after the handle that the previous page has reached. */

@@ -1,9 +1,11 @@
 package io.craton.hsm.keys;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.ObjectClass;
 import java.nio.charset.StandardCharsets;
@@ -59,5 +61,13 @@ public final class KeyWords {
     /** A label as the token stores it. */
     public static Octets utf8(String label) {
         return Octets.wrap(label.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static String selection(KeySelector selector) {
+        return switch (selector) {
+            case KeySelector.Named(String name) -> "named " + Wording.quote(Printable.shortened(name));
+            case KeySelector.WithId(Octets id) -> "with the ID " + Printable.shortened(id.toHex());
+            case KeySelector.WithHandle(ObjectHandle handle) -> "with the handle " + handle(handle);
+        };
     }
 }
