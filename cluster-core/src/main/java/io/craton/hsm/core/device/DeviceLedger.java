@@ -29,8 +29,8 @@ public record DeviceLedger(
                     bytes -> new String(bytes, StandardCharsets.UTF_8)),
             TreePMap.empty());
 
-    /** With this many live and pending keys, no key is created. All are on the heap when their token is deleted. */
-    public static final int MAX_KEYS = 250_000;
+    /** With this many live and pending keys, no key is created. Deleting their token moves all into its head. */
+    public static final int MAX_KEYS = 100_000;
 
     /** With this many pending keys, no key is created. Destroying one is never refused. */
     public static final int MAX_PENDING = 65_536;

@@ -20,9 +20,13 @@ import java.util.stream.Stream;
  * @param epoch the number of restores and recoveries of the token's Raft group
  */
 public record LimitDecisions(long epoch) {
-    /** The limits and counters that apply now. */
-    public LimitLedger ledger(TokenState state) {
-        return state.lifecycles().limits().inEpoch(epoch);
+    /** The limits and counters of a key that apply now, even if a restore has not been recorded yet. */
+    public LimitedKey key(TokenState state, ObjectHandle key) {
+        LimitLedger stored = state.lifecycles().limits();
+        return stored.keys()
+                .find(key)
+                .map(it -> stored.epoch() == epoch ? it : it.restored())
+                .orElse(LimitedKey.UNLIMITED);
     }
 
     /** Records that the keys are blocked, if the group was restored. A token without limits writes nothing. */
@@ -32,20 +36,19 @@ public record LimitDecisions(long epoch) {
 
     /** Accepted even if nothing is left; the resulting state shows what was reserved. */
     public Decision<TokenEvent> reserve(TokenState state, BlockRequest request, int day) {
-        return ledger(state).keys().containsKey(request.key())
+        return state.lifecycles().limits().keys().containsKey(request.key())
                 ? updated(
                         state,
                         request.key(),
-                        Outcome.done(ledger(state).key(request.key()).after(request, day)),
+                        Outcome.done(key(state, request.key()).after(request, day)),
                         false)
                 : Decision.refused(Fault.KEY_HANDLE_INVALID);
     }
 
     /** Hands out the next one-time key of a stateful key. A repeated request gets another one. */
     public Decision<TokenEvent> takeIndex(TokenState state, ObjectHandle key) {
-        LimitLedger ledger = ledger(state);
-        return ledger.signsStatefully()
-                ? updated(state, key, ledger.key(key).afterIndex(), false)
+        return state.lifecycles().limits().signsStatefully()
+                ? updated(state, key, key(state, key).afterIndex(), false)
                 : Decision.refused(Fault.STATEFUL_SIGNING_OFF);
     }
 
@@ -54,7 +57,7 @@ public record LimitDecisions(long epoch) {
         if (state.identity().isEmpty()) {
             return Decision.refused(Fault.TOKEN_NOT_INITIALIZED);
         }
-        return ledger(state).signsStatefully() == isOn
+        return state.lifecycles().limits().signsStatefully() == isOn
                 ? Decision.unchanged()
                 : Decision.accepted(
                         new TokenEvent.LimitsChanged(new LimitEvent.StatefulSigningSet(isOn)), Result.NOTHING);
@@ -69,7 +72,7 @@ public record LimitDecisions(long epoch) {
     }
 
     public Decision<TokenEvent> change(TokenState state, ObjectHandle key, LimitChange change, int day) {
-        return updated(state, key, ledger(state).key(key).after(change, day), true);
+        return updated(state, key, key(state, key).after(change, day), true);
     }
 
     /**
@@ -79,11 +82,10 @@ public record LimitDecisions(long epoch) {
      */
     public Decision<TokenEvent> withLimits(
             TokenState state, Decision.Accepted<TokenEvent> decision, SortedMap<ObjectHandle, KeyLimits> limits) {
-        LimitLedger ledger = ledger(state);
         List<LimitEvent.KeyUpdated> updates = limits.entrySet().stream()
-                .filter(key -> !ledger.key(key.getKey()).limits().equals(key.getValue()))
+                .filter(key -> !key(state, key.getKey()).limits().equals(key.getValue()))
                 .map(key -> new LimitEvent.KeyUpdated(
-                        key.getKey(), ledger.key(key.getKey()).with(key.getValue()), false))
+                        key.getKey(), key(state, key.getKey()).with(key.getValue()), false))
                 .toList();
         if (updates.isEmpty()) {
             return decision;
@@ -105,7 +107,7 @@ public record LimitDecisions(long epoch) {
         return switch (next) {
             case Outcome.Refused<LimitedKey>(Fault fault) -> Decision.refused(fault);
             case Outcome.Done<LimitedKey>(LimitedKey key) ->
-                key.equals(ledger(state).key(handle))
+                key.equals(key(state, handle))
                         ? fence(state)
                         : accepted(state, List.of(new LimitEvent.KeyUpdated(handle, key, revokes)));
         };

@@ -77,6 +77,7 @@ final class DeviceMonitor implements AutoCloseable {
         if (instances.isEmpty()) {
             lastSurvey = Optional.empty();
         } else if (isDue) {
+            long startNanos = System.nanoTime();
             Duration pause = SURVEY_RETRY_INTERVAL;
             if (survey.get() instanceof Outcome.Done<DeviceReport>(DeviceReport report)) {
                 lastSurvey = Optional.of(summary(report));
@@ -84,7 +85,9 @@ final class DeviceMonitor implements AutoCloseable {
                         ? SURVEY_INTERVAL.multipliedBy(1L + report.keys() / KEYS_PER_INTERVAL)
                         : pause;
             }
-            surveyDueNanos = System.nanoTime() + pause.toNanos();
+            // Surveys that run out of time must not keep the device busy.
+            long endNanos = System.nanoTime();
+            surveyDueNanos = endNanos + Math.max(pause.toNanos(), endNanos - startNanos);
         }
     }
 

@@ -20,8 +20,13 @@ import java.util.stream.Collectors;
 
 /** Compares a device with the ledgers of all slots, and refills it. The only keys that it destroys are expired temporary ones. */
 public final class DeviceSurvey {
-    /** Well below {@link DeviceLedger#MAX_WORK}. The next survey continues an unfinished refill. */
+    /** For reading the ledgers, and for a small device. The next survey continues an unfinished refill. */
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    private static final Duration TIME_PER_KEY = Duration.ofMillis(3);
+
+    /** With the timeout, this stays below {@link DeviceLedger#MAX_WORK}. */
+    private static final Duration MAX_EXTRA = Duration.ofMinutes(3);
 
     private record Known(Map<String, DeviceEntry> live, Map<String, PendingKey.Stage> pending) {
         boolean has(String label) {
@@ -37,8 +42,9 @@ public final class DeviceSurvey {
 
     /** Blocks. Refused unless every token answers. */
     public static Outcome<DeviceReport> run(TokenClient tokens, DeviceBinding device, DeviceCustodian custodian) {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        return read(tokens, device, deadline).flatMap(before -> {
+        long readBy = System.nanoTime() + TIMEOUT.toNanos();
+        return read(tokens, device, readBy).flatMap(before -> {
+            long deadline = readBy + Math.min(before.live().size() * TIME_PER_KEY.toNanos(), MAX_EXTRA.toNanos());
             var found = DeviceCustodian.until(
                     deadline - TIMEOUT.toNanos() / 4,
                     () -> custodian.survey(before.live().values()));

@@ -103,12 +103,12 @@ final class LimitHandler {
     private void statefulSigning(TokenMessage.StatefulSigning it) {
         writer.enqueue(
                 now -> decisions.setStatefulSigning(
-                        now, it.change().orElse(decisions.ledger(now).signsStatefully())),
+                        now, it.change().orElse(now.lifecycles().limits().signsStatefully())),
                 (now, decided) -> it.replyTo()
                         .tell(
                                 decided.decision() instanceof Decision.Accepted<TokenEvent>
                                         ? new TokenReply.StatefulSigningIs(
-                                                decisions.ledger(now).signsStatefully())
+                                                now.lifecycles().limits().signsStatefully())
                                         : TokenActor.replyOf(decided.decision())));
     }
 
@@ -122,19 +122,19 @@ final class LimitHandler {
     }
 
     private boolean hasDailyLimit(TokenState state, ObjectHandle key) {
-        return decisions.ledger(state).key(key).limits().limits().stream().anyMatch(Limit::isDaily);
+        return decisions.key(state, key).limits().limits().stream().anyMatch(Limit::isDaily);
     }
 
     private TokenReply status(TokenState state, ObjectHandle key) {
         return state.object(key).isEmpty()
                 ? new TokenReply.Refusal(Fault.OBJECT_HANDLE_INVALID)
-                : new TokenReply.Limits(decisions.ledger(state).key(key).status((int) (time.millis() / DAY_MILLIS)));
+                : new TokenReply.Limits(decisions.key(state, key).status((int) (time.millis() / DAY_MILLIS)));
     }
 
     /** A node is refused only when no other node that answers has a block, so the last use is never stranded. */
     private void reserved(TokenState state, TokenMessage.ReserveUses it) {
         BlockRequest request = it.request();
-        LimitedKey key = decisions.ledger(state).key(request.key());
+        LimitedKey key = decisions.key(state, request.key());
         Optional<UseBlock> block = key.counter(request.operation())
                 .blockOf(request.holder())
                 .filter(held -> held.sequence() == request.sequence() && held.size() > 0);
@@ -145,7 +145,7 @@ final class LimitHandler {
             it.replyTo()
                     .tell(new TokenReply.UsesReserved(
                             block.get().size(), Math.clamp(validMillis, 0, DAY_MILLIS), Optional.empty()));
-        } else if (!decisions.ledger(state).keys().containsKey(request.key())) {
+        } else if (!state.lifecycles().limits().keys().containsKey(request.key())) {
             it.replyTo().tell(nothing(Optional.of(Fault.KEY_HANDLE_INVALID)));
         } else if (request.wanted() == 0 || key.left(request.operation(), today()) > 0) {
             it.replyTo().tell(nothing(Optional.empty()));
