@@ -3,6 +3,7 @@ package io.craton.hsm.core.catalog;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.table.Table;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,9 +14,14 @@ public record HandleIndex(Table<Entry, Boolean> entries) {
     private static final ObjectHandle HIGHEST = new ObjectHandle(-1);
 
     /** Ordered by group and then by member, both without sign. */
-    public record Entry(long group, ObjectHandle member) {
+    public record Entry(long group, ObjectHandle member) implements Comparable<Entry> {
         /** Comes before every entry. */
         public static final Entry START = new Entry(0, LOWEST);
+
+        @Override
+        public int compareTo(Entry other) {
+            return Arrays.compareUnsigned(encoded(), other.encoded());
+        }
 
         byte[] encoded() {
             return ByteBuffer.allocate(2 * Long.BYTES)

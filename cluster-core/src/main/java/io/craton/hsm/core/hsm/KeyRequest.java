@@ -1,6 +1,7 @@
 package io.craton.hsm.core.hsm;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -182,7 +183,7 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
         }
     }
 
-    record ListDue(SlotId slot) implements KeyRequest<DueKeys> {
+    record ListDue(SlotId slot, HandleIndex.Entry after) implements KeyRequest<DueKeys> {
         @Override
         public KeyScope scope() {
             return KeyScope.of(slot);

@@ -1,16 +1,18 @@
 package io.craton.hsm.core.key;
 
+import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.id.ObjectHandle;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The scheduled rotations and deletions of a token whose time has come.
+ * A page of the scheduled rotations and deletions of a token whose time has come.
  *
  * @param token its label
  * @param nextInMillis the time until something else is due; empty if nothing is planned
+ * @param next where the next page begins; empty on the last
  */
-public record DueKeys(String token, List<Due> due, Optional<Long> nextInMillis) {
+public record DueKeys(String token, List<Due> due, Optional<Long> nextInMillis, Optional<HandleIndex.Entry> next) {
     /**
      * @param name empty if the token cannot read it
      * @param isDeletion false for a rotation

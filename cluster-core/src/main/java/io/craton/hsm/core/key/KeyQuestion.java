@@ -1,6 +1,7 @@
 package io.craton.hsm.core.key;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lifecycle.KeyStatus;
@@ -28,7 +29,7 @@ public sealed interface KeyQuestion {
      */
     record PlanSuccessor(ObjectHandle key, Optional<VersionTerms> terms, Octets id) implements KeyQuestion {}
 
-    record ListDue() implements KeyQuestion {}
+    record ListDue(HandleIndex.Entry after) implements KeyQuestion {}
 
     /** One kind of answer for each question, and two for refusals. */
     sealed interface Answer {}

@@ -31,7 +31,6 @@ public enum KeyRefusal {
             "The state of the key does not allow this. A suspended or pre-active key is not rotated, and a schedule rotates only active keys."),
     LABEL_IN_USE("Another object has the label that a version would get, such as NAME.v1. Rename that object."),
     TOO_MANY_VERSIONS("The key has " + VersionLedger.MAX_VERSIONS + " versions. Destroy some old ones."),
-    TOO_MANY_SCHEDULES("The token has " + VersionLedger.MAX_SCHEDULES + " schedules. Remove some."),
     TOO_LARGE("The token is full, or the key has too many public keys and certificates."),
     CHANGED("The key was changed while its successor was generated. Try again."),
     NOT_DUE("The scheduled rotation or deletion is not due."),

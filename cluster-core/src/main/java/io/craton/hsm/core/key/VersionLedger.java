@@ -37,9 +37,6 @@ public record VersionLedger(
     /** The versions of one key that exist at the same time. They are listed in one message. */
     public static final int MAX_VERSIONS = 400;
 
-    /** The rotation schedules of one token, and also its scheduled deletions. */
-    public static final int MAX_SCHEDULES = 4_096;
-
     public Optional<VersionRecord> of(ObjectHandle key) {
         return Optional.ofNullable(versions.get(key));
     }

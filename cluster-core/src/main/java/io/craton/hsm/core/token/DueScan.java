@@ -15,16 +15,21 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Collects the deletions and then the rotations that are due, in short steps. It reads no others. Not thread-safe. */
+/**
+ * Collects one page of the deletions and rotations that are due, the oldest first and in short steps. It reads no other
+ * keys. Not thread-safe.
+ */
 public final class DueScan {
-    /** The keys that one step reads from each index, of at most {@link VersionLedger#MAX_SCHEDULES}. */
+    /** The keys that one step reads. */
     static final int STEP = 128;
 
+    /** A page ends after this many keys, even if none of them can be changed. */
+    static final int MAX_READ = 2_048;
+
     /** Those that can be carried out come first, so the others do not block them. */
-    private static final int MAX_DUE = 512;
+    static final int MAX_DUE = 512;
 
     /** When to ask again while the nodes disagree about the time. */
     private static final long UNAGREED_MILLIS = 10_000;
@@ -32,49 +37,56 @@ public final class DueScan {
     private final KeyClock clock;
     private final List<DueKeys.Due> possible = new ArrayList<>();
     private final List<DueKeys.Due> blocked = new ArrayList<>();
-    private final Cursor deletions = new Cursor();
-    private final Cursor rotations = new Cursor();
+    private HandleIndex.Entry reached;
+    private int read;
 
-    public DueScan(KeyClock clock) {
+    public DueScan(KeyClock clock, HandleIndex.Entry after) {
         this.clock = clock;
+        this.reached = after;
     }
 
     /** Empty if another step must follow, which may get a later state. */
     public Optional<DueKeys> step(TokenKeys keys) {
-        Optional<String> token = keys.state().identity().map(TokenState.Identity::label);
         // The keys of an unfinished restore must not be rotated.
-        VersionLedger ledger = token.isPresent() ? keys.versions() : VersionLedger.EMPTY;
-        if (!deletions.finishes(ledger.deletionsByTime(), series -> addDeletion(keys, series))
-                || !rotations.finishes(ledger.scheduled(), key -> addRotation(keys, key))) {
-            return Optional.empty();
+        VersionLedger ledger = keys.state().identity().isPresent() ? keys.versions() : VersionLedger.EMPTY;
+        List<HandleIndex.Entry> deletions =
+                ledger.deletionsByTime().after(reached).limit(STEP).toList();
+        List<HandleIndex.Entry> rotations =
+                ledger.scheduled().after(reached).limit(STEP).toList();
+        List<HandleIndex.Entry> both = Stream.concat(deletions.stream(), rotations.stream())
+                .sorted()
+                .distinct()
+                .limit(STEP)
+                .toList();
+        for (HandleIndex.Entry entry : both) {
+            if (!clock.hasReached(entry.group())) {
+                long waitMillis = clock.isAgreed() ? entry.group() - clock.millis() : UNAGREED_MILLIS;
+                return Optional.of(page(keys, Optional.of(waitMillis), Optional.empty()));
+            }
+            if (read++ == MAX_READ || possible.size() == MAX_DUE) {
+                return Optional.of(page(keys, Optional.of(0L), Optional.of(reached)));
+            }
+            if (deletions.contains(entry)) {
+                addDeletion(keys, entry.member());
+            }
+            if (rotations.contains(entry)) {
+                addRotation(keys, entry.member());
+            }
+            reached = entry;
         }
-        return Optional.of(new DueKeys(
-                token.orElse(""),
-                Stream.concat(possible.stream(), blocked.stream())
-                        .limit(MAX_DUE)
-                        .toList(),
-                Stream.concat(deletions.nextMillis.stream(), rotations.nextMillis.stream())
-                        .min(Comparator.naturalOrder())
-                        .map(due -> clock.isAgreed() ? due - clock.millis() : UNAGREED_MILLIS)));
+        return both.size() < STEP ? Optional.of(page(keys, Optional.empty(), Optional.empty())) : Optional.empty();
     }
 
-    private final class Cursor {
-        private HandleIndex.Entry reached = HandleIndex.Entry.START;
-        private Optional<Long> nextMillis = Optional.empty();
-
-        /** Passes on the next members that are due, and returns whether no more are needed. */
-        boolean finishes(HandleIndex byTime, Consumer<ObjectHandle> due) {
-            List<HandleIndex.Entry> next = byTime.after(reached).limit(STEP).toList();
-            for (HandleIndex.Entry entry : next) {
-                if (!clock.hasReached(entry.group())) {
-                    nextMillis = Optional.of(entry.group());
-                    return true;
-                }
-                due.accept(entry.member());
-                reached = entry;
-            }
-            return next.size() < STEP || possible.size() >= MAX_DUE;
-        }
+    /** Deletions come first, so that no key is rotated just before it is destroyed. */
+    private DueKeys page(TokenKeys keys, Optional<Long> nextInMillis, Optional<HandleIndex.Entry> next) {
+        return new DueKeys(
+                keys.state().identity().map(TokenState.Identity::label).orElse(""),
+                Stream.of(possible, blocked)
+                        .flatMap(list -> list.stream().sorted(Comparator.comparing(it -> !it.isDeletion())))
+                        .limit(MAX_DUE)
+                        .toList(),
+                nextInMillis,
+                next);
     }
 
     private void addDeletion(TokenKeys keys, ObjectHandle series) {

@@ -11,7 +11,6 @@ import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.PartRecord;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.ScheduledDeletion;
-import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -199,10 +198,6 @@ final class KeyDecisions {
         VersionRecord version = keys.versionOf(key);
         if (it.delayMillis() < 0 || it.delayMillis() > RotationSchedule.MAX_MILLIS || !version.hasValidNumber()) {
             return Decision.refused(Fault.ARGUMENTS_BAD);
-        }
-        if (keys.versions().deletionOf(version.series()).isEmpty()
-                && keys.versions().deletions().size() >= VersionLedger.MAX_SCHEDULES) {
-            return refused(KeyRefusal.TOO_MANY_SCHEDULES);
         }
         if (!areDestroyable(partsOf(allVersions()))) {
             return refused(KeyRefusal.NOT_DESTROYABLE);

@@ -90,7 +90,7 @@ public final class KeyViews {
             case KeyQuestion.Search it -> new KeyQuestion.Searched(search(it));
             case KeyQuestion.ReadState it -> status(it.key());
             case KeyQuestion.PlanSuccessor it -> plan(it);
-            case KeyQuestion.ListDue _ -> new KeyQuestion.DueListed(due());
+            case KeyQuestion.ListDue it -> new KeyQuestion.DueListed(due(it));
         };
     }
 
@@ -448,8 +448,8 @@ public final class KeyViews {
         };
     }
 
-    private DueKeys due() {
-        DueScan scan = new DueScan(clock);
+    private DueKeys due(KeyQuestion.ListDue asked) {
+        DueScan scan = new DueScan(clock, asked.after());
         return Stream.generate(() -> scan.step(keys))
                 .flatMap(Optional::stream)
                 .findFirst()

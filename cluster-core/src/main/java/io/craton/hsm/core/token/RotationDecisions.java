@@ -386,9 +386,6 @@ final class RotationDecisions {
                         .allMatch(RotationDecisions::isPeriod)) {
             return Decision.refused(Fault.ARGUMENTS_BAD);
         }
-        if (version.schedule().isEmpty() && keys.versions().scheduled().size() >= VersionLedger.MAX_SCHEDULES) {
-            return KeyDecisions.refused(KeyRefusal.TOO_MANY_SCHEDULES);
-        }
         RotationSchedule schedule = new RotationSchedule(
                 it.everyMillis(), it.overlapMillis(), it.isStaged(), clock.millis() + it.firstMillis());
         return access.refusal(List.of(version.key()), Right.LIFECYCLE)

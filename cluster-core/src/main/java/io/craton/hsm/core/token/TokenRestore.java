@@ -4,7 +4,6 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.key.KeyLifecycles;
-import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.limit.LimitLedger;
 import io.craton.hsm.core.token.TokenState.Initialization;
@@ -65,8 +64,6 @@ public final class TokenRestore {
         return next.objects().size() <= TokenLimits.MAX_OBJECTS
                 && keys.states().destroyed().size() <= KeyStates.MAX_DESTROYED
                 && keys.limits().keys().size() <= LimitLedger.MAX_KEYS
-                && keys.versions().scheduled().size() <= VersionLedger.MAX_SCHEDULES
-                && keys.versions().deletions().size() <= VersionLedger.MAX_SCHEDULES
                 && part.handles()
                         .allMatch(handle ->
                                 !handle.isSessionObject() && handle.compareTo(after(next.objectCounter())) < 0);

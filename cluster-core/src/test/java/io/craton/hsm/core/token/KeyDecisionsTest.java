@@ -5,6 +5,7 @@ import static io.craton.hsm.core.token.TokenBuilder.SLOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.codec.TokenEventCodec;
 import io.craton.hsm.core.codec.TokenStateCodec;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -363,21 +364,54 @@ final class KeyDecisionsTest {
 
     @Test
     void listsADueDeletionBehindManyThatAreHeld() {
-        for (int i = 0; i <= DueScan.STEP; i++) {
-            change(create(secret("held" + i)), new KeyChange.ScheduleDeletion(0, false));
-        }
+        scheduleDeletions("held", DueScan.STEP + 1);
         clock = new KeyClock(2 * DAY, true, 1);
         ObjectHandle due = create(secret("due"));
         change(due, new KeyChange.ScheduleDeletion(0, false));
         change(create(secret("later")), new KeyChange.ScheduleDeletion(DAY, false));
         TokenKeys keys = new TokenKeys(token.restarted(), new PlainObjects(token.state()));
-        DueScan scan = new DueScan(clock);
+        DueScan scan = new DueScan(clock, HandleIndex.Entry.START);
 
         assertThat(scan.step(keys)).isEmpty();
         DueKeys all = scan.step(keys).orElseThrow();
 
         assertThat(all.due()).hasSize(DueScan.STEP + 2).first().returns(due, DueKeys.Due::key);
         assertThat(all.nextInMillis()).contains(DAY);
+    }
+
+    @Test
+    void listsAnyNumberOfDueDeletionsInPages() {
+        scheduleDeletions("held", DueScan.MAX_READ);
+        clock = new KeyClock(2 * DAY, true, 1);
+        scheduleDeletions("due", DueScan.MAX_DUE + 1);
+
+        DueKeys held = dueAfter(HandleIndex.Entry.START);
+        DueKeys full = dueAfter(held.next().orElseThrow());
+        DueKeys last = dueAfter(full.next().orElseThrow());
+
+        assertThat(held.due())
+                .hasSize(DueScan.MAX_DUE)
+                .allMatch(it -> it.obstacle().isPresent());
+        assertThat(full.due())
+                .hasSize(DueScan.MAX_DUE)
+                .allMatch(it -> it.obstacle().isEmpty());
+        assertThat(last.due()).extracting(DueKeys.Due::name).containsExactly("due" + DueScan.MAX_DUE);
+        assertThat(last.next()).isEmpty();
+    }
+
+    private void scheduleDeletions(String prefix, int count) {
+        for (int i = 0; i < count; i++) {
+            change(create(secret(prefix + i)), new KeyChange.ScheduleDeletion(0, false));
+        }
+    }
+
+    private DueKeys dueAfter(HandleIndex.Entry after) {
+        TokenKeys keys = new TokenKeys(token.state(), new PlainObjects(token.state()));
+        DueScan scan = new DueScan(clock, after);
+        return Stream.generate(() -> scan.step(keys))
+                .flatMap(Optional::stream)
+                .findFirst()
+                .orElseThrow();
     }
 
     private void actAs(String name, String... allowed) {

@@ -1,5 +1,6 @@
 package io.craton.hsm.keys;
 
+import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
@@ -39,7 +40,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Carries out scheduled rotations and deletions, and finds those that are overdue. Every node asks the tokens what is
  * due, but only after a token has changed or when something becomes due, so an idle cluster stays idle. One node acts.
- * If several do, the token accepts only the first. Thread-safe.
+ * If several do, the token accepts only the first. A round handles one page of each token, and the next round continues
+ * behind it, so keys that cannot be changed hold up no others. Thread-safe.
  */
 public final class RotationScheduler {
     private static final Logger LOG = LoggerFactory.getLogger(RotationScheduler.class);
@@ -80,12 +82,47 @@ public final class RotationScheduler {
 
     private record Failure(Fault fault, Optional<KeyRefusal> reason, long nanos) {}
 
+    /**
+     * The progress through the pages of one token.
+     *
+     * @param after where {@code page} began
+     * @param shown the keys of the latest page that had any, until a whole pass has found none
+     * @param hadKeys whether an earlier page of this pass had any
+     */
+    private record Pass(HandleIndex.Entry after, DueKeys page, List<DueKeys.Due> shown, boolean hadKeys) {
+        static final Pass NONE = new Pass(
+                HandleIndex.Entry.START,
+                new DueKeys("", List.of(), Optional.empty(), Optional.empty()),
+                List.of(),
+                false);
+
+        Pass advanced() {
+            return new Pass(
+                    page.next().orElse(HandleIndex.Entry.START),
+                    page,
+                    shown,
+                    page.next().isPresent() && (hadKeys || !page.due().isEmpty()));
+        }
+
+        Pass with(DueKeys read) {
+            boolean keepsShown = read.due().isEmpty() && (hadKeys || read.next().isPresent());
+            return new Pass(after, read, keepsShown ? shown : read.due(), hadKeys);
+        }
+
+        /** Dates change the state of a key without changing its token, and earlier pages may have changed. */
+        Stream<Long> waitMillis() {
+            return shown.isEmpty() && after.equals(HandleIndex.Entry.START)
+                    ? page.nextInMillis().stream()
+                    : Stream.concat(page.nextInMillis().stream(), Stream.of(RETRY.toMillis()));
+        }
+    }
+
     private final Supplier<Optional<Tokens>> service;
     private final Executor executor;
     private final AtomicBoolean isRunning = new AtomicBoolean();
 
     /** A token whose leader is unreachable keeps its entry. */
-    private final Map<SlotId, DueKeys> tokens = new ConcurrentHashMap<>();
+    private final Map<SlotId, Pass> tokens = new ConcurrentHashMap<>();
 
     private final Map<Job, Failure> failures = new ConcurrentHashMap<>();
 
@@ -148,14 +185,20 @@ public final class RotationScheduler {
         tokens.keySet().retainAll(slots.all());
         List<SlotId> answered = slots.found().stream()
                 .gather(Gatherers.mapConcurrent(
-                        rotations.hsm().slots(), slot -> Optional.of(slot).filter(_ -> read(rotations, slot))))
+                        rotations.hsm().slots(),
+                        slot -> Optional.of(slot)
+                                .filter(_ -> read(
+                                        rotations,
+                                        slot,
+                                        tokens.getOrDefault(slot, Pass.NONE).advanced()))))
                 .flatMap(Optional::stream)
                 .toList();
         isComplete = answered.size() == slots.all().size();
         Set<Job> due = new HashSet<>();
         for (SlotId slot : answered) {
-            DueKeys token = Objects.requireNonNull(tokens.get(slot));
-            token.due().forEach(it -> due.add(new Job(slot, it)));
+            Pass pass = Objects.requireNonNull(tokens.get(slot));
+            DueKeys token = pass.page();
+            pass.shown().forEach(it -> due.add(new Job(slot, it)));
             List<DueKeys.Due> possible = token.due().stream()
                     .filter(it -> acts && it.obstacle().isEmpty())
                     .sorted(Comparator.comparingLong(it -> -sinceFailure(new Job(slot, it), nanos)))
@@ -168,24 +211,21 @@ public final class RotationScheduler {
                             attempt(rotations, slot, next, nanos).equals(Optional.of(KeyRefusal.DEVICE_UNAVAILABLE));
                 }
             }
-            if (!possible.isEmpty()) {
-                var _ = read(rotations, slot);
+            if (!possible.isEmpty() && token.next().isEmpty()) {
+                var _ = read(rotations, slot, pass);
             }
         }
-        failures.keySet().retainAll(due);
-        // Dates change the state of a key without changing its token.
+        failures.keySet().removeIf(job -> !due.contains(job) && sinceFailure(job, nanos) >= RETRY.toNanos());
         waitNanos = tokens.values().stream()
-                .flatMap(it -> it.due().isEmpty()
-                        ? it.nextInMillis().stream()
-                        : Stream.concat(it.nextInMillis().stream(), Stream.of(RETRY.toMillis())))
+                .flatMap(Pass::waitMillis)
                 .mapToLong(millis -> TimeUnit.MILLISECONDS.toNanos(Math.min(millis, MAX_WAIT.toMillis())))
                 .min();
     }
 
-    private boolean read(Tokens rotations, SlotId slot) {
-        if (rotations.hsm().ask(call(READ_TIMEOUT), new KeyRequest.ListDue(slot))
+    private boolean read(Tokens rotations, SlotId slot, Pass pass) {
+        if (rotations.hsm().ask(call(READ_TIMEOUT), new KeyRequest.ListDue(slot, pass.after()))
                 instanceof Outcome.Done<DueKeys>(DueKeys token)) {
-            tokens.put(slot, token);
+            tokens.put(slot, pass.with(token));
             return true;
         }
         return false;
@@ -231,16 +271,16 @@ public final class RotationScheduler {
     public List<Overdue> overdue() {
         return new TreeMap<>(tokens)
                 .entrySet().stream()
-                        .filter(token -> !token.getValue().due().isEmpty())
+                        .filter(token -> !token.getValue().shown().isEmpty())
                         .map(token -> overdue(token.getKey(), token.getValue()))
                         .toList();
     }
 
-    private Overdue overdue(SlotId slot, DueKeys token) {
+    private Overdue overdue(SlotId slot, Pass pass) {
         return new Overdue(
                 slot,
-                token.token(),
-                token.due().stream().map(due -> key(slot, due)).toList());
+                pass.page().token(),
+                pass.shown().stream().map(due -> key(slot, due)).toList());
     }
 
     private OverdueKey key(SlotId slot, DueKeys.Due due) {

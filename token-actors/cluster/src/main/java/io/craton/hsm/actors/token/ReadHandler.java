@@ -80,8 +80,8 @@ final class ReadHandler {
             case TokenMessage.LeaseObject it -> lease(state, it);
             case TokenMessage.LeaseKeyState it -> lease(it);
             case TokenMessage.AskAboutKeys it
-            when it.query() instanceof KeyQuestion.ListDue && it.by().session().isEmpty() ->
-                inSteps(reader.due(), it.replyTo());
+            when it.query() instanceof KeyQuestion.ListDue due
+                    && it.by().session().isEmpty() -> inSteps(reader.due(due), it.replyTo());
             case TokenMessage.AskAboutKeys it -> keys(it);
             case TokenMessage.LookUp it ->
                 it.by().session().ifPresentOrElse(session -> lookUp(state, it, session), () -> keys(it.search()));

@@ -251,8 +251,8 @@ final class TokenReader {
     }
 
     /** See {@link DueScan#step}. */
-    Function<TokenState, Optional<TokenReply>> due() {
-        DueScan scan = new DueScan(clock());
+    Function<TokenState, Optional<TokenReply>> due(KeyQuestion.ListDue asked) {
+        DueScan scan = new DueScan(clock(), asked.after());
         return state ->
                 scan.step(vault.keys(state)).map(due -> new TokenReply.KeysRead(new KeyQuestion.DueListed(due)));
     }

@@ -29,6 +29,7 @@ import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.actors.view.TokenDetails;
 import io.craton.hsm.actors.view.TokenUsage;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.device.Arrangement;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.device.DeviceEntry;
@@ -204,6 +205,7 @@ public final class MessageRegistry {
             new Entry(256, TokenReply.LeasedSearch.class),
             new Entry(257, SearchGrant.class),
             new Entry(258, TokenReply.FoundSoFar.class),
+            new Entry(259, HandleIndex.Entry.class),
             new Entry(260, TokenView.class),
             new Entry(261, TokenView.PinStanding.class),
             new Entry(271, TokenCommand.ReportUses.class),

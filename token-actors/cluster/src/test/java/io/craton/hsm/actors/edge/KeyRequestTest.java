@@ -9,6 +9,7 @@ import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Rates;
+import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
@@ -301,18 +302,23 @@ class KeyRequestTest {
         cluster.consensus().lead("n3");
         KeyRequest.Change destroy =
                 new KeyRequest.Change(KeyScope.of(keys.slot), key.selected(), new KeyChange.DestroyIfDue());
-        assertThat(asNode(new KeyRequest.ListDue(keys.slot)).map(DueKeys::due)).isEqualTo(Outcome.done(List.of()));
+        assertThat(asNode(new KeyRequest.ListDue(keys.slot, HandleIndex.Entry.START))
+                        .map(DueKeys::due))
+                .isEqualTo(Outcome.done(List.of()));
         assertThat(asNode(destroy).isDone()).isFalse();
 
         cluster.moveAllClocks(Duration.ofDays(2));
         cluster.consensus().lead("n1");
-        assertThat(done(asNode(new KeyRequest.ListDue(keys.slot))).due())
+        assertThat(done(asNode(new KeyRequest.ListDue(keys.slot, HandleIndex.Entry.START)))
+                        .due())
                 .singleElement()
                 .matches(DueKeys.Due::isDeletion);
         assertThat(done(asNode(destroy)).objects())
                 .as("oldest first, which a restore relies on")
                 .containsExactlyElementsOf(key.handles());
-        assertThat(done(asNode(new KeyRequest.ListDue(keys.slot))).due()).isEmpty();
+        assertThat(done(asNode(new KeyRequest.ListDue(keys.slot, HandleIndex.Entry.START)))
+                        .due())
+                .isEmpty();
     }
 
     private <R> Outcome<R> asNode(KeyRequest<R> request) {

@@ -14,6 +14,7 @@ import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.actors.view.TokenDetails;
 import io.craton.hsm.actors.view.TokenUsage;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.device.Arrangement;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.device.DeviceEntry;
@@ -228,7 +229,7 @@ class TravellingMessagesTest {
                 new KeyQuestion.Search(BLOB, OBJECT),
                 new KeyQuestion.ReadState(OBJECT),
                 new KeyQuestion.PlanSuccessor(OBJECT, Optional.empty(), BLOB),
-                new KeyQuestion.ListDue());
+                new KeyQuestion.ListDue(HandleIndex.Entry.START));
         List<KeyQuestion.Answer> answers = List.of(
                 new KeyQuestion.Found(KEY),
                 new KeyQuestion.Listed(new KeyPage("demo", List.of(KEY), OBJECT, true, Optional.of(DEVICE), 1)),
@@ -240,7 +241,8 @@ class TravellingMessagesTest {
                 new KeyQuestion.DueListed(new DueKeys(
                         "demo",
                         List.of(new DueKeys.Due(OBJECT, "web", false, Optional.of(KeyRefusal.NO_LOGIN))),
-                        Optional.of(5L))),
+                        Optional.of(5L),
+                        Optional.of(new HandleIndex.Entry(7, OBJECT)))),
                 new KeyQuestion.Refused(KeyRefusal.AMBIGUOUS),
                 new KeyQuestion.Failed(Fault.SESSION_HANDLE_INVALID));
 
@@ -352,7 +354,7 @@ class TravellingMessagesTest {
                 new TokenMessage.DescribeToken(replyTo),
                 new TokenMessage.ChangeKey(
                         new KeyCommand.Apply(REQUESTER, OBJECT, new KeyChange.Destroy(true)), replyTo),
-                new TokenMessage.AskAboutKeys(REQUESTER, new KeyQuestion.ListDue(), replyTo),
+                new TokenMessage.AskAboutKeys(REQUESTER, new KeyQuestion.ListDue(HandleIndex.Entry.START), replyTo),
                 new TokenMessage.ReadStatistics(List.of(OBJECT), true, replyTo),
                 new TokenMessage.LeaseKeyState(OBJECT, "n2", 4, replyTo),
                 new TokenMessage.ReadBusiest(20_000, 5, replyTo),

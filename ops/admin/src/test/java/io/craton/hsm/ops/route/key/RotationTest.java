@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
@@ -20,6 +21,7 @@ import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.DueKeys;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.Staging;
@@ -51,6 +53,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -331,6 +334,34 @@ class RotationTest {
             assertThat(attempts).hasSizeLessThanOrEqualTo(before + 1);
             return attempts.stream().distinct().count() == 2;
         });
+    }
+
+    @Test
+    void continuesBehindAPageOfDisabledKeysAndKeepsShowingWhatIsOverdue() {
+        KeyFixture.done(keys.call(
+                AdminOperation.KEY_ROTATION_SET, keys.generate("aes", "late"), Map.of("every", "30d", "first", "0")));
+        DueKeys disabled = new DueKeys(
+                "demo", List.of(), Optional.of(0L), Optional.of(new HandleIndex.Entry(1, ObjectHandle.ofToken(1))));
+        HsmService paged = new ForwardingHsm(hsm) {
+            @Override
+            @SuppressWarnings("unchecked") // R is DueKeys
+            public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
+                return request instanceof KeyRequest.ListDue it && it.after().equals(HandleIndex.Entry.START)
+                        ? Outcome.done((R) disabled)
+                        : next.ask(call, request);
+            }
+        };
+        RotationScheduler paging = new RotationScheduler(
+                () -> Optional.of(new RotationScheduler.Tokens(paged, tokens.slots())), Runnable::run, 0);
+        Predicate<Boolean> isOverdueAfterRound = acts -> {
+            paging.poll(1, acts, TimeUnit.HOURS.toNanos(++rounds));
+            return !paging.overdue().isEmpty();
+        };
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> isOverdueAfterRound.test(false));
+        assertThat(isOverdueAfterRound.test(false)).isTrue();
+        await().atMost(Duration.ofMinutes(1)).until(() -> !isOverdueAfterRound.test(true));
+        assertThat(find("late.v1")).isNotEmpty();
     }
 
     @Test

@@ -134,8 +134,8 @@ public final class KeyRequestHandler {
                         .flatMap(_ -> send(
                                 call, scope, to -> new TokenMessage.ReadLimits(it.part(), to), TokenReply.Limits.class))
                         .map(TokenReply.Limits::status);
-            case KeyRequest.ListDue _ ->
-                ask(call, scope, new KeyQuestion.ListDue(), KeyQuestion.DueListed.class)
+            case KeyRequest.ListDue it ->
+                ask(call, scope, new KeyQuestion.ListDue(it.after()), KeyQuestion.DueListed.class)
                         .map(KeyQuestion.DueListed::due);
             case KeyRequest.StatefulSigning it ->
                 send(
