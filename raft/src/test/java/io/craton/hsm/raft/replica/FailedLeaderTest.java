@@ -13,9 +13,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,7 +36,7 @@ class FailedLeaderTest {
     @TempDir
     private Path directory;
 
-    /** The node that fails. */
+    /** The only node whose election timer expires. */
     static final class Leader {
         private Leader() {}
 
@@ -76,27 +81,22 @@ class FailedLeaderTest {
     }
 
     @Test
-    void followersOfAPausedLeaderNeedNoTimerOfRatis() throws IOException, InterruptedException {
-        try (RaftNode second = start(directory, "n2", RaftSettings.DEFAULT_ELECTION_TIMEOUT_MIN);
-                RaftNode third = start(directory, "n3", NEVER)) {
-            Process leader = ChildProcess.start(Leader.class, directory);
-            try {
-                await().atMost(PATIENCE).until(() -> follows(third) && handsOver(second));
-                String timer = second.replica(TestCluster.G1).division().getMemberId() + "-FollowerState";
-                Thread.getAllStackTraces().keySet().stream()
+    void aFollowerOfASilentLeaderNeedsNoTimerOfRatis() throws IOException {
+        try (RaftNode node = start(directory, "n2", RaftSettings.DEFAULT_ELECTION_TIMEOUT_MIN)) {
+            RaftServer.Division division = node.replica(TestCluster.G1).division();
+            String timer = division.getMemberId() + "-FollowerState";
+            await().atMost(PATIENCE).until(() -> {
+                division.getRaftServer()
+                        .appendEntries(heartbeat(division.getMemberId().getGroupId()));
+                List<Thread> timers = Thread.getAllStackTraces().keySet().stream()
                         .filter(thread -> thread.getName().equals(timer))
-                        .forEach(Thread::interrupt);
+                        .toList();
+                timers.forEach(Thread::interrupt);
+                return timers.isEmpty() && node.leader(TestCluster.G1).isPresent();
+            });
 
-                Process pause = new ProcessBuilder("sh", "-c", "kill -STOP " + leader.pid()).start();
-                assertThat(pause.waitFor(30, TimeUnit.SECONDS)).isTrue();
-
-                // A candidate forgets its leader.
-                await().atMost(PATIENCE)
-                        .until(() -> !second.leader(TestCluster.G1).equals(Optional.of("n1")));
-            } finally {
-                assertThat(leader.destroyForcibly().waitFor(30, TimeUnit.SECONDS))
-                        .isTrue();
-            }
+            // A candidate forgets its leader.
+            await().atMost(PATIENCE).until(() -> node.leader(TestCluster.G1).isEmpty());
         }
     }
 
@@ -111,11 +111,15 @@ class FailedLeaderTest {
         }
     }
 
-    private static boolean handsOver(RaftNode node) {
-        if (TestCluster.isReady(node, TestCluster.G1)) {
-            var _ = node.transferLeadership(TestCluster.G1, "n1", TestCluster.PATIENCE);
-        }
-        return follows(node) && node.leader(TestCluster.G1).equals(Optional.of("n1"));
+    private static AppendEntriesRequestProto heartbeat(RaftGroupId group) {
+        return AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(RaftRpcRequestProto.newBuilder()
+                        .setRequestorId(ByteString.copyFromUtf8("n1"))
+                        .setReplyId(ByteString.copyFromUtf8("n2"))
+                        .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(group)))
+                .setLeaderTerm(1)
+                .setLeaderCommit(-1)
+                .build();
     }
 
     private static boolean follows(RaftNode node) {
