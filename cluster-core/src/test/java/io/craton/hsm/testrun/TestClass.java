@@ -40,7 +40,7 @@ record TestClass(Path module, String name, Set<String> tags) {
         SHARED,
         /** Stops or reconfigures nodes, so no other class uses it meanwhile. */
         EXCLUSIVE,
-        /** Starts a cluster of its own. Two clusters at once would slow each other down until tests time out. */
+        /** Starts a cluster of its own. Other classes beside it would delay its elections until tests fail. */
         OWN
     }
 

@@ -60,7 +60,7 @@ class TestQueueTest {
     }
 
     @Test
-    void runsClassesWithTheirOwnClusterOneAtATimeAfterTheSharedCluster() {
+    void runsClassesWithTheirOwnClusterLastAndAlone() {
         TestClass first = new TestClass(OPS, "FirstIT", Set.of("own-cluster"));
         TestClass second = new TestClass(OPS, "SecondIT", Set.of("own-cluster"));
         TestQueue queue = queue(first, second, KILLING, QUICK);
@@ -70,6 +70,8 @@ class TestQueueTest {
         assertThat(queue.take(null)).isEmpty();
         queue.ended(KILLING);
         assertThat(queue.needsCluster()).isFalse();
+        assertThat(queue.take(null)).isEmpty();
+        queue.ended(QUICK);
         assertThat(queue.take(null)).contains(first);
         assertThat(queue.take(null)).isEmpty();
         queue.ended(first);
