@@ -1,6 +1,7 @@
 package io.craton.hsm.raft.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.journal.Plugins.Replayed;
@@ -91,7 +92,8 @@ class SteadyLoadTest {
         }
         LOG.info("peak {} MB", peak >> 20);
         assertEverythingIsThere(new Plugins(system), (long) rounds * SNAPSHOT_EVERY);
-        assertThat(checkpoints()).as("checkpoints of g1").isBetween(1L, 2L);
+        // The last snapshot may still be under way.
+        await().atMost(1, TimeUnit.MINUTES).until(this::checkpoints, count -> count == 1 || count == 2);
         Plugins.end(system);
     }
 
