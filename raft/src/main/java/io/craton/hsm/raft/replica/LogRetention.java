@@ -19,7 +19,13 @@ record LogRetention(long neededIndex, boolean isSending) {
     /** A follower that is silent for this long is not receiving a snapshot. */
     static final Duration SILENCE = Duration.ofSeconds(15);
 
-    record Follower(long nextIndex, long silentMillis) {}
+    /** @param matchIndex negative if the follower has confirmed nothing to this leader */
+    record Follower(long nextIndex, long matchIndex, long silentMillis) {
+        /** Ratis raises the next index with each entry that it sends, even to a follower that is down. */
+        long firstMissing(long ifUnknown) {
+            return Math.min(nextIndex, matchIndex < 0 ? ifUnknown : matchIndex + 1);
+        }
+    }
 
     record Log(long startIndex, long entries, long bytes) {
         boolean isWithin(long maxEntries, long maxBytes) {
@@ -35,9 +41,9 @@ record LogRetention(long neededIndex, boolean isSending) {
         // The entry before the next one is needed too, for its term.
         long firstServed = log.startIndex() == 0 ? 0 : log.startIndex() + 1;
         long needed = followers.stream()
-                .filter(it ->
-                        (waitsForAbsent && it.nextIndex() >= firstServed) || it.silentMillis() < SILENCE.toMillis())
-                .mapToLong(Follower::nextIndex)
+                .filter(it -> (waitsForAbsent && it.firstMissing(firstServed) >= firstServed)
+                        || it.silentMillis() < SILENCE.toMillis())
+                .mapToLong(it -> it.firstMissing(firstServed))
                 .min()
                 .orElse(Long.MAX_VALUE);
         return new LogRetention(needed, needed < firstServed);

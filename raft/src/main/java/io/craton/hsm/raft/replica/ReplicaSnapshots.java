@@ -111,15 +111,17 @@ final class ReplicaSnapshots {
 
     LogRetention retention() throws IOException {
         long[] next = division.getInfo().getFollowerNextIndices();
-        if (next == null || !machine.hasRoomForCopy()) {
+        long[] matched = division.getInfo().getFollowerMatchIndices();
+        if (next == null || matched == null || !machine.hasRoomForCopy()) {
             return LogRetention.NONE;
         }
         var contacts = division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
         List<LogRetention.Follower> followers = new ArrayList<>();
+        // The lists have the same order, unless the members have just changed.
+        boolean isAligned = contacts.size() == next.length && matched.length == next.length;
         for (int i = 0; i < next.length; i++) {
-            // Both lists have the same order, unless the members have just changed.
-            followers.add(new LogRetention.Follower(
-                    next[i], contacts.size() == next.length ? contacts.get(i).getLastRpcElapsedTimeMs() : 0));
+            long silentMillis = isAligned ? contacts.get(i).getLastRpcElapsedTimeMs() : 0;
+            followers.add(new LogRetention.Follower(next[i], isAligned ? matched[i] : -1, silentMillis));
         }
         RaftLog log = division.getRaftLog();
         long logBytes = Disk.files(machine.logDirectory()).stream()

@@ -13,7 +13,7 @@ class LogRetentionTest {
         return LogRetention.of(
                 new LogRetention.Log(100, entries, bytes),
                 BYTES,
-                List.of(new LogRetention.Follower(nextIndex, silentMillis)));
+                List.of(new LogRetention.Follower(nextIndex, nextIndex - 1, silentMillis)));
     }
 
     @Test
@@ -30,5 +30,15 @@ class LogRetentionTest {
         assertThat(of(2 * LogRetention.MAX_ENTRIES + 1, BYTES, 100, 0)).isEqualTo(LogRetention.NONE);
         assertThat(of(10, 2 * BYTES + 1, 100, 0)).isEqualTo(LogRetention.NONE);
         assertThat(of(10, 10, 100, SILENT)).isEqualTo(LogRetention.NONE);
+    }
+
+    @Test
+    void keepsWhatWasSentButNotConfirmed() {
+        var log = new LogRetention.Log(100, 900, BYTES);
+        var absent = List.of(new LogRetention.Follower(1000, 200, SILENT));
+        var unknown = List.of(new LogRetention.Follower(1000, -1, SILENT));
+
+        assertThat(LogRetention.of(log, BYTES, absent)).isEqualTo(new LogRetention(201, false));
+        assertThat(LogRetention.of(log, BYTES, unknown)).isEqualTo(new LogRetention(101, false));
     }
 }
