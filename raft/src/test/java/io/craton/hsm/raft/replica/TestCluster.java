@@ -392,6 +392,9 @@ public final class TestCluster implements AutoCloseable {
                     .handle((_, _) -> true)
                     .join();
             takeSnapshots(group);
+            // A leader may keep its log for the lagging node.
+            long saved = leader.machine().getLatestSnapshot().getIndex();
+            leader.division().getRaftLog().purge(saved).join();
             return running.keySet().stream().allMatch(name -> firstInLog(name, group) > end);
         });
     }
