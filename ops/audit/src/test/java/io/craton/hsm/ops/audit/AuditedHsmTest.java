@@ -8,6 +8,7 @@ import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
+import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.ApplicationTicket;
@@ -195,6 +196,7 @@ class AuditedHsmTest {
                 Map.entry(SlotId.class, new SlotId(3)),
                 Map.entry(SessionHandle.class, SESSION),
                 Map.entry(ObjectHandle.class, object),
+                Map.entry(HandleIndex.Entry.class, HandleIndex.Entry.START),
                 Map.entry(Role.class, Role.USER),
                 Map.entry(KeyScope.class, KeyScope.of(SESSION)),
                 Map.entry(KeySelector.class, new KeySelector.Named("web")),
