@@ -70,7 +70,7 @@ record_round() { # PRODUCT SIGNAL
 print_logs_since() { # TIME
     local node
     for node in "${nodes[@]}"; do
-        awk -v since="$1" -v node="$node" '/^[0-9]+-/ && $1 >= since && count++ < 15 { $1 = $1 " " node; print substr($0, 1, 200) }' \
+        awk -v since="$1" -v node="$node" '/^[0-9]+-/ && $1 >= since && count++ < 15 { $1 = $1 " " node; print substr($0, 1, 260) }' \
             "$CRATON_HOME/$node/log/node.log"
     done | sort -s -k 1,1
 }

@@ -242,7 +242,8 @@ final class TokenEvolution {
                     .orElse(devices);
             counter = Math.max(counter, object.handle().value() >>> 1);
         }
-        return state.withObjects(written)
+        boolean areNew = written.stream().allMatch(it -> it.handle().value() >>> 1 > state.objectCounter());
+        return (areNew ? state.withNewObjects(written) : state.withObjects(written))
                 .withObjectCounter(counter)
                 .withLifecycles(state.lifecycles().with(devices));
     }

@@ -316,7 +316,12 @@ public record TokenState(
 
     /** Adds or replaces objects. Their creators must be recorded first. */
     public TokenState withObjects(Collection<StoredObject> written) {
-        return copy(it -> written.forEach(it::put));
+        return copy(it -> written.forEach(object -> it.put(object, it.objects.find(object.handle()))));
+    }
+
+    /** Like {@link #withObjects} without reading a record, for handles that have never been used. */
+    TokenState withNewObjects(Collection<StoredObject> created) {
+        return copy(it -> created.forEach(object -> it.put(object, Optional.empty())));
     }
 
     /** Also drops its statistics. */
@@ -384,9 +389,8 @@ public record TokenState(
         UsageLedger usage = usage();
         KeyLifecycles lifecycles = lifecycles();
 
-        void put(StoredObject object) {
+        void put(StoredObject object, Optional<StoredObject> before) {
             ObjectHandle handle = object.handle();
-            Optional<StoredObject> before = objects.find(handle);
             objects = before.isPresent() ? objects.plus(handle, object) : objects.plusNew(handle, object);
             catalog = catalog.with(handle, before.map(StoredObject::terms).orElse(Octets.EMPTY), object.terms());
             before.ifPresent(it -> count(it, -1));

@@ -80,11 +80,12 @@ public record UsageLedger(
         return latest != null && latest.sequence() >= report.sequence();
     }
 
+    /** @param objects must have no statistics yet */
     public UsageLedger withCreated(List<ObjectHandle> objects, UserAndTime by) {
         KeyTotals created = new KeyTotals(Optional.of(by), Optional.empty());
         Table<ObjectHandle, KeyTotals> next = totals;
         for (ObjectHandle object : objects) {
-            next = next.plus(object, created);
+            next = next.plusNew(object, created);
         }
         return with(next);
     }

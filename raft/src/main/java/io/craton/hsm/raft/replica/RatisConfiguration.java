@@ -101,6 +101,8 @@ final class RatisConfiguration {
         RaftServerConfigKeys.Log.setLogMetadataEnabled(p, false);
         // Only whole segments are ever purged, and several are kept in memory per group.
         RaftServerConfigKeys.Log.setSegmentSizeMax(p, SizeInBytes.valueOf(SEGMENT_BYTES));
+        // Each term begins a segment, and its first commit waits until these zeros are on disk.
+        RaftServerConfigKeys.Log.setPreallocatedSize(p, SizeInBytes.valueOf("256KB"));
         RaftServerConfigKeys.Log.setSegmentCacheNumMax(p, 2);
         RaftServerConfigKeys.Log.setSegmentCacheSizeMax(p, SizeInBytes.valueOf("32MB"));
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(p, true);

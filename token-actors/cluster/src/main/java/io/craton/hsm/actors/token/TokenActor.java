@@ -465,6 +465,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
             return Effect().none();
         }
         environment.directory().writing(slot);
+        snapshots.countWrite();
         return Effect().persist(events).thenRun(now -> {
             environment.directory().settled(now, term);
             searches.written();

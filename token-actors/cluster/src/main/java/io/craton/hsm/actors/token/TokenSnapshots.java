@@ -27,8 +27,12 @@ final class TokenSnapshots implements SnapshotAdapter<TokenState> {
     /** The work of an event, and of each object that it concerns, besides the bytes of the objects that it contains. */
     static final int UNIT_BYTES = 2 * 1024;
 
+    /** After this many writes, a snapshot needs only as much work as its head. It adds one commit to them. */
+    static final int WRITES = 32;
+
     private final SealedRecords records;
     private long workBytes;
+    private int writes;
     private int headBytes;
     private boolean isJustSaved;
 
@@ -70,9 +74,14 @@ final class TokenSnapshots implements SnapshotAdapter<TokenState> {
         };
     }
 
+    /** Call before each write. */
+    void countWrite() {
+        writes++;
+    }
+
     /** Whether to take a snapshot after the write that contains this event. Pekko asks before it applies the event. */
     boolean isDue(TokenState before, TokenEvent event) {
-        return workBytes + work(before, event) >= Math.max(WORK_BYTES, headBytes)
+        return workBytes + work(before, event) >= Math.max(writes < WRITES ? WORK_BYTES : 0, headBytes)
                 || dropsKeys(before, event)
                 || (event instanceof TokenEvent.SealedAgain it && it.isEmpty());
     }
@@ -108,6 +117,7 @@ final class TokenSnapshots implements SnapshotAdapter<TokenState> {
     void saved() {
         records.saved();
         workBytes = 0;
+        writes = 0;
         isJustSaved = true;
     }
 }

@@ -13,11 +13,13 @@ import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.lifecycle.StateRecord;
 import io.craton.hsm.core.table.MemoryRecords;
 import io.craton.hsm.core.table.RecordSnapshot;
+import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -46,6 +48,21 @@ class TokenSnapshotsTest {
         stored = stored.with(intact.changes());
         assertThat(recover(intact).of(KEY).holds()).contains(KeyHold.OPERATOR);
         assertThat(unreadable).isEmpty();
+    }
+
+    @Test
+    void isDueAfterAFewSmallWrites() {
+        TokenSnapshots snapshots = new TokenSnapshots(records("token"));
+        TokenState state = tokenWith(KeyStates.EMPTY);
+        TokenEvent event = new TokenEvent.PartsDestroyed(List.of(KEY));
+        for (int write = 1; write <= TokenSnapshots.WRITES; write++) {
+            assertThat(snapshots.isDue(state, event)).isFalse();
+            snapshots.countWrite();
+        }
+
+        assertThat(snapshots.isDue(state, event)).isTrue();
+        snapshots.saved();
+        assertThat(snapshots.isDue(state, event)).isFalse();
     }
 
     private KeyStates recover(RecordSnapshot snapshot) {
