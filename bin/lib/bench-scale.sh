@@ -44,7 +44,7 @@ scale_expect() { # KEYS COMMAND...
 scale_start() {
     local node token
     progress "Starting three nodes"
-    export CRATON_HOME=$work/scale CRATON_NODE_JAVA_OPTS="$CRATON_NODE_JAVA_OPTS -Xmx2g -XX:-DisableAttachMechanism"
+    export CRATON_HOME=$work/scale CRATON_NODE_JAVA_OPTS="${CRATON_NODE_JAVA_OPTS:-} -Xmx2g -XX:-DisableAttachMechanism"
     temporary_homes+=("$CRATON_HOME")
     "$repo/bin/craton" up >"$work/up.log" 2>&1 || die "the cluster did not start: $(tail -n 1 "$work/up.log")"
     use_cluster
