@@ -21,8 +21,8 @@ public record TokenFootprint(Map<KeyUser, Long> byCreator, long ownBytes, long h
     /** The key and the seal of an object's record, its entries in the index, and its totals. */
     private static final int OBJECT_BYTES = 512;
 
-    /** The changes between two snapshots. */
-    private static final long UNSAVED_BYTES = 1 << 20;
+    /** A snapshot is due after this much work, counted in bytes. A larger head raises it to its own size. */
+    public static final int UNSAVED_BYTES = 1 << 20;
 
     private static final int ENCRYPTION_COUNT_BYTES = 160;
 

@@ -156,15 +156,9 @@ public final class JournalRouter implements Extension {
 
     /**
      * Reads a persistence id from the local replica: the latest snapshot, if any, followed by the later events in
-     * order. The result may be stale, because the leader is not contacted. Blocks on disk I/O.
+     * order, and the records of the snapshot. The result may be stale, because the leader is not contacted. The caller
+     * closes it. Blocks on disk I/O.
      */
-    public List<Object> history(String persistenceId) {
-        try (PinnedHistory pinned = pin(persistenceId)) {
-            return pinned.history();
-        }
-    }
-
-    /** As {@link #history}, with the records of the snapshot. The caller closes it. */
     public PinnedHistory pin(String persistenceId) {
         StoredRecords.Pinned pinned = replica(persistenceId).store().pin(persistenceId);
         try {

@@ -7,7 +7,7 @@ import io.craton.hsm.raft.election.LeaderHeartbeats;
 import io.craton.hsm.raft.election.LeaderWatch;
 import io.craton.hsm.raft.election.Recoveries;
 import io.craton.hsm.raft.election.SharedHeartbeat;
-import io.craton.hsm.raft.transport.OrderedAppends;
+import io.craton.hsm.raft.transport.IncomingReplication;
 import java.time.Duration;
 import java.util.Objects;
 import org.apache.ratis.conf.Parameters;
@@ -67,7 +67,7 @@ final class NodeTransport implements RpcType {
 
         @Override
         public GrpcServices newRaftServerRpc(RaftServer server) {
-            GrpcServicesImpl made = (GrpcServicesImpl) super.newRaftServerRpc(OrderedAppends.of(server));
+            GrpcServicesImpl made = (GrpcServicesImpl) super.newRaftServerRpc(IncomingReplication.of(server));
             services = made;
             return new VotingRpc(made, node.recoveries(), node.guard(), node.removed());
         }

@@ -2,10 +2,12 @@ package io.craton.hsm.raft.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.core.table.PinnedHistory;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.PersistenceIds;
 import io.craton.hsm.raft.journal.Plugins.Word;
 import java.nio.file.Path;
+import java.util.List;
 import org.apache.pekko.actor.ActorSystem;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,15 +24,21 @@ class HistoryTest {
         ActorSystem system = Plugins.embedded(directory);
         JournalRouter router = JournalRouter.get(system);
         Plugins plugins = new Plugins(system);
-        assertThat(router.history(ID)).isEmpty();
+        assertThat(history(router)).isEmpty();
         write(plugins, 1, "one");
         write(plugins, 2, "two");
-        assertThat(router.history(ID)).containsExactly(new Word("one"), new Word("two"));
+        assertThat(history(router)).containsExactly(new Word("one"), new Word("two"));
         plugins.save(Plugins.at(ID, 1), new Word("state at one"));
         plugins.save(Plugins.at(ID, 2), new Word("state at two"));
         write(plugins, 3, "three");
-        assertThat(router.history(ID)).containsExactly(new Word("state at two"), new Word("three"));
+        assertThat(history(router)).containsExactly(new Word("state at two"), new Word("three"));
         Plugins.end(system);
+    }
+
+    private static List<Object> history(JournalRouter router) {
+        try (PinnedHistory pinned = router.pin(ID)) {
+            return pinned.history();
+        }
     }
 
     private static void write(Plugins plugins, long number, String word) {

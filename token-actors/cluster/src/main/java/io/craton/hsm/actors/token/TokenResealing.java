@@ -3,6 +3,7 @@ package io.craton.hsm.actors.token;
 import io.craton.hsm.actors.journal.SealedRecords;
 import io.craton.hsm.actors.seal.Resealer;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.table.Table;
 import io.craton.hsm.core.token.StoredObject;
@@ -23,8 +24,6 @@ import java.util.function.ObjLongConsumer;
 public final class TokenResealing {
     /** A request is answered after this many steps at the latest. The walk then goes on. */
     private static final int STEPS_BEFORE_ANSWER = 8;
-
-    private static final ObjectHandle START = new ObjectHandle(0);
 
     /** Queues a change of the token. */
     public interface Writer {
@@ -81,7 +80,7 @@ public final class TokenResealing {
         if (position.isEnd()) {
             Octets firstRecord = Table.start(recordsWalkedFor.equals(activeKey()) ? Table.MAX_ID + 1 : 0);
             position = new Position(
-                    Optional.of(START).filter(_ -> left(state) > 0),
+                    Optional.of(FoundObjects.START).filter(_ -> left(state) > 0),
                     Optional.of(firstRecord).filter(_ -> withRecords),
                     0);
             walkedFor = activeKey();

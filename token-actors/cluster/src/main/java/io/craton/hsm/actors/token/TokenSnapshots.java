@@ -6,6 +6,7 @@ import io.craton.hsm.core.catalog.Salt;
 import io.craton.hsm.core.codec.TokenRecords;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.limit.LimitEvent;
+import io.craton.hsm.core.memory.TokenFootprint;
 import io.craton.hsm.core.table.RecordSnapshot;
 import io.craton.hsm.core.token.RestoreStep;
 import io.craton.hsm.core.token.TokenEvent;
@@ -21,9 +22,6 @@ import org.apache.pekko.persistence.typed.SnapshotAdapter;
  * heap, the pause of the actor and a new leader's replay. Owned by the token actor; not thread-safe.
  */
 final class TokenSnapshots implements SnapshotAdapter<TokenState> {
-    /** A snapshot is due after this much work, counted in bytes. A larger head raises it to its own size. */
-    static final int WORK_BYTES = 1 << 20;
-
     /** The work of an event, and of each object that it concerns, besides the bytes of the objects that it contains. */
     static final int UNIT_BYTES = 2 * 1024;
 
@@ -81,7 +79,8 @@ final class TokenSnapshots implements SnapshotAdapter<TokenState> {
 
     /** Whether to take a snapshot after the write that contains this event. Pekko asks before it applies the event. */
     boolean isDue(TokenState before, TokenEvent event) {
-        return workBytes + work(before, event) >= Math.max(writes < WRITES ? WORK_BYTES : 0, headBytes)
+        return workBytes + work(before, event)
+                        >= Math.max(writes < WRITES ? TokenFootprint.UNSAVED_BYTES : 0, headBytes)
                 || dropsKeys(before, event)
                 || (event instanceof TokenEvent.SealedAgain it && it.isEmpty());
     }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Here, a request that repeats or replaces entries waits until all earlier requests are written. Requests that
  * continue the log do not wait. Snapshots pass through {@link IncomingSnapshot}. Thread-safe.
  */
-public final class OrderedAppends implements InvocationHandler {
+public final class IncomingReplication implements InvocationHandler {
     /** The leader repeats a request that fails after this time. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -42,14 +42,14 @@ public final class OrderedAppends implements InvocationHandler {
     private final Map<RaftGroupId, Writes> groups = new ConcurrentHashMap<>();
     private final Map<RaftGroupId, IncomingSnapshot> snapshots = new ConcurrentHashMap<>();
 
-    private OrderedAppends(RaftServer server) {
+    private IncomingReplication(RaftServer server) {
         this.server = server;
     }
 
     /** The server as the transport must see it. */
     public static RaftServer of(RaftServer server) {
         return (RaftServer) Proxy.newProxyInstance(
-                RaftServer.class.getClassLoader(), new Class<?>[] {RaftServer.class}, new OrderedAppends(server));
+                RaftServer.class.getClassLoader(), new Class<?>[] {RaftServer.class}, new IncomingReplication(server));
     }
 
     @Override
