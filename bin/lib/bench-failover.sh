@@ -10,7 +10,8 @@ failover_silence_ms_max=1000
 declare -rA failover_round_seconds=([KILL]=2.2 [STOP]=3.2) failover_faults=([KILL]=killed [STOP]=paused)
 declare -rA proxy_ports=([craton]=42420 [vault]=42421)
 vault_failover_rounds_max=3
-overload_loops_per_processor=8
+# With eight, each node gets a tenth of a core. Logins then time out, so that the clients cause no commits.
+overload_loops_per_processor=2
 
 # Starts HAProxy with the configuration of its guide, including the lines for silent nodes.
 start_proxy() { # PRODUCT SED_SCRIPT URL URL URL
@@ -168,6 +169,8 @@ failover() {
     progress "Warming up"
     for i in 0 2 1; do
         await_leadership "${nodes[i]}" g1
+        # The clients of a round make too few calls for the JIT compilers.
+        [ "$warm_up" -lt 2 ] || load "$CRATON_TOKEN" measure 2 $((warm_up / 2)) token-ecgen token-ecdsa >/dev/null
         run_craton_round "${nodes[i]}" "${nodes[i - 1]}" CONT $((warm_up / 4)) >/dev/null
     done
     measure_craton_failovers
@@ -216,11 +219,16 @@ overload() {
     await_leadership n1 meta g3
     await_leadership n2 g1
     await_leadership n3 g2
+    touch "$work/failures"
+    progress "Warming up"
+    for node in "${nodes[@]}"; do
+        overload_node "$node" $((SECONDS + warm_up / 3))
+    done
     progress "Waiting $warm_up s, so that the overload meets the shortest election timeouts"
     sleep "$warm_up"
     before=$(sum_of_terms)
     since=$(date -u +%FT%T)
-    touch "$work/failures" "$work/clients.log"
+    : >"$work/clients.log"
     progress "Overloading the machine for $seconds s"
     for _ in $(seq $loops); do
         # Linux may share the processors between sessions, so that loops in one session would count as one.

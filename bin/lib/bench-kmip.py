@@ -205,8 +205,8 @@ def main(work, small_port, large_port, keys, rounds, seconds, warm_up):
         ours = [craton(f"{work}/small", int(small_port), FEW), craton(f"{work}/large", int(large_port), keys)]
         small, large = pykmip(f"{work}/pykmip-small", FEW, cleanup), pykmip(f"{work}/pykmip-large", keys, cleanup)
         print("Warming up", file=sys.stderr)
-        for operation in (GET, LOCATE) * 5:
-            in_turns(ours, operation, 1, int(warm_up) / 20)
+        for operation in (FIRST_GET, GET, LOCATE) * 5:
+            in_turns(ours, operation, 1, int(warm_up) / 30)
         in_turns([small, large], GET, 1, seconds)
         print("Measuring", file=sys.stderr)
         results = {"Get": in_turns(ours + [small, large], GET, rounds, seconds),

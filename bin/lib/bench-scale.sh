@@ -136,11 +136,13 @@ scale_memory() { # TITLE
     scale_row "$1" "${heaps[*]} MiB; peak resident ${resident[*]} MiB; disk $(du -sm "$CRATON_HOME/n1/data/raft" | cut -f1) MiB" "2 GB of heap"
 }
 
-scale_search() { # TOKEN KEYS
+scale_search() { # TOKEN KEYS leader|follower
     local by title
-    scale_connect "$via" "$1"
+    scale_connect "$3" "$1"
+    [ "$warm_up" -lt 2 ] || load "$1" measure 2 $((warm_up / 2)) find-{label,id}:"$2" >/dev/null 2>"$work/error" ||
+        scale_failed "warm-up" "$work/error"
     for by in label id; do
-        title="uncached search by ${by/id/ID} in $2 keys"
+        title="uncached search by ${by/id/ID} in $2 keys, through the $3"
         : >"$work/rows"
         for _ in $(seq "$rounds"); do
             load "$1" measure 1 1 "find-$by:$2" >>"$work/rows" 2>"$work/error" || scale_failed "$title" "$work/error"
@@ -274,6 +276,7 @@ scale_restore() {
 }
 
 scale() {
+    local role
     [ "$keys" -ge $scale_small_keys ] || usage_error "scale needs at least $scale_small_keys keys"
     require_packages curl openssl || exit 1
     # shellcheck source=bin/lib/jdk.sh
@@ -288,10 +291,10 @@ scale() {
     scale_fill large "$keys"
     scale_pause_row "longest pause of a signer while the token grows" "100 ms"
     scale_memory "heap of each node after a GC"
-    scale_connect "$via" small
-    load small measure 2 10 find-{label,id}:$scale_small_keys >/dev/null 2>"$work/error" || scale_failed "warm-up" "$work/error"
-    scale_search small $scale_small_keys
-    scale_search large "$keys"
+    for role in leader follower; do
+        scale_search small $scale_small_keys $role
+        scale_search large "$keys" $role
+    done
     scale_failover
     scale_start_signer "$via" large
     scale_timed "\`backup create\`" scale_create_backup
@@ -301,7 +304,7 @@ scale() {
     scale_pause_row "longest pause of a signer during the lists and the backups"
     [ ! -e "$work/large.token" ] || scale_restore
     scale_restore_cluster
-    printf '\nSearches and signers used a %s. Times of commands include their start, logins and approvals.\n' "$via"
+    printf '\nSigners used a %s. Times of commands include their start, logins and approvals.\n' "$via"
     print_load
     [ ! -e "$work/failures" ] || die "failed steps: $(wc -l <"$work/failures")"
 }
