@@ -10,14 +10,17 @@ import java.util.Optional;
  * disk, and throw {@link StaleRecordsException} when that state is no longer there. Thread-safe.
  */
 public interface RecordSource {
-    /** A scan ends with the record that brings its values to this size. */
+    /** A scan ends when its values have this size, but not before {@link #MIN_SCAN_RECORDS}. */
     int MAX_SCAN_BYTES = 1 << 20;
+
+    /** Most scans find one or two records. This tells them that they are complete, without a second read. */
+    int MIN_SCAN_RECORDS = 3;
 
     Optional<Octets> get(Octets key);
 
     /**
-     * The first records from {@code from} (inclusive) to {@code to} (exclusive), at most {@code limit}. Only an empty
-     * result means that there are no more.
+     * The first records from {@code from} (inclusive) to {@code to} (exclusive), at most {@code limit}. There are no
+     * more if it returns fewer than both the limit and {@link #MIN_SCAN_RECORDS}.
      */
     List<Map.Entry<Octets, Octets>> scan(Octets from, Octets to, int limit);
 

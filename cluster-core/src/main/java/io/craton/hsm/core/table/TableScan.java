@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Merges the changes of a table with its stored records, which it reads in pages. Not thread-safe. */
 final class TableScan<K, V> extends Spliterators.AbstractSpliterator<Map.Entry<K, V>> {
     /** Most scans want one or two entries, so pages start small and double. */
-    private static final int FIRST_PAGE = 4;
+    private static final int FIRST_PAGE = RecordSource.MIN_SCAN_RECORDS + 1;
 
     private static final int LARGEST_PAGE = 256;
 
@@ -81,7 +81,7 @@ final class TableScan<K, V> extends Spliterators.AbstractSpliterator<Map.Entry<K
         if (page.isEmpty() && source != null) {
             page.addAll(source.scan(unread, to, pageSize));
             pageSize = Math.min(2 * pageSize, LARGEST_PAGE);
-            if (page.isEmpty()) {
+            if (page.size() < RecordSource.MIN_SCAN_RECORDS) {
                 source = null;
             } else {
                 unread = Table.successor(page.getLast().getKey());

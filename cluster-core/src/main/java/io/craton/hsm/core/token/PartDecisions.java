@@ -195,12 +195,21 @@ final class PartDecisions {
 
     private ObjectHandle mainOf(ObjectHandle object) {
         PartRecord record = records.get(object);
-        return record == null ? keys.mainOf(object) : record.main();
+        if (record != null) {
+            return record.main();
+        }
+        return isNew(object) ? object : keys.mainOf(object);
+    }
+
+    /** Nothing is stored about a new object, which saves reading records. */
+    private boolean isNew(ObjectHandle object) {
+        return created.stream().anyMatch(part -> part.handle().equals(object));
     }
 
     private Stream<PartRecord> companionsOf(ObjectHandle main) {
+        List<PartRecord> stored = isNew(main) ? List.of() : keys.companionsOf(main);
         return Stream.concat(
-                keys.companionsOf(main).stream().filter(it -> !records.containsKey(it.part())),
+                stored.stream().filter(it -> !records.containsKey(it.part())),
                 records.values().stream().filter(it -> it.main().equals(main)));
     }
 
@@ -217,7 +226,7 @@ final class PartDecisions {
     }
 
     private Optional<TokenEvent> event() {
-        boolean revokes = records.keySet().stream().anyMatch(keys.state().objects()::containsKey);
+        boolean revokes = !records.keySet().stream().allMatch(this::isNew);
         return records.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new TokenEvent.PartsRecorded(List.copyOf(records.values()), revokes));

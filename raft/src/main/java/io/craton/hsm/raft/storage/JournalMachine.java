@@ -33,6 +33,9 @@ final class JournalMachine {
      */
     static final long REMEMBERED_ENTRIES = 50_000;
 
+    /** A sweep reads as much as a write, so only one entry in this many has one. */
+    static final long SWEEP_ENTRIES = 64;
+
     private JournalMachine() {}
 
     /** Applies one operation of the log entry {@code at}. */
@@ -119,6 +122,9 @@ final class JournalMachine {
 
     /** Deletes the heads of ids that were forgotten long enough before {@code index} that no retry can still arrive. */
     static void sweep(long index, Mutations state) {
+        if (index % SWEEP_ENTRIES != 0) {
+            return;
+        }
         byte[] stored = state.get(Keys.SWEPT);
         long from = stored == null ? 0 : ByteBuffer.wrap(stored).getLong();
         long to = index - REMEMBERED_ENTRIES;

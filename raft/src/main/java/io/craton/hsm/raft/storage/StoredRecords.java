@@ -37,7 +37,8 @@ public abstract sealed class StoredRecords implements RecordSource {
             AtomicLong bytes = new AtomicLong();
             view.visit(stored(from), stored(to), (key, value) -> {
                 found.add(Map.entry(Octets.copyOf(key, prefix, key.length - prefix), Octets.wrap(value)));
-                return found.size() < limit && bytes.addAndGet(value.length) < MAX_SCAN_BYTES;
+                boolean hasRoom = bytes.addAndGet(value.length) < MAX_SCAN_BYTES || found.size() < MIN_SCAN_RECORDS;
+                return hasRoom && found.size() < limit;
             });
             return found;
         });

@@ -230,15 +230,17 @@ public class JournalMachineTest {
         apply(write(ROAMING, ALICE, 1, "a"));
         apply(new Forget(ROAMING, 0));
         Mutations early = flushed();
-        JournalMachine.sweep(AT.getIndex() + JournalMachine.REMEMBERED_ENTRIES, early);
+        long interval = JournalMachine.SWEEP_ENTRIES;
+        long lastEarly = (AT.getIndex() + JournalMachine.REMEMBERED_ENTRIES) / interval * interval;
+        JournalMachine.sweep(lastEarly, early);
         assertThat(early.changes()).isEmpty();
 
         Mutations due = new Mutations(stored);
-        JournalMachine.sweep(AT.getIndex() + JournalMachine.REMEMBERED_ENTRIES + 1, due);
+        JournalMachine.sweep(lastEarly + interval, due);
         stored.apply(due);
         assertThat(stored.content().keySet()).singleElement().isEqualTo(Keys.SWEPT);
         Mutations again = new Mutations(stored);
-        JournalMachine.sweep(AT.getIndex() + JournalMachine.REMEMBERED_ENTRIES + 2, again);
+        JournalMachine.sweep(lastEarly + 2 * interval, again);
         assertThat(again.changes()).isEmpty();
     }
 

@@ -121,7 +121,7 @@ class StoredRecordsTest {
     void limitsTheBytesOfAScanAndOfAKey() {
         Octets longest = Octets.wrap(new byte[RecordBatch.MAX_KEY_BYTES]);
         snapshot(2, List.of(), Map.of(longest, LARGE, A, LARGE)).forEach(this::apply);
-        assertThat(all(store.records(ID, 2))).hasSize(2);
+        assertThat(all(store.records(ID, 2))).as("three of four").containsExactly(LARGE, LARGE, OLD);
         assertThatThrownBy(() -> snapshot(3, List.of(), Map.of(Table.successor(longest), NEW)))
                 .isInstanceOf(IllegalArgumentException.class);
     }

@@ -11,18 +11,16 @@ import io.craton.hsm.core.memory.TokenFootprint;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.RestoreStep;
-import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
-import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.UnattendedChange;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -47,22 +45,22 @@ final class MemoryAdmission {
     /**
      * The decision, or a refusal in its place. The events of an accepted decision are charged and must be written.
      *
+     * @param applied the events of the decision
      * @param mayWrite the last condition for events that have room; if it is false, it arranges the next attempt
      * @param again queues the change again, or with a fault queues its refusal
      * @return empty if the change must wait
      */
     Optional<Decision<TokenEvent>> admit(
-            TokenState state,
             Decision<TokenEvent> decision,
-            Predicate<List<TokenEvent>> mayWrite,
+            List<AppliedEvent> applied,
+            BooleanSupplier mayWrite,
             Consumer<Optional<Fault>> again) {
-        if (!(decision instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result _))) {
+        if (applied.isEmpty()) {
             return Optional.of(decision);
         }
-        TokenState after = state;
-        for (TokenEvent event : events) {
-            after = TokenMachine.evolve(after, event);
-        }
+        List<TokenEvent> events = applied.stream().map(AppliedEvent::event).toList();
+        TokenState state = applied.getFirst().before();
+        TokenState after = applied.getLast().after();
 
         TokenFootprint growth = TokenFootprint.between(state, after);
         if (events.stream().noneMatch(MemoryAdmission::mayBeRefused)) {
@@ -72,7 +70,7 @@ final class MemoryAdmission {
         } else if (events.stream().anyMatch(this::isByOverdrawnOwner) || !charges.tryAdd(growth)) {
             return Optional.of(Decision.refused(Fault.DEVICE_MEMORY));
         }
-        if (!mayWrite.test(events)) {
+        if (!mayWrite.getAsBoolean()) {
             charges.add(TokenFootprint.between(after, state));
             return Optional.empty();
         }

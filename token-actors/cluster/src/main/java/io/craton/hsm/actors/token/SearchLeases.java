@@ -10,8 +10,6 @@ import io.craton.hsm.core.lease.SearchCache;
 import io.craton.hsm.core.lease.SearchLedger;
 import io.craton.hsm.core.lease.SearchTopics;
 import io.craton.hsm.core.memory.MemoryBudget;
-import io.craton.hsm.core.token.TokenEvent;
-import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
 import java.time.Duration;
 import java.util.HashSet;
@@ -73,19 +71,18 @@ final class SearchLeases {
     }
 
     /** Whether the events may be written now. If not, {@code again} runs when their change should be decided again. */
-    boolean admits(TokenState state, List<TokenEvent> events, Runnable again) {
-        boolean admitted = events.isEmpty() || ledger.admits(() -> topics(state, events), again, System.nanoTime());
+    boolean admits(List<AppliedEvent> events, Runnable again) {
+        boolean admitted = ledger.admits(() -> topics(events), again, System.nanoTime());
         keepTicking();
         return admitted;
     }
 
-    private Set<Long> topics(TokenState state, List<TokenEvent> events) {
+    private Set<Long> topics(List<AppliedEvent> events) {
         Set<Long> topics = new HashSet<>();
-        TokenState before = state;
-        for (TokenEvent event : events) {
-            TokenState after = TokenMachine.evolve(before, event);
-            topics.addAll(SearchTopics.ofChange(before, event, after, object -> vault.attributes(object, state)));
-            before = after;
+        TokenState state = events.getFirst().before();
+        for (AppliedEvent it : events) {
+            topics.addAll(SearchTopics.ofChange(
+                    it.before(), it.event(), it.after(), object -> vault.attributes(object, state)));
         }
         return topics;
     }

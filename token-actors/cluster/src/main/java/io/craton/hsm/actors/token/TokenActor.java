@@ -421,17 +421,19 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
         long bytes = 0;
         for (int taken = 0; taken < MAX_BATCH && bytes < MAX_BATCH_BYTES && !pending.isEmpty(); taken++) {
             Pending next = pending.remove();
-            Decision<TokenEvent> decision = decide(next, folded).orElse(null);
+            Decision<TokenEvent> wanted =
+                    limits.withLimitsMoved(folded, next.decide().apply(folded));
+            List<AppliedEvent> applied = AppliedEvent.of(folded, wanted);
+            Decision<TokenEvent> decision = admit(next, wanted, applied).orElse(null);
             if (decision == null) {
                 continue;
             }
             boolean revoked = false;
             if (decision instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> happened, Result _)) {
-                for (TokenEvent event : happened) {
-                    bytes += MemoryAdmission.writtenBytes(event);
-                    TokenState after = TokenMachine.evolve(folded, event);
-                    revoked |= revokedAccess.add(folded, event, after);
-                    folded = after;
+                for (AppliedEvent it : applied) {
+                    bytes += MemoryAdmission.writtenBytes(it.event());
+                    revoked |= revokedAccess.add(it.before(), it.event(), it.after());
+                    folded = it.after();
                 }
                 events.addAll(happened);
                 vault.happened(happened, folded);
@@ -446,12 +448,13 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
     }
 
     /** Empty if the change must wait. It is then queued again later. */
-    private Optional<Decision<TokenEvent>> decide(Pending change, TokenState state) {
+    private Optional<Decision<TokenEvent>> admit(
+            Pending change, Decision<TokenEvent> decision, List<AppliedEvent> applied) {
         Runnable again = () -> enqueue(change.decide(), change.next());
         return memory().admit(
-                        state,
-                        limits.withLimitsMoved(state, change.decide().apply(state)),
-                        events -> searches.admits(state, events, again),
+                        decision,
+                        applied,
+                        () -> searches.admits(applied, again),
                         failure -> failure.ifPresentOrElse(
                                 fault -> enqueue(_ -> Decision.refused(fault), change.next()), again));
     }
