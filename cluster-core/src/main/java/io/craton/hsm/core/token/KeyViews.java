@@ -102,7 +102,9 @@ public final class KeyViews {
                 keys.having(AttributeType.LABEL, Octets.wrap(it.name().getBytes(StandardCharsets.UTF_8)))
                         .map(Part::handle);
         };
-        List<ObjectHandle> found = named.limit(TokenKeys.MAX_MATCHES)
+        List<ObjectHandle> oldest = named.limit(TokenKeys.MAX_MATCHES + 1).toList();
+        List<ObjectHandle> found = oldest.stream()
+                .limit(TokenKeys.MAX_MATCHES)
                 .filter(access::sees)
                 .map(part -> selector instanceof KeySelector.WithHandle ? part : firstSeenWith(part))
                 .distinct()
@@ -113,7 +115,8 @@ public final class KeyViews {
                     .<KeyQuestion.Answer>map(KeyQuestion.Found::new)
                     .orElseGet(() -> new KeyQuestion.Refused(KeyRefusal.NO_SUCH_KEY));
         }
-        if (!found.isEmpty()) {
+        // The key may be behind objects that the requester cannot see.
+        if (!found.isEmpty() || oldest.size() > TokenKeys.MAX_MATCHES) {
             return new KeyQuestion.Refused(KeyRefusal.AMBIGUOUS);
         }
         boolean mayBeLocked = access.by().session().isEmpty()

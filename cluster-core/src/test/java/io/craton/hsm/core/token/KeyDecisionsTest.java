@@ -89,6 +89,26 @@ final class KeyDecisionsTest {
     }
 
     @Test
+    void doesNotReportAKeyAsMissingBehindTheObjectsOfAnotherApplication() {
+        KeyQuestion find = new KeyQuestion.Find(new KeySelector.WithId(text("id of www")));
+        Attributes planted = secret("dns-old").toBuilder()
+                .put(AttributeType.ID, text("id of www"))
+                .build();
+        for (int i = 0; i < TokenKeys.MAX_MATCHES; i++) {
+            create(planted);
+        }
+        actAs("web", "label=www allow=use,create");
+        assertThat(ask(find)).isEqualTo(new KeyQuestion.Refused(KeyRefusal.NO_SUCH_KEY));
+
+        needsFreeName = true;
+        assertThat(creation(privateKey("www"))).isEqualTo(refused(KeyRefusal.ID_TAKEN));
+        needsFreeName = false;
+        create(privateKey("www"));
+
+        assertThat(ask(find)).isEqualTo(new KeyQuestion.Refused(KeyRefusal.AMBIGUOUS));
+    }
+
+    @Test
     void endsAPageAfterReadingLargeObjectsThatDoNotMatch() {
         for (int i = 0; i < 40; i++) {
             create(secret("large " + i).toBuilder()
