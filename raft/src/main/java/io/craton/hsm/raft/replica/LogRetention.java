@@ -13,8 +13,13 @@ import java.util.List;
 record LogRetention(long neededIndex, boolean isSending) {
     static final LogRetention NONE = new LogRetention(Long.MAX_VALUE, false);
 
-    /** Ratis has about 100 bytes on the heap for each entry of its log. */
     static final long MAX_ENTRIES = 500_000;
+
+    /** What Ratis has on the heap for each entry of its log, roughly. */
+    static final long ENTRY_HEAP_BYTES = 100;
+
+    /** The logs of all groups together may take an eighth of the heap. */
+    private static final int HEAP_DIVISOR = 8;
 
     /** A follower that is silent for this long is not receiving a snapshot. */
     static final Duration SILENCE = Duration.ofSeconds(15);
@@ -33,11 +38,16 @@ record LogRetention(long neededIndex, boolean isSending) {
         }
     }
 
-    static LogRetention of(Log log, long snapshotBytes, List<Follower> followers) {
-        if (!log.isWithin(2 * MAX_ENTRIES, 2 * snapshotBytes)) {
+    /** The entries that one group keeps for an absent follower. One node may lead all groups. */
+    static long maxEntries(long heapBytes, int groups) {
+        return Math.min(MAX_ENTRIES, heapBytes / HEAP_DIVISOR / Math.max(1, groups) / (2 * ENTRY_HEAP_BYTES));
+    }
+
+    static LogRetention of(Log log, long maxEntries, long snapshotBytes, List<Follower> followers) {
+        if (!log.isWithin(2 * maxEntries, 2 * snapshotBytes)) {
             return NONE;
         }
-        boolean waitsForAbsent = log.isWithin(MAX_ENTRIES, snapshotBytes);
+        boolean waitsForAbsent = log.isWithin(maxEntries, snapshotBytes);
         // The entry before the next one is needed too, for its term.
         long firstServed = log.startIndex() == 0 ? 0 : log.startIndex() + 1;
         long needed = followers.stream()

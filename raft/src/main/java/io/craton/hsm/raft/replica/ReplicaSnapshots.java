@@ -128,7 +128,14 @@ final class ReplicaSnapshots {
                 .mapToLong(file -> file.toFile().length())
                 .sum();
         long start = log.getStartIndex();
+        int groups = 0;
+        for (var _ : division.getRaftServer().getGroupIds()) {
+            groups++;
+        }
         return LogRetention.of(
-                new LogRetention.Log(start, log.getNextIndex() - start, logBytes), machine.snapshotBytes(), followers);
+                new LogRetention.Log(start, log.getNextIndex() - start, logBytes),
+                LogRetention.maxEntries(Runtime.getRuntime().maxMemory(), groups),
+                machine.snapshotBytes(),
+                followers);
     }
 }
