@@ -339,7 +339,11 @@ public final class JournalStateMachine extends BaseStateMachine {
 
     /** Snapshots keep the files that the database rewrites, so the disk may have to hold it twice. */
     public boolean hasRoomForCopy() {
-        return logDirectory().toFile().getUsableSpace() > snapshotBytes() * 5 / 4;
+        return copyFitsIn(logDirectory().toFile().getUsableSpace());
+    }
+
+    boolean copyFitsIn(long freeBytes) {
+        return freeBytes > snapshotBytes() * 5 / 4;
     }
 
     /** The number of snapshots on disk. */

@@ -357,8 +357,21 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
         return directory.resolveSibling(directory.getFileName() + suffix);
     }
 
+    /** A compaction holds the read lock for minutes. This makes it fail. */
+    private void endCompactions() {
+        lock.readLock().lock();
+        try {
+            if (db != null) {
+                db.cancelAllBackgroundWork(false);
+            }
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
+
     @Override
     public void close() {
+        endCompactions();
         lock.writeLock().lock();
         try {
             closeDatabase();

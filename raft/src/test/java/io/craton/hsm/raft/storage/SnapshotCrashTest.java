@@ -159,6 +159,19 @@ class SnapshotCrashTest {
     }
 
     @Test
+    void needsMoreRoomForACopyThanItsFilesHave() throws IOException {
+        long bytes = Disk.files(source.checkpoint(NEW)).stream()
+                .filter(file -> !file.toString().endsWith(CheckpointStorage.MD5_SUFFIX))
+                .mapToLong(file -> file.toFile().length())
+                .sum();
+
+        try (JournalStateMachine machine = source.open(Disk.REAL)) {
+            assertThat(machine.copyFitsIn(bytes + bytes / 5)).isFalse();
+            assertThat(machine.copyFitsIn(bytes + bytes / 3)).isTrue();
+        }
+    }
+
+    @Test
     void releasesItsSpaceWhenASnapshotDoesNotFit() throws IOException {
         Place place = new Place(directory.resolve("full"));
         boolean[] full = {false};

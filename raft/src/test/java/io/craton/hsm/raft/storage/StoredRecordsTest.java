@@ -2,6 +2,7 @@ package io.craton.hsm.raft.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.table.RecordChanges;
@@ -109,6 +110,18 @@ class StoredRecordsTest {
             store.replaceWith(directory.resolve("copy"));
             assertThatThrownBy(() -> pinned.get(A)).isInstanceOf(StaleRecordsException.class);
         }
+    }
+
+    @Test
+    void endsACompactionThatClosingWaitsFor() throws InterruptedException {
+        Thread closing = new Thread(store::close);
+
+        var _ = store.read(_ -> {
+            closing.start();
+            await().until(() -> closing.getState() == Thread.State.WAITING);
+            return assertThatThrownBy(store::compact).isExactlyInstanceOf(IOException.class);
+        });
+        closing.join();
     }
 
     @Test
