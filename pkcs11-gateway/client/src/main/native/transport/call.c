@@ -373,7 +373,8 @@ static CK_RV prepare_retry(struct ch_attempt *attempt, enum verdict verdict) {
     }
     uint64_t next = ch_now() + (verdict == AGAIN ? 0 : attempt->pause);
     if (next + (none_reached ? attempt->cutoff : 0) >= attempt->deadline) {
-        ch_log(&library->config, "no gateway answered in time");
+        ch_log(&library->config, "no gateway answered a request of type %u in time (call_timeout_ms = %u)", attempt->call->type,
+               library->config.call_timeout_ms);
         if (none_reached && attempt->effort != CH_BRIEF) {
             atomic_store(&library->outage, true);
         }

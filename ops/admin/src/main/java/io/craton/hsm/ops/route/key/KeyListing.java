@@ -83,8 +83,8 @@ final class KeyListing {
             return sorted(all, offset, limit);
         }
         if (offset > 0 || (wantsOrder && request.sort() != null)) {
-            throw Refusal.conflict(
-                    "The token has too many keys to sort. List them from the start without a sort order.");
+            throw Refusal.conflict("The token has too many keys to sort (more than " + KeyService.MAX_LISTED
+                    + " objects). List them from the start without a sort order.");
         }
         return oldestFirst(FoundObjects.START, limit);
     }
