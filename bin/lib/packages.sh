@@ -21,6 +21,10 @@ missing_packages() {
             gcc-aarch64-linux-gnu) command -v aarch64-linux-gnu-gcc >/dev/null || echo "gcc-aarch64-linux-gnu a compiler for arm64" ;;
             libc6-dev-arm64-cross) [ -e /usr/aarch64-linux-gnu/include/stdio.h ] || echo "libc6-dev-arm64-cross the C library for arm64" ;;
             qemu-user-static) command -v qemu-aarch64-static >/dev/null || echo "qemu-user-static an emulator for arm64" ;;
+            gcc-mingw-w64-x86-64-win32) command -v x86_64-w64-mingw32-gcc-win32 >/dev/null || echo "gcc-mingw-w64-x86-64-win32 a compiler for Windows" ;;
+            wine) command -v wine >/dev/null || echo "wine wine" ;;
+            wine64) [ -x /usr/lib/wine/wine64 ] || command -v wine64 >/dev/null || echo "wine64 wine for 64-bit programs" ;;
+            zip) command -v zip >/dev/null || echo "zip zip" ;;
             musl-tools) command -v musl-gcc >/dev/null || echo "musl-tools musl-gcc" ;;
             dpkg-dev) command -v dpkg-source >/dev/null || echo "dpkg-dev dpkg-source" ;;
             wpasupplicant) [ -x /usr/sbin/wpa_supplicant ] || echo "wpasupplicant wpa_supplicant" ;;

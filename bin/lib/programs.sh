@@ -6,7 +6,9 @@ CRATON_PROGRAM_CACHE=$(realpath -m "${CRATON_PROGRAM_CACHE:-${XDG_CACHE_HOME:-${
 export CRATON_PROGRAM_CACHE
 
 declare -rA conda_versions=([vault]=2.0.1 [go-sops]=3.13.1 [cosign]=3.0.4 [opentofu]=1.11.5 [grpcurl]=1.9.3 [awscli]=2.36.47
-    [kubernetes-server]=1.34.3 [kubernetes-client]=1.34.3 [etcd]=3.4.16 [mongodb]=8.3.7)
+    [kubernetes-server]=1.34.3 [kubernetes-client]=1.34.3 [etcd]=3.4.16 [mongodb]=8.3.7 [openjdk]=24.0.2)
+# This JDK runs under wine, which has its dependencies.
+declare -rA conda_options=([openjdk]="--platform win-64 --no-deps")
 
 # Installs the pinned version of a package if necessary. Fails with the reason if it is still missing.
 require_conda_package() { # PACKAGE
@@ -18,7 +20,8 @@ require_conda_package() { # PACKAGE
     fi
     echo "Installing $1 $version in $environment" >&2
     # An environment with another version is replaced.
-    output=$(timeout 900 micromamba create -q -y -p "$environment" --override-channels -c conda-forge "$1=$version" 2>&1) && return 0
+    # shellcheck disable=SC2086 # words on purpose
+    output=$(timeout 900 micromamba create -q -y -p "$environment" ${conda_options[$1]:-} --override-channels -c conda-forge "$1=$version" 2>&1) && return 0
     printf '%s\nmissing: %s %s (micromamba failed)\n' "$(tail -n 5 <<<"$output")" "$1" "$version" >&2
     return 1
 }

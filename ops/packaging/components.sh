@@ -12,6 +12,7 @@ list_components() {
             *.jar) jar_component "$(basename "$file" .jar)" "$file" ;;
             */runtime/release) runtime_component "$file" ;;
             */libcraton_hsm.so) openssl_component "$file" ;;
+            */craton_hsm.dll) openssl_component "$file" && mingw_components ;;
             */var/lib/dpkg/status.d/*) debian_component "$file" ;;
         esac
     done < <(find "$root" -type f | sort) | sort -s -u -t '|' -k 1,3
@@ -61,6 +62,15 @@ openssl_component() {
     local number
     number=$(grep -a -o -m 1 'linked with OpenSSL [0-9][0-9a-z.]*' "$1") || die "$1 does not contain an OpenSSL version string"
     echo "openssl|${number##* }|pkg:generic/openssl@${number##* }|Apache-2.0|The OpenSSL Project Authors|"
+}
+
+# The files for Windows contain parts of both.
+mingw_components() {
+    local number
+    number=$(dpkg-query --show --showformat '${source:Upstream-Version}' mingw-w64-x86-64-dev)
+    echo "mingw-w64|$number|pkg:generic/mingw-w64@$number|ZPL-2.1|The mingw-w64 project|"
+    number=$(dpkg-query --show --showformat '${Version}' gcc-mingw-w64-x86-64-win32)
+    echo "libgcc|${number%%-*}|pkg:generic/gcc@${number%%-*}|GPL-3.0-or-later WITH GCC-exception-3.1|Free Software Foundation, Inc.|"
 }
 
 debian_component() {

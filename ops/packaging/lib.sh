@@ -217,13 +217,28 @@ write_control_files() {
     (cd "$root" && find . \( -path ./DEBIAN -o -path ./etc \) -prune -o -type f -printf '%P\0' | sort -z | xargs -0 -r md5sum) >"$control/md5sums"
 }
 
+# Adds the licences to the directory $1, which is to become the archive $2.
+finish_archive_tree() {
+    install -m 644 "$repo/LICENSE" "$1/LICENSE"
+    describe_contents "$1" "$1" "$2"
+    normalise_tree "$1"
+}
+
+# Builds $output/NAME.zip from the files in the directory $1, whose name is NAME. Windows creates a directory for them.
+make_zip() {
+    local file
+    file=$output/$(basename "$1").zip
+    finish_archive_tree "$1" "$file"
+    rm -f "$file.new"
+    (cd "$1" && zip -q -X "$file.new" -- *)
+    publish "$file"
+}
+
 # Builds $output/NAME.tar.gz from the directory $1, whose name is NAME and becomes the top directory of the archive.
 make_tarball() {
     local name level=-6
     name=$(basename "$1")
-    install -m 644 "$repo/LICENSE" "$1/LICENSE"
-    describe_contents "$1" "$1" "$output/$name.tar.gz"
-    normalise_tree "$1"
+    finish_archive_tree "$1" "$output/$name.tar.gz"
     [ -z "$fast" ] || level=-1
     tar -C "$(dirname "$1")" --format=gnu --sort=name --owner=0 --group=0 --numeric-owner -cf - "$name" |
         gzip -n "$level" >"$output/$name.tar.gz.new"

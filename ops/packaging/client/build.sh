@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154 # bin/package sets the variables
-# The PKCS#11 module: Debian packages, and tarballs for other distributions.
+# The PKCS#11 module: Debian packages, tarballs for other distributions, and a ZIP file for Windows.
 
 # shellcheck source=ops/packaging/client/openssl.sh
 . "$packaging/client/openssl.sh"
@@ -10,6 +10,7 @@ build_client() {
     if [ "$(host_architecture)" = amd64 ]; then
         build_client_arm64
         build_client_musl
+        build_client_windows
     fi
 }
 
@@ -38,6 +39,23 @@ build_client_musl() {
     openssl=$(cached_openssl openssl_musl)
     library=$(compile_library musl musl-gcc strip "$openssl")
     client_tarball "$library" musl-amd64 /usr/lib/pkcs11
+}
+
+build_client_windows() {
+    local root=$work/craton-hsm-client-$version-windows-amd64 objects=$work/windows-objects openssl file
+    require_cross_build gcc-mingw-w64-x86-64-win32 dpkg-dev zip
+    openssl=$(cached_openssl openssl_windows)
+    progress "Compiling the library for Windows..."
+    make -s -C "$repo/pkcs11-gateway/client/src/main/native" PLATFORM=windows CC="$MINGW-gcc-win32" OPENSSL="$openssl" OUT="$objects" >&2
+    mkdir "$root"
+    for file in craton_hsm.dll craton_ksp.dll craton-cng.exe; do
+        "$MINGW-strip" --strip-unneeded -o "$root/$file" "$objects/$file"
+    done
+    write_integrity_files "$root"/*.dll
+    sed -e '/^# On a node/,+1d' -e '/spin_limit_us/d' -e 's/; see craton-hsm-client.conf(5)//' "$packaging/client/client.conf" |
+        cat - "$packaging/client/windows.conf" | sed 's/$/\r/' >"$root/client.conf.example"
+    stage_java_configuration '"C:/Program Files/Craton/craton_hsm.dll"' "$root/java.conf"
+    make_zip "$root"
 }
 
 require_cross_build() {
@@ -73,10 +91,10 @@ required_glibc() {
     readelf --version-info "$1" | sed -n 's/.*Name: GLIBC_\([0-9.]*\) .*/\1/p' | sort -V | tail -n 1
 }
 
-# Writes the configuration of SunPKCS11 for a library in directory $1 to file $2.
+# Writes the configuration of SunPKCS11 for the library $1 to file $2.
 stage_java_configuration() {
     mkdir -p "$(dirname "$2")"
-    sed "s|@MODULE@|$1/libcraton_hsm.so|" "$packaging/client/java.conf" >"$2"
+    sed "s|@MODULE@|$1|" "$packaging/client/java.conf" >"$2"
 }
 
 # Packages the finished library $1 for the Debian architecture $2. It contains OpenSSL version $3. Packages of several
@@ -88,7 +106,7 @@ client_deb() {
         arm64) libraries=/usr/lib/aarch64-linux-gnu ;;
     esac
     install -D -m 644 -t "$root$libraries/pkcs11" "$library" "$library.hmac"
-    stage_java_configuration "$libraries/pkcs11" "$root$libraries/craton-hsm/java.conf"
+    stage_java_configuration "$libraries/pkcs11/libcraton_hsm.so" "$root$libraries/craton-hsm/java.conf"
     install -D -m 644 -t "$root/usr/share/p11-kit/modules" "$sources/craton-hsm.module"
     install -D -m 644 -t "$root/usr/share/doc/craton-hsm-client/examples" "$sources/client.conf"
     stage_manual_page "$sources/craton-hsm-client.conf.5" "$root/usr/share/man"
@@ -103,6 +121,6 @@ client_tarball() {
     local root=$work/craton-hsm-client-$version-linux-$2 sources=$packaging/client
     install -D -m 644 -t "$root" "$1" "$1.hmac" "$sources/craton-hsm.module" "$sources/craton-hsm-client.conf.5"
     install -m 644 "$sources/client.conf" "$root/client.conf.example"
-    stage_java_configuration "$3" "$root/java.conf"
+    stage_java_configuration "$3/libcraton_hsm.so" "$root/java.conf"
     make_tarball "$root"
 }

@@ -2,6 +2,8 @@
 # Provides OpenSSL's headers and static archives for other platforms than the build machine's, from the Debian
 # repositories that this machine uses. Nothing is installed. Sourced by build.sh.
 
+readonly MINGW=x86_64-w64-mingw32
+
 # What a TLS 1.3 client with RSA, ECDSA or EdDSA certificates does not need. Asynchronous jobs, secure memory and
 # kernel TLS would also need functions or headers that musl lacks.
 readonly OPENSSL_OMITTED="afalgeng aria async autoload-config bf blake2 camellia cast cmac cmp cms comp ct des dgram dh
@@ -37,7 +39,7 @@ warn_if_outdated() {
 # Compiling takes minutes, so the result is kept where cleaning the source tree does not delete it.
 cached_openssl() {
     local cache=${CRATON_PACKAGE_CACHE:-${XDG_CACHE_HOME:-${HOME:-$repo/target}/.cache}/craton-hsm} recipe directory
-    recipe=$({ declare -f "$1"; echo "$OPENSSL_OMITTED"; gcc -dumpfullversion; } | sha256sum | cut -c 1-12)
+    recipe=$({ declare -f "$1" compile_openssl; echo "$OPENSSL_OMITTED"; gcc -dumpfullversion; } | sha256sum | cut -c 1-12)
     directory=$(cached "$1-$(newest_openssl)-$recipe" "$1")
     warn_if_outdated "$(cat "$directory/version")" "delete $directory to try again"
     echo "$directory"
@@ -78,10 +80,20 @@ openssl_arm64() {
     install -D -m 644 -t "$1/lib" "$unpacked"/usr/lib/aarch64-linux-gnu/lib{ssl,crypto}.a
 }
 
-# Compiles Debian's OpenSSL source package for musl into directory $1.
 openssl_musl() {
+    compile_openssl "$1" musl CC=musl-gcc "CFLAGS=-O2 -fPIC -fstack-protector-strong" linux-x86_64 --prefix=/usr --openssldir=/etc/ssl
+}
+
+# The library reads nothing from these directories.
+openssl_windows() {
+    compile_openssl "$1" Windows "CC=$MINGW-gcc-win32" "AR=$MINGW-ar" "RANLIB=$MINGW-ranlib" "CFLAGS=-O2 -w -fstack-protector-strong" \
+        mingw64 --prefix=/Windows --openssldir=/Windows
+}
+
+# Compiles Debian's OpenSSL source package into directory $1, for the platform named $2. The rest is for Configure.
+compile_openssl() {
     local source=$work/openssl omitted
-    progress "Compiling OpenSSL for musl. This takes a few minutes, once..."
+    progress "Compiling OpenSSL for $2. This takes a few minutes, once..."
     mkdir "$1"
     download_openssl deb-src amd64 openssl source --download-only >"$1/version"
     dpkg-source --no-check --extract "$work/apt/openssl_$(cat "$1/version").dsc" "$source" >/dev/null # apt has verified the files
@@ -90,8 +102,7 @@ openssl_musl() {
         cd "$source" || exit 1
         # OpenSSL records the time of its build, which must not depend on the commit that filled the cache.
         SOURCE_DATE_EPOCH=$(dpkg-parsechangelog --show-field Timestamp)
-        CC=musl-gcc CFLAGS="-O2 -fPIC -fstack-protector-strong" perl Configure linux-x86_64 --prefix=/usr \
-            --openssldir=/etc/ssl "${omitted[@]/#/no-}"
+        perl Configure "${@:3}" "${omitted[@]/#/no-}"
         nice make -s build_generated
         nice make -s -j "$(nproc)" libssl.a libcrypto.a
     ) >/dev/null

@@ -46,7 +46,7 @@ final class CHeader {
 
     /** The aliases of CK_ULONG: every type name in the tables that is not defined otherwise. */
     private Set<String> aliases() {
-        Set<String> names = new TreeSet<>(Set.of("CK_RV", "CK_LONG", "CK_NOTIFICATION", "CK_CERTIFICATE_TYPE",
+        Set<String> names = new TreeSet<>(Set.of("CK_RV", "CK_NOTIFICATION", "CK_CERTIFICATE_TYPE",
                 "CK_KEY_TYPE", "CK_OBJECT_CLASS", "CK_PROFILE_ID", "CK_HW_FEATURE_TYPE"));
         tables.structures().values().forEach(fields -> fields.forEach(f -> collect(f, names)));
         tables.functions().forEach(f -> f.parameters().forEach(p -> collect(p, names)));
@@ -74,16 +74,26 @@ final class CHeader {
                 extern "C" {
                 #endif
 
-                #if defined(__GNUC__)
+                #if !defined(CK_EXPORT) && defined(__ELF__)
                 #define CK_EXPORT __attribute__((visibility("default")))
-                #else
+                #elif !defined(CK_EXPORT)
                 #define CK_EXPORT
                 #endif
 
                 typedef unsigned char CK_BYTE, CK_BBOOL, CK_CHAR, CK_UTF8CHAR;
+                /* On Windows, numbers have 32 bits and structures are packed (PKCS#11 3.2, section 2.1). */
+                #ifdef CK_WINDOWS_TYPES
+                #pragma pack(push, 1)
+                #endif
+                #if defined(CK_WINDOWS_TYPES) && __SIZEOF_LONG__ == 8
+                typedef unsigned int CK_ULONG;
+                typedef int CK_LONG;
+                #else
                 typedef unsigned long CK_ULONG;
+                typedef long CK_LONG;
+                #endif
                 """);
-        aliases().forEach(a -> out.append("typedef %s %s;\n".formatted(a.equals("CK_LONG") ? "long" : "CK_ULONG", a)));
+        aliases().forEach(a -> out.append("typedef CK_ULONG %s;\n".formatted(a)));
         out.append("""
                 typedef CK_RV (*CK_NOTIFY)(CK_SESSION_HANDLE, CK_NOTIFICATION, void *);
                 typedef CK_RV (*CK_CREATEMUTEX)(void **);
@@ -110,11 +120,12 @@ final class CHeader {
             upTo(v).forEach(f -> out.append("    CK_%1$s %1$s;\n".formatted(f.name())));
             out.append("};\n");
         });
+        out.append("\n#ifdef CK_WINDOWS_TYPES\n#pragma pack(pop)\n#endif\n");
         return out.append("\n#ifdef __cplusplus\n}\n#endif\n\n#endif\n").toString();
     }
 
     private static String constant(String value) {
-        return value.equals("0xffffffffffffffff") ? "(~0UL)" : value + "UL";
+        return value.equals("0xffffffffffffffff") ? "(~(CK_ULONG)0)" : value + "UL";
     }
 
     private static String prototype(Pkcs11Tables.Function function) {

@@ -10,7 +10,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "library.h"
+#include "discovery.h"
+#include "gate.h"
 #include "pkcs11.h"
 
 int fake_gateway(int argc, char **argv);
@@ -150,7 +151,7 @@ static void destroys(CK_SESSION_HANDLE session) {
     struct ch_library *library = ch_enter();
     (void)C_DestroyObject(session, 2);
     (void)C_DestroyObject(session, 3);
-    ch_count_move(&library->gateways);
+    ch_count_move(&library->transport.gateways);
     ch_leave(library);
 }
 
@@ -185,12 +186,12 @@ static void hears_of_gateways(CK_SESSION_HANDLE session) {
         ch_writer_init(&out, memory, sizeof memory, CH_MAX_FRAME_BYTES);
         ch_put_gateways_reply(&out, &reply);
         ch_reader_init(&body, out.data, out.size);
-        if (!ch_gateways_learn(library, &body)) {
+        if (!ch_gateways_learn(&library->transport, &body)) {
             abort();
         }
         ch_writer_wipe(&out);
     }
-    if (ch_gateways_count(library) != 1) {
+    if (ch_gateways_count(&library->transport) != 1) {
         abort();
     }
     ch_leave(library);

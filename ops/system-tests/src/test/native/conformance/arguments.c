@@ -9,9 +9,9 @@
  * Any function, called with the maximum number of word-sized arguments. A function ignores those that it does not
  * declare.
  */
-typedef CK_RV (*any_function)(CK_ULONG, CK_ULONG, CK_ULONG, CK_ULONG, CK_ULONG, CK_ULONG, CK_ULONG, CK_ULONG, CK_ULONG, CK_ULONG);
+typedef CK_RV (*any_function)(uintptr_t, uintptr_t, uintptr_t, uintptr_t, uintptr_t, uintptr_t, uintptr_t, uintptr_t, uintptr_t, uintptr_t);
 
-static CK_RV call(unsigned index, const CK_ULONG *a) {
+static CK_RV call(unsigned index, const uintptr_t *a) {
     any_function function;
     memcpy(&function, (const char *)&p11->C_Initialize + index * sizeof function, sizeof function);
     return function(a[0], a[1], a[2], a[3], a[4], a[5], a[6], a[7], a[8], a[9]);
@@ -60,7 +60,7 @@ static void make_busy(CK_SESSION_HANDLE s) {
 }
 
 /* A valid argument of this type. */
-static CK_ULONG usual(const char *type, CK_SESSION_HANDLE session) {
+static uintptr_t usual(const char *type, CK_SESSION_HANDLE session) {
     static CK_MECHANISM mechanism = {CKM_SHA256, NULL, 0};
     static CK_ATTRIBUTE template[8];
     static CK_ULONG lengths[4];
@@ -78,16 +78,16 @@ static CK_ULONG usual(const char *type, CK_SESSION_HANDLE session) {
         return keys.aes;
     }
     if (strcmp(type, "CK_MECHANISM *") == 0) {
-        return (CK_ULONG)(uintptr_t)&mechanism;
+        return (uintptr_t)&mechanism;
     }
     if (strcmp(type, "CK_ATTRIBUTE *") == 0) {
-        return (CK_ULONG)(uintptr_t)template;
+        return (uintptr_t)template;
     }
     if (strcmp(type, "CK_ULONG *") == 0) {
-        return (CK_ULONG)(uintptr_t)lengths;
+        return (uintptr_t)lengths;
     }
     if (type[strlen(type) - 1] == '*') {
-        return (CK_ULONG)(uintptr_t)(strcmp(type, "void *") == 0 ? (void *)&message : memory);
+        return (uintptr_t)(strcmp(type, "void *") == 0 ? (void *)&message : memory);
     }
     return strcmp(type, "CK_ULONG") == 0 ? 8 : 0;
 }
@@ -95,14 +95,14 @@ static CK_ULONG usual(const char *type, CK_SESSION_HANDLE session) {
 /* Calls the function at this index with one parameter replaced. */
 static void try(CK_SESSION_HANDLE session, unsigned index, unsigned parameter, CK_ULONG value) {
     const struct function *function = &functions[index];
-    CK_ULONG arguments[MAX_PARAMETERS] = {0};
+    uintptr_t arguments[MAX_PARAMETERS] = {0};
     for (unsigned i = 0; i < function->parameters; i++) {
         arguments[i] = i == parameter ? value : usual(function->types[i], session);
     }
     make_busy(session);
     CK_RV rv = call(index, arguments);
     if (!answered(function->name, rv)) {
-        printf("  %s with parameter %u (%s) = 0x%lx is %s\n", function->name, parameter + 1, function->types[parameter], value, name_of(rv));
+        printf("  %s with parameter %u (%s) = 0x%lx is %s\n", function->name, parameter + 1, function->types[parameter], (unsigned long)value, name_of(rv));
         HOLDS(!"a return value of the function");
     }
 }
@@ -119,11 +119,11 @@ void test_arguments(void) {
                 try(session, index, i, 0);
             } else if (strcmp(type, "CK_ULONG") == 0) {
                 try(session, index, i, 0);
-                try(session, index, i, ~0UL);
-                try(session, index, i, ~0UL - 15);
-                try(session, index, i, 1UL << 32);
+                try(session, index, i, ~(CK_ULONG)0);
+                try(session, index, i, ~(CK_ULONG)0 - 15);
+                try(session, index, i, (CK_ULONG)(1ULL << 32));
             } else {
-                try(session, index, i, ~0UL);
+                try(session, index, i, ~(CK_ULONG)0);
             }
         }
     }

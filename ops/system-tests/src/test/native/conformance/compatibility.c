@@ -3,8 +3,6 @@
 
 #include "conformance.h"
 
-#define COUNT(template) (sizeof(template) / sizeof *(template))
-#define FIELD(type, value) {type, &(value), sizeof(value)}
 #define CIPHER_AND_WRAP FIELD(CKA_ENCRYPT, yes), FIELD(CKA_DECRYPT, yes), FIELD(CKA_WRAP, yes), FIELD(CKA_UNWRAP, yes)
 #define READABLE FIELD(CKA_SENSITIVE, no), FIELD(CKA_EXTRACTABLE, yes)
 

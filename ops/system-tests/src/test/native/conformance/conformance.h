@@ -18,6 +18,9 @@ extern CK_FUNCTION_LIST_3_2 *p11;
 /* Asserts any other condition. */
 #define HOLDS(condition) expect(condition, __FILE__, __LINE__, #condition)
 
+#define COUNT(template) (sizeof(template) / sizeof *(template))
+#define FIELD(type, value) {type, &(value), sizeof(value)}
+
 void check(const char *function, CK_RV got, CK_RV wanted, const char *file, int line, const char *call);
 void expect(bool condition, const char *file, int line, const char *text);
 /* Returns whether the standard allows that code for the function, and records it as seen. */
@@ -35,7 +38,7 @@ extern CK_SLOT_ID slot;
 #define SO_PIN_SIZE 14UL
 #define USER_PIN ((CK_UTF8CHAR *)"conformance")
 #define USER_PIN_SIZE 11UL
-#define NO_OBJECT 0x7ffffffffffffUL
+#define NO_OBJECT ((CK_OBJECT_HANDLE)0x7ffffffffffffULL)
 
 struct keys {
     CK_OBJECT_HANDLE aes, secret, rsa_public, rsa_private, ec_public, ec_private, data;
@@ -60,6 +63,7 @@ void test_stateful(void);
 void test_states(void);
 void test_asynchronous(void);
 void test_compatibility(void);
+void test_widths(void);
 /* Calls every function with each pointer NULL and each count out of range, in a session with all operations active. */
 void test_arguments(void);
 /* Erases the token, so it runs last. */

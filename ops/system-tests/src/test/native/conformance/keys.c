@@ -22,8 +22,8 @@ static void makes_pairs(CK_SESSION_HANDLE s, CK_SESSION_HANDLE read_only) {
     CK_ATTRIBUTE for_rsa[] = {{CKA_MODULUS_BITS, &bits, sizeof bits}, FLAG(CKA_TOKEN, yes), FLAG(CKA_VERIFY, yes), FLAG(CKA_VERIFY_RECOVER, yes)};
     CK_ATTRIBUTE for_ec[] = {{CKA_EC_PARAMS, p256, sizeof p256}, FLAG(CKA_TOKEN, yes), FLAG(CKA_VERIFY, yes)};
     CK_ATTRIBUTE other[] = {{CKA_EC_PARAMS, p256t1, sizeof p256t1}}, point[] = {for_ec[0], {CKA_EC_POINT, p256, 3}};
-    CK_ATTRIBUTE unknown[] = {for_ec[0], {0x7fffffff, p256, 3}}, bad[] = {for_ec[0], {CKA_TOKEN, p256, 3}}, twisted[] = {for_ec[0], {CKA_KEY_TYPE, &bits, 8}};
-    CK_ATTRIBUTE rsa_type[] = {for_ec[0], {CKA_KEY_TYPE, &(CK_KEY_TYPE){CKK_RSA}, 8}};
+    CK_ATTRIBUTE unknown[] = {for_ec[0], {0x7fffffff, p256, 3}}, bad[] = {for_ec[0], {CKA_TOKEN, p256, 3}}, twisted[] = {for_ec[0], {CKA_KEY_TYPE, &bits, sizeof(CK_ULONG)}};
+    CK_ATTRIBUTE rsa_type[] = {for_ec[0], {CKA_KEY_TYPE, &(CK_KEY_TYPE){CKK_RSA}, sizeof(CK_ULONG)}};
     CK_OBJECT_HANDLE a, b;
     pair(s, CKM_RSA_PKCS_KEY_PAIR_GEN, for_rsa, COUNT(for_rsa), &keys.rsa_public, &keys.rsa_private);
     pair(s, CKM_EC_KEY_PAIR_GEN, for_ec, COUNT(for_ec), &keys.ec_public, &keys.ec_private);
@@ -44,7 +44,7 @@ static void makes_secret_keys(CK_SESSION_HANDLE s, CK_SESSION_HANDLE read_only) 
     CK_ATTRIBUTE for_aes[] = {length, FLAG(CKA_TOKEN, yes), FLAG(CKA_ENCRYPT, yes), FLAG(CKA_DECRYPT, yes)};
     CK_ATTRIBUTE for_secret[] = {length, FLAG(CKA_TOKEN, yes), FLAG(CKA_SIGN, yes), FLAG(CKA_VERIFY, yes)};
     CK_ATTRIBUTE value[] = {length, {CKA_VALUE, p256, 3}}, unknown[] = {length, {0x7fffffff, p256, 3}}, bad[] = {length, {CKA_TOKEN, p256, 3}};
-    CK_ATTRIBUTE rsa_type[] = {length, {CKA_KEY_TYPE, &(CK_KEY_TYPE){CKK_RSA}, 8}};
+    CK_ATTRIBUTE rsa_type[] = {length, {CKA_KEY_TYPE, &(CK_KEY_TYPE){CKK_RSA}, sizeof(CK_ULONG)}};
     CK_OBJECT_HANDLE key;
     OK(C_GenerateKey, s, &aes, for_aes, COUNT(for_aes), &keys.aes);
     OK(C_GenerateKey, s, &secret, for_secret, COUNT(for_secret), &keys.secret);

@@ -4,7 +4,8 @@
  *
  *   conformance MODULE SCHEMA_DIRECTORY SLOT
  *
- * Reinitialises the slot's token. At the end, prints a table of functions and return values.
+ * Reinitialises the slot's token. Once prints "allow stateful signing", and waits for standard input to end. At the end,
+ * prints a table of functions and return values.
  */
 #include <dlfcn.h>
 #include <stdio.h>
@@ -93,6 +94,7 @@ int main(int argc, char **argv) {
     run("saved states, and two operations at once", test_states);
     run("asynchronous sessions", test_asynchronous);
     run("calls that common programs make", test_compatibility);
+    run("what depends on the size of CK_ULONG", test_widths);
     run("arguments", test_arguments);
     run("initializing the token again", test_reinitialization);
     OK(C_Finalize, NULL);

@@ -25,7 +25,7 @@ static CK_OBJECT_HANDLE useless(CK_SESSION_HANDLE s, CK_MECHANISM_TYPE type, CK_
     CK_MECHANISM generate = {type, NULL, 0};
     CK_ULONG length = 16;
     CK_BBOOL no = CK_FALSE;
-    CK_ATTRIBUTE template[] = {{CKA_VALUE_LEN, &length, 8}, {one, &no, 1}, {other, &no, 1}};
+    CK_ATTRIBUTE template[] = {{CKA_VALUE_LEN, &length, sizeof(CK_ULONG)}, {one, &no, 1}, {other, &no, 1}};
     CK_OBJECT_HANDLE key = 0;
     OK(C_GenerateKey, s, &generate, template, 3, &key);
     return key;
@@ -41,12 +41,12 @@ static void encrypts(CK_SESSION_HANDLE s, CK_OBJECT_HANDLE idle) {
     IS(CKR_MECHANISM_PARAM_INVALID, C_EncryptMessage, s, WITH(bad), NULL, 0, text, TEXT, sealed, &(CK_ULONG){200});
     IS(CKR_MECHANISM_PARAM_INVALID, C_EncryptMessageBegin, s, WITH(bad), NULL, 0);
     IS(CKR_BUFFER_TOO_SMALL, C_EncryptMessage, s, WITH(made), text, 5, text, TEXT, sealed, &length);
-    IS(CKR_DATA_LEN_RANGE, C_EncryptMessage, s, WITH(made), text, 5, text, ~0UL, sealed, &length);
+    IS(CKR_DATA_LEN_RANGE, C_EncryptMessage, s, WITH(made), text, 5, text, ~(CK_ULONG)0, sealed, &length);
     OK(C_EncryptMessageBegin, s, WITH(made), text, 5);
     IS(CKR_OPERATION_ACTIVE, C_EncryptMessageBegin, s, WITH(made), text, 5);
     IS(CKR_OPERATION_ACTIVE, C_EncryptMessage, s, WITH(made), text, 5, text, TEXT, sealed, &size);
     IS(CKR_OPERATION_ACTIVE, C_MessageEncryptFinal, s);
-    IS(CKR_DATA_LEN_RANGE, C_EncryptMessageNext, s, WITH(made), text, ~0UL, sealed, &size, 0);
+    IS(CKR_DATA_LEN_RANGE, C_EncryptMessageNext, s, WITH(made), text, ~(CK_ULONG)0, sealed, &size, 0);
     OK(C_EncryptMessageBegin, s, WITH(made), text, 5);
     IS(CKR_MECHANISM_PARAM_INVALID, C_EncryptMessageNext, s, WITH(bad), text, 5, sealed, &size, 0);
     OK(C_EncryptMessageBegin, s, WITH(made), text, 5);
@@ -71,7 +71,7 @@ static void decrypts(CK_SESSION_HANDLE s, CK_OBJECT_HANDLE idle) {
     OK(C_DecryptMessage, s, WITH(made), text, 5, sealed, TEXT, out, &size);
     HOLDS(size == TEXT && memcmp(out, text, TEXT) == 0);
     IS(CKR_AEAD_DECRYPT_FAILED, C_DecryptMessage, s, WITH(made), text, 4, sealed, TEXT, out, &size);
-    IS(CKR_ENCRYPTED_DATA_LEN_RANGE, C_DecryptMessage, s, WITH(made), text, 5, sealed, ~0UL, out, &size);
+    IS(CKR_ENCRYPTED_DATA_LEN_RANGE, C_DecryptMessage, s, WITH(made), text, 5, sealed, ~(CK_ULONG)0, out, &size);
     IS(CKR_MECHANISM_PARAM_INVALID, C_DecryptMessageBegin, s, WITH(bad), text, 5);
     OK(C_DecryptMessageBegin, s, WITH(made), text, 5);
     IS(CKR_OPERATION_ACTIVE, C_DecryptMessageBegin, s, WITH(made), text, 5);
@@ -79,7 +79,7 @@ static void decrypts(CK_SESSION_HANDLE s, CK_OBJECT_HANDLE idle) {
     IS(CKR_OPERATION_ACTIVE, C_MessageDecryptFinal, s);
     IS(CKR_MECHANISM_PARAM_INVALID, C_DecryptMessageNext, s, WITH(bad), sealed, TEXT, out, &size, 0);
     OK(C_DecryptMessageBegin, s, WITH(made), text, 5);
-    IS(CKR_ENCRYPTED_DATA_LEN_RANGE, C_DecryptMessageNext, s, WITH(made), sealed, ~0UL, out, &size, 0);
+    IS(CKR_ENCRYPTED_DATA_LEN_RANGE, C_DecryptMessageNext, s, WITH(made), sealed, ~(CK_ULONG)0, out, &size, 0);
     OK(C_DecryptMessageBegin, s, WITH(made), text, 5);
     OK(C_DecryptMessageNext, s, WITH(made), sealed, 20, out, &size, 0);
     HOLDS(size == 0); /* no output before the tag is verified */
@@ -115,7 +115,7 @@ static void signs(CK_SESSION_HANDLE s, CK_OBJECT_HANDLE idle) {
     IS(CKR_OPERATION_ACTIVE, C_MessageSignFinal, s);
     IS(CKR_MECHANISM_PARAM_INVALID, C_SignMessageNext, s, WITH(made), text, 20, NULL, NULL);
     OK(C_SignMessageBegin, s, NULL, 0);
-    IS(CKR_DATA_LEN_RANGE, C_SignMessageNext, s, NULL, 0, text, ~0UL, NULL, NULL);
+    IS(CKR_DATA_LEN_RANGE, C_SignMessageNext, s, NULL, 0, text, ~(CK_ULONG)0, NULL, NULL);
     OK(C_SignMessageBegin, s, NULL, 0);
     OK(C_SignMessageNext, s, NULL, 0, text, 20, NULL, NULL);
     size = 1;
@@ -136,7 +136,7 @@ static void verifies(CK_SESSION_HANDLE s, CK_OBJECT_HANDLE idle) {
     OK(C_VerifyMessage, s, NULL, 0, text, TEXT, out, 32);
     IS(CKR_SIGNATURE_INVALID, C_VerifyMessage, s, NULL, 0, text, 5, out, 32);
     IS(CKR_SIGNATURE_LEN_RANGE, C_VerifyMessage, s, NULL, 0, text, TEXT, out, 31);
-    IS(CKR_DATA_LEN_RANGE, C_VerifyMessage, s, NULL, 0, text, ~0UL, out, 32);
+    IS(CKR_DATA_LEN_RANGE, C_VerifyMessage, s, NULL, 0, text, ~(CK_ULONG)0, out, 32);
     IS(CKR_MECHANISM_PARAM_INVALID, C_VerifyMessage, s, WITH(made), text, TEXT, out, 32);
     IS(CKR_MECHANISM_PARAM_INVALID, C_VerifyMessageBegin, s, WITH(made));
     OK(C_VerifyMessageBegin, s, NULL, 0);
@@ -145,7 +145,7 @@ static void verifies(CK_SESSION_HANDLE s, CK_OBJECT_HANDLE idle) {
     IS(CKR_OPERATION_ACTIVE, C_MessageVerifyFinal, s);
     IS(CKR_MECHANISM_PARAM_INVALID, C_VerifyMessageNext, s, WITH(made), text, 20, NULL, 0);
     OK(C_VerifyMessageBegin, s, NULL, 0);
-    IS(CKR_DATA_LEN_RANGE, C_VerifyMessageNext, s, NULL, 0, text, ~0UL, NULL, 0);
+    IS(CKR_DATA_LEN_RANGE, C_VerifyMessageNext, s, NULL, 0, text, ~(CK_ULONG)0, NULL, 0);
     OK(C_VerifyMessageBegin, s, NULL, 0);
     OK(C_VerifyMessageNext, s, NULL, 0, text, 20, NULL, 0);
     OK(C_VerifyMessageNext, s, NULL, 0, text + 20, TEXT - 20, out, 32);
@@ -182,7 +182,7 @@ void test_messages(void) {
         IS(CKR_OPERATION_ACTIVE, update, s, input, length, out, &size); \
         OK(init_cipher, s, NULL, 0); \
         OK(init_cipher, s, &cbc, keys.aes); \
-        IS(too_long, update, s, input, ~0UL, out, &size); \
+        IS(too_long, update, s, input, ~(CK_ULONG)0, out, &size); \
         OK(init_cipher, s, &cbc, keys.aes); \
         size = 1; \
         IS(CKR_BUFFER_TOO_SMALL, update, s, input, length, out, &size); \

@@ -35,7 +35,7 @@ static CK_OBJECT_HANDLE useless(CK_SESSION_HANDLE s) {
     CK_MECHANISM generate = {CKM_AES_KEY_GEN, NULL, 0};
     CK_ULONG length = 16;
     CK_BBOOL no = CK_FALSE;
-    CK_ATTRIBUTE template[] = {{CKA_VALUE_LEN, &length, 8}, {CKA_ENCRYPT, &no, 1}, {CKA_DECRYPT, &no, 1}};
+    CK_ATTRIBUTE template[] = {{CKA_VALUE_LEN, &length, sizeof(CK_ULONG)}, {CKA_ENCRYPT, &no, 1}, {CKA_DECRYPT, &no, 1}};
     CK_OBJECT_HANDLE key = 0;
     OK(C_GenerateKey, s, &generate, template, 3, &key);
     return key;
@@ -59,9 +59,9 @@ void test_ciphers(void) {
     OK(C_Encrypt, s, text, 32, sealed, &size);
     IS(CKR_OPERATION_NOT_INITIALIZED, C_Encrypt, s, text, 32, sealed, &size);
     OK(C_EncryptInit, s, &cbc, keys.aes);
-    IS(CKR_DATA_LEN_RANGE, C_Encrypt, s, text, ~0UL, out, &size);
+    IS(CKR_DATA_LEN_RANGE, C_Encrypt, s, text, ~(CK_ULONG)0, out, &size);
     OK(C_EncryptInit, s, &cbc, keys.aes);
-    IS(CKR_DATA_LEN_RANGE, C_EncryptUpdate, s, text, ~0UL, out, &size);
+    IS(CKR_DATA_LEN_RANGE, C_EncryptUpdate, s, text, ~(CK_ULONG)0, out, &size);
     OK(C_EncryptInit, s, &cbc, keys.aes);
     length = sizeof out;
     OK(C_EncryptUpdate, s, text, 32, out, &length);
@@ -95,7 +95,7 @@ void test_ciphers(void) {
     OK(C_DecryptInit, s, &cbc, keys.aes);
     IS(CKR_ENCRYPTED_DATA_INVALID, C_Decrypt, s, sealed, 32, out, &length);
     OK(C_DecryptInit, s, &cbc, keys.aes);
-    IS(CKR_ENCRYPTED_DATA_LEN_RANGE, C_DecryptUpdate, s, sealed, ~0UL, out, &length);
+    IS(CKR_ENCRYPTED_DATA_LEN_RANGE, C_DecryptUpdate, s, sealed, ~(CK_ULONG)0, out, &length);
     OK(C_DecryptInit, s, &cbc, keys.aes);
     length = sizeof out;
     OK(C_DecryptUpdate, s, sealed, size, out, &length);
@@ -154,7 +154,7 @@ static void signs(CK_SESSION_HANDLE s) {
     OK(C_SignInit, s, &rsa, keys.rsa_private);
     OK(C_Sign, s, sealed, 245, out, &size);
     OK(C_SignInit, s, &digest_too, keys.rsa_private);
-    IS(CKR_DATA_LEN_RANGE, C_SignUpdate, s, text, ~0UL);
+    IS(CKR_DATA_LEN_RANGE, C_SignUpdate, s, text, ~(CK_ULONG)0);
     OK(C_SignInit, s, &digest_too, keys.rsa_private);
     OK(C_SignUpdate, s, text, 32);
     IS(CKR_OPERATION_ACTIVE, C_Sign, s, text, 32, out, &size);
@@ -185,9 +185,9 @@ static void verifies(CK_SESSION_HANDLE s) {
     OK(C_VerifyInit, s, &hmac, keys.secret);
     IS(CKR_SIGNATURE_LEN_RANGE, C_Verify, s, text, 32, out, size - 1);
     OK(C_VerifyInit, s, &hmac, keys.secret);
-    IS(CKR_DATA_LEN_RANGE, C_Verify, s, text, ~0UL, out, size);
+    IS(CKR_DATA_LEN_RANGE, C_Verify, s, text, ~(CK_ULONG)0, out, size);
     OK(C_VerifyInit, s, &hmac, keys.secret);
-    IS(CKR_DATA_LEN_RANGE, C_VerifyUpdate, s, text, ~0UL);
+    IS(CKR_DATA_LEN_RANGE, C_VerifyUpdate, s, text, ~(CK_ULONG)0);
     OK(C_VerifyInit, s, &hmac, keys.secret);
     OK(C_VerifyUpdate, s, text, 30);
     IS(CKR_OPERATION_ACTIVE, C_Verify, s, text, 32, out, size);
@@ -221,9 +221,9 @@ static void verifies_what_comes_first(CK_SESSION_HANDLE s) {
     OK(C_VerifySignatureInit, s, &hmac, keys.secret, out, size);
     IS(CKR_SIGNATURE_INVALID, C_VerifySignature, s, text, 31);
     OK(C_VerifySignatureInit, s, &hmac, keys.secret, out, size);
-    IS(CKR_DATA_LEN_RANGE, C_VerifySignature, s, text, ~0UL);
+    IS(CKR_DATA_LEN_RANGE, C_VerifySignature, s, text, ~(CK_ULONG)0);
     OK(C_VerifySignatureInit, s, &hmac, keys.secret, out, size);
-    IS(CKR_DATA_LEN_RANGE, C_VerifySignatureUpdate, s, text, ~0UL);
+    IS(CKR_DATA_LEN_RANGE, C_VerifySignatureUpdate, s, text, ~(CK_ULONG)0);
     OK(C_VerifySignatureInit, s, &hmac, keys.secret, out, size);
     OK(C_VerifySignatureUpdate, s, text, 32);
     IS(CKR_OPERATION_ACTIVE, C_VerifySignature, s, text, 32);
@@ -276,7 +276,7 @@ static CK_OBJECT_HANDLE import(CK_SESSION_HANDLE s, CK_ULONG length, CK_BBOOL se
     CK_KEY_TYPE type = CKK_GENERIC_SECRET;
     CK_BBOOL extractable = !sensitive;
     CK_ATTRIBUTE template[] = {
-        {CKA_CLASS, &class, 8}, {CKA_KEY_TYPE, &type, 8}, {CKA_VALUE, text, length}, {CKA_SENSITIVE, &sensitive, 1}, {CKA_EXTRACTABLE, &extractable, 1},
+        {CKA_CLASS, &class, sizeof(CK_ULONG)}, {CKA_KEY_TYPE, &type, sizeof(CK_ULONG)}, {CKA_VALUE, text, length}, {CKA_SENSITIVE, &sensitive, 1}, {CKA_EXTRACTABLE, &extractable, 1},
     };
     CK_OBJECT_HANDLE key = 0;
     OK(C_CreateObject, s, template, 5, &key);

@@ -60,7 +60,7 @@ static void signs_in_parts(CK_SESSION_HANDLE s, CK_OBJECT_HANDLE public_key, CK_
     IS(CKR_USER_NOT_LOGGED_IN, C_SignFinal, s, out, &size);
     OK(C_SignInit, s, &hashes, key);
     IS(CKR_USER_NOT_LOGGED_IN, C_SignUpdate, s, text, sizeof text);
-    for (CK_ULONG length = 32; length <= sizeof text; length *= sizeof text / 32) {
+    for (CK_ULONG length = 32; length <= sizeof text; length += sizeof text - 32) {
         OK(C_SignInit, s, &hashes, key);
         LOG_IN(CKR_OK);
         OK(C_SignUpdate, s, text, length);

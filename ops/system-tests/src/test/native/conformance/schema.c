@@ -20,7 +20,7 @@ static unsigned name_count;
 static bool read_rows(const char *directory, const char *file, void (*accept)(char *row)) {
     char path[4096], line[1024];
     snprintf(path, sizeof path, "%s/%s", directory, file);
-    FILE *rows = fopen(path, "re");
+    FILE *rows = fopen(path, "r");
     if (rows == NULL) {
         perror(path);
         return false;
@@ -67,6 +67,6 @@ const char *name_of(CK_RV code) {
             return names[i].name;
         }
     }
-    snprintf(number, sizeof number, "0x%lx", code);
+    snprintf(number, sizeof number, "0x%lx", (unsigned long)code);
     return number;
 }

@@ -1,5 +1,5 @@
 /* HSS and XMSS^MT: each signature uses one leaf, and nothing else does. */
-#include <stdlib.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "conformance.h"
@@ -117,8 +117,9 @@ static void test_xmss(CK_SESSION_HANDLE s) {
 void test_stateful(void) {
     CK_SESSION_HANDLE s = open_session();
     /* Only an operator can let these keys sign, and initialising the token has turned it off. */
-    const char *allow = getenv("ALLOW_STATEFUL_SIGNING");
-    HOLDS(allow != NULL && system(allow) == 0);
+    printf("allow stateful signing\n");
+    fflush(stdout);
+    HOLDS(getchar() == EOF);
     test_hss(s);
     test_xmss(s);
     OK(C_CloseSession, s);

@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "bytes.h"
+
 bool ch_buffer_append(struct ch_buffer *buffer, const uint8_t *data, size_t size) {
     if (size == 0) {
         return true;
@@ -15,7 +17,7 @@ bool ch_buffer_append(struct ch_buffer *buffer, const uint8_t *data, size_t size
         }
         if (buffer->size > 0) {
             memcpy(moved, buffer->data, buffer->size);
-            explicit_bzero(buffer->data, buffer->size);
+            ch_wipe(buffer->data, buffer->size);
         }
         if (!buffer->is_borrowed) {
             free(buffer->data);
@@ -31,7 +33,7 @@ bool ch_buffer_append(struct ch_buffer *buffer, const uint8_t *data, size_t size
 
 void ch_buffer_free(struct ch_buffer *buffer) {
     if (buffer->data != NULL) {
-        explicit_bzero(buffer->data, buffer->size);
+        ch_wipe(buffer->data, buffer->size);
         if (!buffer->is_borrowed) {
             free(buffer->data);
         }

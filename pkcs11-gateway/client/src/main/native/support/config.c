@@ -2,21 +2,48 @@
 
 #include <ctype.h>
 #include <errno.h>
-#include <limits.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
-#include "remote.h"
+#include "file.h"
+#include "network.h"
+#include "this_process.h"
 
-#define USER_FILE "/.config/craton-hsm/client.conf"
 #define MAX_LINE 1024
 #define MAX_SETTING 24
 
-static const char SYSTEM_FILE[] = "/etc/craton-hsm/client.conf";
 static const char UNKNOWN_SETTING[] = "unknown setting";
+
+bool ch_is_remote(const char *gateway) {
+    return strncmp(gateway, CH_REMOTE_PREFIX, sizeof CH_REMOTE_PREFIX - 1) == 0;
+}
+
+static bool copy(char *target, size_t room, const char *from, size_t size) {
+    if (size == 0 || size >= room) {
+        return false;
+    }
+    memcpy(target, from, size);
+    target[size] = '\0';
+    return true;
+}
+
+bool ch_remote_parse(const char *gateway, char host[CH_HOST_BYTES], char port[CH_PORT_BYTES]) {
+    if (!ch_is_remote(gateway)) {
+        return false;
+    }
+    const char *name = gateway + sizeof CH_REMOTE_PREFIX - 1;
+    const char *colon = strrchr(name, ':');
+    if (colon == NULL || !copy(port, CH_PORT_BYTES, colon + 1, strlen(colon + 1))
+        || strspn(port, "0123456789") != strlen(port) || atoi(port) < 1 || atoi(port) > 65535) {
+        return false;
+    }
+    size_t size = (size_t)(colon - name);
+    if (size > 2 && name[0] == '[' && name[size - 1] == ']') {
+        return copy(host, CH_HOST_BYTES, name + 1, size - 2);
+    }
+    return copy(host, CH_HOST_BYTES, name, size) && strpbrk(host, ":[]/@ ") == NULL;
+}
 
 static char *trim(char *text) {
     while (isspace((unsigned char)*text)) {
@@ -61,7 +88,9 @@ static const char *add_socket(struct ch_config *config, const char *gateway) {
             return "a remote gateway must have the form tls://host:port";
         }
         config->has_certificates = true;
-    } else if (gateway[0] != '/') {
+    } else if (!ch_has_local_sockets) {
+        return "a gateway must have the form tls://host:port";
+    } else if (!ch_path_is_absolute(gateway)) {
         return "the socket path must be absolute";
     } else if (strlen(gateway) >= CH_SOCKET_PATH_BYTES) {
         return "the socket path is longer than 107 bytes";
@@ -75,14 +104,14 @@ static const char *add_socket(struct ch_config *config, const char *gateway) {
 
 /* A relative path is resolved against the directory of the configuration file. */
 static const char *set_file(const struct ch_config *config, char target[CH_FILE_BYTES], const char *path) {
-    size_t head = path[0] == '/' ? 0 : strlen(config->directory) + 1;
+    size_t head = ch_path_is_absolute(path) ? 0 : strlen(config->directory) + 1;
     size_t size = strlen(path);
     if (size == 0 || head + size >= CH_FILE_BYTES) {
         return "expected a file path of at most 511 bytes";
     }
     if (head > 0) {
         memcpy(target, config->directory, head - 1);
-        target[head - 1] = '/';
+        target[head - 1] = CH_PATH_SEPARATOR;
     }
     memcpy(target + head, path, size + 1);
     return NULL;
@@ -93,7 +122,7 @@ static const char *set_log(struct ch_config *config, const char *text) {
         config->log = CH_LOG_NONE;
     } else if (strcmp(text, "stderr") == 0) {
         config->log = CH_LOG_STDERR;
-    } else if (text[0] == '/' && strlen(text) < sizeof config->log_file) {
+    } else if (ch_path_is_absolute(text) && strlen(text) < sizeof config->log_file) {
         config->log = CH_LOG_FILE;
         memcpy(config->log_file, text, strlen(text) + 1);
     } else {
@@ -145,6 +174,12 @@ static const char *set(struct ch_config *config, const char *key, const char *va
     if (strcmp(key, "tls_private_key") == 0) {
         return set_file(config, config->tls_private_key, value);
     }
+    if (strcmp(key, "cng_token") == 0) {
+        return copy(config->cng_token, sizeof config->cng_token, value, strlen(value)) ? NULL : "expected a token label of at most 32 bytes";
+    }
+    if (strcmp(key, "cng_pin_file") == 0) {
+        return set_file(config, config->cng_pin_file, value);
+    }
     return UNKNOWN_SETTING;
 }
 
@@ -175,9 +210,13 @@ static bool read_file(struct ch_config *config, const char *path, FILE *file) {
     char line[MAX_LINE];
     unsigned line_number = 0;
     while (fgets(line, sizeof line, file) != NULL) {
-        line_number++;
+        /* Editors on Windows may begin the file with a byte order mark. */
+        if (line_number++ == 0 && strncmp(line, "\xef\xbb\xbf", 3) == 0) {
+            memset(line, ' ', 3);
+        }
         bool whole = strchr(line, '\n') != NULL || feof(file);
-        const char *problem = whole ? accept_line(config, line) : "line too long";
+        bool is_utf16 = strncmp(line, "\xff\xfe", 2) == 0;
+        const char *problem = is_utf16 ? "this is UTF-16; save the file as UTF-8" : whole ? accept_line(config, line) : "line too long";
         /* accept_line has cut the line off after the key. */
         if (problem == UNKNOWN_SETTING && looks_like_a_setting(trim(line))) {
             fprintf(stderr, "craton-hsm: %s:%u: %s '%s'\n", path, line_number, problem, trim(line));
@@ -189,7 +228,7 @@ static bool read_file(struct ch_config *config, const char *path, FILE *file) {
         }
     }
     if (ferror(file)) {
-        fprintf(stderr, "craton-hsm: %s: %s\n", path, strerror(errno));
+        fprintf(stderr, "craton-hsm: %s: %s\n", path, ch_error_text(errno));
         return false;
     }
     if (config->nodes == 0) {
@@ -207,25 +246,25 @@ static bool read_file(struct ch_config *config, const char *path, FILE *file) {
 
 /* Stored as an absolute path, because the application may change its working directory. */
 static void keep_directory(struct ch_config *config, const char *path) {
-    char absolute[PATH_MAX];
-    if (realpath(path, absolute) != NULL && strlen(absolute) < sizeof config->directory) {
-        *strrchr(absolute, '/') = '\0';
+    char absolute[CH_PATH_BYTES];
+    if (ch_path_resolve(path, absolute) && strlen(absolute) < sizeof config->directory) {
+        *strrchr(absolute, CH_PATH_SEPARATOR) = '\0';
         memcpy(config->directory, absolute, strlen(absolute) + 1);
     }
 }
 
-/*
- * Privileged programs do not let their caller choose the gateway. Root ignores HOME, which under sudo may belong to
- * another user.
- */
-static const char *find_file(char own[PATH_MAX]) {
-    const char *named = secure_getenv("CRATON_HSM_CONFIG");
-    const char *home = geteuid() == 0 ? NULL : secure_getenv("HOME");
-    if (named != NULL && *named != '\0') {
-        return named;
+static bool is_protected(const char *path) {
+    const char *exposure = ch_file_exposure(path, CH_FILE_TRUSTED);
+    if (exposure != NULL) {
+        fprintf(stderr, "craton-hsm: %s is not used: %s\n", path, exposure);
     }
-    int length = home == NULL ? -1 : snprintf(own, PATH_MAX, "%s" USER_FILE, home);
-    return length > 0 && length < PATH_MAX && access(own, F_OK) == 0 ? own : SYSTEM_FILE;
+    return exposure == NULL;
+}
+
+/* Lets a user see why calls fail, without the right to edit the file. */
+static bool is_log_requested(void) {
+    char log[sizeof "stderr" + 1];
+    return ch_environment("CRATON_HSM_LOG", log, sizeof log) && strcmp(log, "stderr") == 0;
 }
 
 void ch_config_load(struct ch_config *config, const struct ch_config *parent) {
@@ -236,28 +275,32 @@ void ch_config_load(struct ch_config *config, const struct ch_config *parent) {
     config->spin_limit_us = 100;
     config->key_cache_ms = 2;
     config->replay_limit_bytes = 1U << 20;
-    char own[PATH_MAX];
-    const char *path = find_file(own);
-    FILE *file = fopen(path, "re");
+    char path[CH_PATH_BYTES];
+    bool is_of_machine = !ch_environment("CRATON_HSM_CONFIG", path, sizeof path) && ch_default_config_path(path);
+    FILE *file = ch_file_open(path);
     bool is_inheritable = parent != NULL && parent->nodes > 0;
     if (file == NULL && is_inheritable) {
         *config = *parent;
         return;
     }
-    if (file == NULL && errno == ENOENT && path == SYSTEM_FILE) {
-        config->is_absent = true;
-        return;
-    }
     if (file == NULL) {
-        fprintf(stderr, "craton-hsm: %s: %s (set CRATON_HSM_CONFIG to the configuration file)\n", path, strerror(errno));
+        int error = errno;
+        config->is_absent = error == ENOENT && is_of_machine;
+        if (!config->is_absent || is_log_requested()) {
+            fprintf(stderr, "craton-hsm: %s: %s (set CRATON_HSM_CONFIG to the configuration file)\n", path, ch_error_text(error));
+        }
         return;
     }
     keep_directory(config, path);
-    if (!read_file(config, path, file)) {
+    (void)set_file(config, config->cng_pin_file, "cng.pin");
+    if (!is_protected(path) || !read_file(config, path, file)) {
         config->nodes = 0;
         config->has_certificates = false;
     }
     (void)fclose(file);
+    if (is_log_requested()) {
+        config->log = CH_LOG_STDERR;
+    }
     if (config->nodes == 0 && is_inheritable) {
         *config = *parent;
     }

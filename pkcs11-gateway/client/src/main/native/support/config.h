@@ -13,6 +13,12 @@
 /* The longest gateway address: tls://, a host name and a port. */
 #define CH_GATEWAY_BYTES 272
 #define CH_FILE_BYTES 512
+#define CH_REMOTE_PREFIX "tls://"
+/* A DNS name has at most 253 bytes. */
+#define CH_HOST_BYTES 254
+#define CH_PORT_BYTES 6
+/* A token label has 32 bytes. */
+#define CH_TOKEN_BYTES 33
 
 enum ch_log_target { CH_LOG_NONE, CH_LOG_STDERR, CH_LOG_FILE };
 
@@ -33,13 +39,21 @@ struct ch_config {
     char tls_authorities[CH_FILE_BYTES];
     char tls_certificate[CH_FILE_BYTES];
     char tls_private_key[CH_FILE_BYTES];
+    /* For the CNG provider. */
+    char cng_token[CH_TOKEN_BYTES];
+    char cng_pin_file[CH_FILE_BYTES];
 };
 
+/* Whether a gateway of the configuration is on another machine. */
+bool ch_is_remote(const char *gateway);
+/* Parses tls://host:port, with an IPv6 address in brackets. Returns false for anything else. */
+bool ch_remote_parse(const char *gateway, char host[CH_HOST_BYTES], char port[CH_PORT_BYTES]);
+
 /*
- * Reads $CRATON_HSM_CONFIG, ~/.config/craton-hsm/client.conf or /etc/craton-hsm/client.conf. An unusable file leaves
- * nodes at 0. It is reported on standard error, with file name and line, unless it is_absent: p11-kit loads the library
- * into programs whose users have never heard of it. A forked child that cannot use the file (it has dropped privileges,
- * or the file is being written) inherits the parent's configuration. parent is NULL unless the process was forked.
+ * Reads $CRATON_HSM_CONFIG or the platform's default file. An unusable file leaves nodes at 0. It is reported on
+ * standard error, with file name and line, unless it is_absent: p11-kit loads the library into programs whose users
+ * have never heard of it. A forked child that cannot use the file (it has dropped privileges, or the file is being
+ * written) inherits the parent's configuration. parent is NULL unless the process was forked.
  */
 void ch_config_load(struct ch_config *config, const struct ch_config *parent);
 

@@ -1,15 +1,11 @@
 #include "integrity.h"
 
-#include <dlfcn.h>
 #include <errno.h>
-#include <fcntl.h>
-#include <limits.h>
 #include <stdbool.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
+#include "file.h"
 #include "sha256.h"
 
 /*
@@ -29,23 +25,15 @@ static void begin_keyed(struct ch_sha256 *hash, uint8_t pad) {
     ch_sha256_add(hash, block, sizeof block);
 }
 
-static ssize_t read_some(int file, void *target, size_t size) {
-    ssize_t got;
-    do {
-        got = read(file, target, size);
-    } while (got < 0 && errno == EINTR);
-    return got;
-}
-
 /* Computes the HMAC-SHA-256 (FIPS 198-1) of the rest of the file, in hexadecimal. */
-static bool tag_of(int file, char digits[TAG_DIGITS + 1]) {
+static bool tag_of(FILE *file, char digits[TAG_DIGITS + 1]) {
     struct ch_sha256 hash;
     uint8_t digest[CH_SHA256_BYTES];
     uint8_t part[16384];
-    ssize_t got;
+    size_t got;
     begin_keyed(&hash, 0x36);
-    while ((got = read_some(file, part, sizeof part)) > 0) {
-        ch_sha256_add(&hash, part, (size_t)got);
+    while ((got = fread(part, 1, sizeof part, file)) > 0) {
+        ch_sha256_add(&hash, part, got);
     }
     ch_sha256_end(&hash, digest);
     begin_keyed(&hash, 0x5c);
@@ -54,54 +42,54 @@ static bool tag_of(int file, char digits[TAG_DIGITS + 1]) {
     for (unsigned i = 0; i < CH_SHA256_BYTES; i++) {
         (void)snprintf(digits + (size_t)2 * i, 3, "%02x", digest[i]);
     }
-    return got == 0;
+    return !ferror(file);
 }
 
-static bool fits(int sidecar, const char *path) {
+static bool fits(FILE *sidecar, const char *path) {
     char wanted[TAG_DIGITS];
     char found[TAG_DIGITS + 1];
-    int file = open(path, O_RDONLY | O_CLOEXEC);
-    bool same = file >= 0 && read_some(sidecar, wanted, sizeof wanted) == (ssize_t)sizeof wanted && tag_of(file, found)
-        && memcmp(wanted, found, sizeof wanted) == 0;
-    if (file >= 0) {
-        close(file);
+    FILE *file = ch_file_open(path);
+    bool same = file != NULL && fread(wanted, sizeof wanted, 1, sidecar) == 1 && tag_of(file, found) && memcmp(wanted, found, sizeof wanted) == 0;
+    if (file != NULL) {
+        (void)fclose(file);
     }
     return same;
 }
 
-static int open_sidecar(const char *library) {
-    char name[PATH_MAX];
+static FILE *open_sidecar(const char *library) {
+    char name[CH_PATH_BYTES];
     int length = snprintf(name, sizeof name, "%s.hmac", library);
     if (length < 0 || (size_t)length >= sizeof name) {
         errno = ENOENT; /* no file can have that name */
-        return -1;
+        return NULL;
     }
-    return open(name, O_RDONLY | O_CLOEXEC);
+    return ch_file_open(name);
 }
 
-enum ch_integrity ch_integrity_check(void) {
-    Dl_info self;
-    char target[PATH_MAX];
-    if (dladdr(KEY, &self) == 0 || self.dli_fname == NULL) {
-        return CH_UNCHECKED; /* linked into a program, as for the fuzzer */
-    }
-    int sidecar = open_sidecar(self.dli_fname);
+enum ch_integrity ch_integrity_of(const char *library) {
+    char target[CH_PATH_BYTES];
+    FILE *sidecar = open_sidecar(library);
     /* Programs are often configured with a symbolic link to the library. */
-    if (sidecar < 0 && errno == ENOENT) {
-        if (realpath(self.dli_fname, target) == NULL) {
+    if (sidecar == NULL && errno == ENOENT) {
+        if (!ch_path_resolve(library, target)) {
             return CH_UNCHECKED;
         }
         sidecar = open_sidecar(target);
     }
-    if (sidecar < 0 && errno == ENOENT) {
+    if (sidecar == NULL && errno == ENOENT) {
         return CH_UNCHECKED;
     }
-    bool holds = sidecar >= 0 && fits(sidecar, self.dli_fname);
-    if (sidecar >= 0) {
-        close(sidecar);
+    bool holds = sidecar != NULL && fits(sidecar, library);
+    if (sidecar != NULL) {
+        (void)fclose(sidecar);
     }
     if (!holds) {
-        fprintf(stderr, "craton-hsm: %s does not match its .hmac file; reinstall the library\n", self.dli_fname);
+        fprintf(stderr, "craton-hsm: %s does not match its .hmac file; reinstall the library\n", library);
     }
     return holds ? CH_INTACT : CH_CHANGED;
+}
+
+enum ch_integrity ch_integrity_check(void) {
+    char self[CH_PATH_BYTES];
+    return ch_library_path(self) ? ch_integrity_of(self) : CH_UNCHECKED;
 }

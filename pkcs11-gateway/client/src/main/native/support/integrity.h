@@ -9,6 +9,8 @@ enum ch_integrity {
 };
 
 /* Reports a mismatch on standard error. */
+enum ch_integrity ch_integrity_of(const char *library);
+/* The same for the library that contains this code. */
 enum ch_integrity ch_integrity_check(void);
 
 #endif

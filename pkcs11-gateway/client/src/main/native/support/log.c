@@ -1,49 +1,25 @@
 #include "log.h"
 
-#include <fcntl.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
-#include <unistd.h>
+
+#include "clock.h"
+#include "this_process.h"
 
 /* The file is opened for each line, so the library holds no descriptor that the application could close or inherit. */
-static int open_target(const struct ch_config *config, enum ch_log_target target) {
-    switch (target) {
-        case CH_LOG_NONE:
-            return -1;
-        case CH_LOG_STDERR:
-            return STDERR_FILENO;
-        case CH_LOG_FILE:
-            return open(config->log_file, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
-    }
-    return -1;
-}
-
-static void write_line(const struct ch_config *config, enum ch_log_target where, const char *format, va_list arguments) {
+__attribute__((format(CH_PRINTF, 3, 0))) static void write_line(const struct ch_config *config, enum ch_log_target where, const char *format, va_list arguments) {
     char line[512];
-    struct timespec now;
     struct tm utc;
-    clock_gettime(CLOCK_REALTIME, &now);
-    gmtime_r(&now.tv_sec, &utc);
-    int head = (int)strftime(line, sizeof line, "%Y-%m-%dT%H:%M:%SZ ", &utc);
-    head += snprintf(line + head, sizeof line - (size_t)head, "craton-hsm[%d]: ", (int)getpid());
-    int body = vsnprintf(line + head, sizeof line - (size_t)head - 1, format, arguments);
-    if (body < 0) {
+    size_t head = ch_utc_now(&utc) ? strftime(line, sizeof line, "%Y-%m-%dT%H:%M:%SZ ", &utc) : 0;
+    head += (size_t)snprintf(line + head, sizeof line - head, "craton-hsm[%u]: ", ch_process_id());
+    if (vsnprintf(line + head, sizeof line - head - 1, format, arguments) < 0) {
         return;
     }
     size_t length = strnlen(line, sizeof line - 2);
     line[length++] = '\n';
-    int target = open_target(config, where);
-    if (target < 0) {
-        return;
-    }
-    if (write(target, line, length) < 0) {
-        /* There is nowhere to report this, and a logging failure must not fail the call. */
-    }
-    if (where == CH_LOG_FILE) {
-        close(target);
-    }
+    /* There is nowhere to report a failure, and it must not fail the call. */
+    (void)(where == CH_LOG_FILE ? ch_file_append(config->log_file, line, length) : ch_write_error_output(line, length));
 }
 
 void ch_log(const struct ch_config *config, const char *format, ...) {
@@ -60,4 +36,12 @@ void ch_warn(const struct ch_config *config, const char *format, ...) {
     va_start(arguments, format);
     write_line(config, config->log == CH_LOG_NONE ? CH_LOG_STDERR : config->log, format, arguments);
     va_end(arguments);
+}
+
+bool ch_check_permissions(const struct ch_config *config, const char *path, enum ch_file_use use) {
+    const char *exposure = ch_file_exposure(path, use);
+    if (exposure != NULL) {
+        ch_warn(config, "%s is not used: %s", path, exposure);
+    }
+    return exposure == NULL;
 }

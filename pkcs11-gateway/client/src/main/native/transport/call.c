@@ -2,9 +2,12 @@
 
 #include <string.h>
 
+#include "discovery.h"
+#include "handshake.h"
 #include "log.h"
-#include "thread_local.h"
+#include "pool.h"
 #include "presentation.h"
+#include "this_process.h"
 
 /* Backoff before a retry. It doubles each time, up to the limit. */
 #define FIRST_PAUSE_MS 5
@@ -13,38 +16,29 @@
 #define MAX_REFUSALS 4
 /* Consecutive new connections closed without a reply before the request itself is assumed to be the cause. */
 #define MAX_CLOSED 4
-/* Multiplies the timeouts of a slow call. */
-#define SLOW_FACTOR 4
 /* Multiplies the timeout of a call that creates keys, as long as its node answers probes. */
 #define LONG_FACTOR 60
-/* The wait for a reply continues past the attempt timeout if at least this much of it arrived in that time. */
-#define MIN_PROGRESS_BYTES 16384
 /* Call timeout while no gateway is reachable. Each gateway is still tried at least once. */
 #define OUTAGE_MS 1000
 #define GOODBYE_MS 200
 /* The oldest unanswered request number is recomputed once per this many calls. */
 #define OLDEST_EVERY 64
 
-#define TYPE_AND_FLAGS_AT 4
-#define SEQUENCE_AT 8
-#define OLDEST_AT 16
-#define DEADLINE_AT 24
-
 enum verdict { ANSWERED, AGAIN, AGAIN_AFTER_PAUSE, LOST };
 
 /*
  * Assigns a request number. A lower bound is published in in_flight first, so that no other thread can miss the call.
  */
-static bool take_number(struct ch_library *library, struct ch_attempt *attempt) {
-    unsigned first = (unsigned)((uint64_t)(uintptr_t)pthread_self() >> 12);
+static bool take_number(struct ch_transport *transport, struct ch_attempt *attempt) {
+    unsigned first = (unsigned)(ch_thread_id() >> 12);
     for (unsigned i = 0; i < CH_MAX_CALLS; i++) {
         unsigned entry = (first + i) % CH_MAX_CALLS;
         unsigned long long unused = 0;
-        unsigned long long bound = atomic_load(&library->sequence) + 1;
-        if (atomic_load_explicit(&library->in_flight[entry], memory_order_relaxed) == 0
-            && atomic_compare_exchange_strong(&library->in_flight[entry], &unused, bound)) {
+        unsigned long long bound = atomic_load(&transport->sequence) + 1;
+        if (atomic_load_explicit(&transport->in_flight[entry], memory_order_relaxed) == 0
+            && atomic_compare_exchange_strong(&transport->in_flight[entry], &unused, bound)) {
             attempt->entry = entry;
-            attempt->sequence = atomic_fetch_add(&library->sequence, 1) + 1;
+            attempt->sequence = atomic_fetch_add(&transport->sequence, 1) + 1;
             return true;
         }
     }
@@ -53,111 +47,25 @@ static bool take_number(struct ch_library *library, struct ch_attempt *attempt) 
 
 /* A search needs the exact number: it waits for the commit of every change whose receipt may not have arrived. */
 static uint64_t oldest_unanswered(const struct ch_attempt *attempt) {
-    struct ch_library *library = attempt->call->library;
+    struct ch_transport *transport = attempt->call->transport;
     if (attempt->sequence % OLDEST_EVERY != 0 && attempt->call->type != CH_TYPE_FIND_OBJECTS) {
-        uint64_t known = atomic_load_explicit(&library->oldest, memory_order_relaxed);
+        uint64_t known = atomic_load_explicit(&transport->oldest, memory_order_relaxed);
         return known == 0 ? 1 : known;
     }
-    unsigned long long oldest = atomic_load(&library->sequence) + 1;
+    unsigned long long oldest = atomic_load(&transport->sequence) + 1;
     for (unsigned i = 0; i < CH_MAX_CALLS; i++) {
-        unsigned long long bound = atomic_load(&library->in_flight[i]);
+        unsigned long long bound = atomic_load(&transport->in_flight[i]);
         if (bound != 0 && bound < oldest) {
             oldest = bound;
         }
     }
-    atomic_store(&library->oldest, oldest);
+    atomic_store(&transport->oldest, oldest);
     return oldest;
-}
-
-static void patch_u64(struct ch_writer *out, size_t at, uint64_t value) {
-    ch_patch_u32(out, at, (uint32_t)value);
-    ch_patch_u32(out, at + 4, (uint32_t)(value >> 32));
-}
-
-void ch_call_begin(struct ch_call *call, struct ch_library *library, uint16_t type) {
-    call->library = library;
-    call->type = type;
-    ch_writer_init(&call->out, call->request_memory, sizeof call->request_memory, CH_MAX_FRAME_BYTES + 4);
-    ch_start_frame(&call->out, type, 0, 0, 0);
-    call->reply = (struct ch_reply){.data = call->reply_memory, .capacity = sizeof call->reply_memory};
-    ch_reader_init(&call->body, NULL, 0);
-}
-
-void ch_call_end(struct ch_call *call) {
-    ch_writer_wipe(&call->out);
-    ch_reply_wipe(&call->reply);
-}
-
-CK_RV ch_call_read(struct ch_call *call) {
-    if (!ch_reader_done(&call->body)) {
-        ch_log(&call->library->config, "malformed reply of type %u", call->type);
-        return CKR_DEVICE_ERROR;
-    }
-    return CKR_OK;
-}
-
-/*
- * Extends the deadline of a CH_LONG call whose node is alive, leaving time to try another node if this one fails later.
- */
-static void extend_deadline(struct ch_attempt *attempt) {
-    if (attempt->effort == CH_LONG) {
-        uint64_t more = ch_now() + (uint64_t)attempt->call->library->config.call_timeout_ms * SLOW_FACTOR;
-        attempt->deadline = more < attempt->latest ? more : attempt->latest;
-    }
-}
-
-/* Probes the node with a handshake on another connection. If it answers, it may still be working on the request. */
-static bool probe(struct ch_attempt *attempt) {
-    if (!ch_node_answers(attempt->call->library, attempt->connection->node)) {
-        return false;
-    }
-    attempt->probes++;
-    extend_deadline(attempt);
-    return true;
-}
-
-/*
- * A connection can be dead while its node is alive. So a CH_LONG request is periodically resent on a new connection,
- * where it joins the work already in progress. This does not count as a node failure.
- */
-static bool should_reconnect(struct ch_attempt *attempt) {
-    if (attempt->effort != CH_LONG || attempt->probes < attempt->max_probes) {
-        return false;
-    }
-    attempt->probes = 0;
-    attempt->max_probes *= 2;
-    attempt->fresh = false;
-    return true;
-}
-
-/* Waits for the reply. A slow call keeps waiting while the node answers probes. */
-static enum ch_transfer wait_for_reply(struct ch_attempt *attempt) {
-    struct ch_call *call = attempt->call;
-    struct ch_library *library = call->library;
-    unsigned rounds = attempt->effort == CH_SLOW || attempt->effort == CH_ONCE_SLOW ? SLOW_FACTOR : 1;
-    for (bool first = true;; first = false) {
-        uint64_t now = ch_now();
-        uint64_t left = attempt->deadline > now ? attempt->deadline - now : 1;
-        uint32_t limit = left < library->config.attempt_timeout_ms ? (uint32_t)left : library->config.attempt_timeout_ms;
-        size_t before = call->reply.size;
-        enum ch_transfer result = first ? ch_receive_unless_silent(library, attempt->connection, &call->reply, limit)
-                                        : ch_connection_receive(attempt->connection, &call->reply, limit);
-        if (result != CH_TIMEOUT || ch_now() >= attempt->deadline || ch_closing(library)) {
-            return result;
-        }
-        bool progressing = call->reply.size - before >= MIN_PROGRESS_BYTES;
-        if (!progressing && ((attempt->effort != CH_LONG && --rounds == 0) || !probe(attempt))) {
-            return result;
-        }
-        if (should_reconnect(attempt)) {
-            return CH_BROKEN;
-        }
-    }
 }
 
 /* The name comes from the network, so only a name of the expected form is written to the log. */
 static void log_rule(const struct ch_attempt *attempt, unsigned node) {
-    struct ch_library *library = attempt->call->library;
+    struct ch_transport *transport = attempt->call->transport;
     struct ch_reader rest = attempt->call->body;
     struct ch_bytes sent = ch_get_bytes(&rest, CH_MAX_NAME_BYTES);
     char name[CH_MAX_NAME_BYTES + 1] = {0};
@@ -168,7 +76,7 @@ static void log_rule(const struct ch_attempt *attempt, unsigned node) {
     if (strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789-") == sent.size) {
         static const char access[] = "access-";
         bool denied = strncmp(name, access, sizeof access - 1) == 0;
-        ch_log(&library->config, "%s: refused a call with 0x%x: %s %s", ch_gateway_name(library, node), attempt->header.code,
+        ch_log(&transport->config, "%s: refused a call with 0x%x: %s %s", ch_gateway_name(transport, node), attempt->header.code,
                denied ? "access denied:" : "key policy rule", denied ? name + sizeof access - 1 : name);
     }
 }
@@ -192,31 +100,15 @@ static enum verdict classify_reply(struct ch_attempt *attempt, unsigned node) {
     if ((attempt->header.flags & CH_FLAG_NO_MAJORITY) != 0) {
         attempt->unavailable++;
         attempt->no_majority = attempt->header.code;
-        ch_gateway_leave(call->library, node, "cannot reach a majority");
+        ch_gateway_leave(call->transport, node, "cannot reach a majority");
         return AGAIN;
     }
     attempt->unavailable = 0;
     attempt->no_majority = CKR_OK;
     if (++attempt->refused % MAX_REFUSALS == 0) {
-        ch_gateway_failed(call->library, node, "keeps refusing requests");
+        ch_gateway_failed(call->transport, node, "keeps refusing requests");
     }
     return AGAIN_AFTER_PAUSE;
-}
-
-static enum ch_transfer transmit(struct ch_attempt *attempt) {
-    struct ch_call *call = attempt->call;
-    uint64_t now = ch_now();
-    uint64_t end = attempt->effort == CH_LONG ? attempt->latest : attempt->deadline;
-    attempt->follows_receipt = attempt->may_miss_receipt;
-    attempt->wants_receipt = ch_wants_receipt(attempt);
-    if (attempt->wants_receipt) {
-        attempt->may_miss_receipt = true;
-        attempt->receipt_route = attempt->connection->route;
-    }
-    ch_patch_u32(&call->out, TYPE_AND_FLAGS_AT, call->type | (attempt->wants_receipt ? CH_REQUEST_RECEIPT << 16 : 0));
-    ch_patch_u32(&call->out, DEADLINE_AT, end > now ? (uint32_t)(end - now) : 1);
-    call->reply.size = 0;
-    return ch_connection_send(attempt->connection, call->out.data, call->out.size);
 }
 
 /*
@@ -224,28 +116,28 @@ static enum ch_transfer transmit(struct ch_attempt *attempt) {
  * was overtaken while it waited for a connection therefore takes a new number. Its bound in in_flight stays valid.
  */
 static void renumber_if_overtaken(struct ch_attempt *attempt) {
-    struct ch_library *library = attempt->call->library;
-    if (!attempt->was_sent && atomic_load(&library->sequence) - attempt->sequence > CH_MAX_CONNECTIONS) {
-        attempt->sequence = atomic_fetch_add(&library->sequence, 1) + 1;
-        patch_u64(&attempt->call->out, SEQUENCE_AT, attempt->sequence);
+    struct ch_transport *transport = attempt->call->transport;
+    if (!attempt->was_sent && atomic_load(&transport->sequence) - attempt->sequence > CH_MAX_CONNECTIONS) {
+        attempt->sequence = atomic_fetch_add(&transport->sequence, 1) + 1;
+        ch_patch_u64(&attempt->call->out, CH_SEQUENCE_AT, attempt->sequence);
     }
 }
 
 /* Sends the request on an exclusive connection. attempt->connection is NULL afterwards if no node was reachable. */
 static enum ch_transfer send_request(struct ch_attempt *attempt) {
-    struct ch_library *library = attempt->call->library;
+    struct ch_transport *transport = attempt->call->transport;
     bool busy = false;
     attempt->fresh = false;
-    attempt->connection = ch_connection_take(library, attempt->deadline, &attempt->fresh, &busy);
+    attempt->connection = ch_connection_take(transport, attempt->deadline, &attempt->fresh, &busy);
     if (attempt->connection == NULL) {
-        if (busy && attempt->effort == CH_BRIEF && !atomic_load(&library->connected)) {
+        if (busy && attempt->effort == CH_BRIEF && !atomic_load(&transport->connected)) {
             attempt->cutoff = 0; /* most programs look for their token only once, when they start */
         }
         return CH_BROKEN;
     }
     attempt->unreachable = 0;
-    if (atomic_load_explicit(&library->outage, memory_order_relaxed)) {
-        atomic_store(&library->outage, false);
+    if (atomic_load_explicit(&transport->outage, memory_order_relaxed)) {
+        atomic_store(&transport->outage, false);
     }
     enum ch_transfer presented = ch_present_receipts(attempt);
     if (presented != CH_DONE) {
@@ -253,33 +145,13 @@ static enum ch_transfer send_request(struct ch_attempt *attempt) {
     }
     renumber_if_overtaken(attempt);
     attempt->was_sent = true;
-    return transmit(attempt);
-}
-
-static bool matches_request(struct ch_attempt *attempt) {
-    struct ch_call *call = attempt->call;
-    bool matches = ch_read_reply_header(call->reply.data, call->reply.size, &attempt->header, &call->body)
-        && attempt->header.type == call->type && attempt->header.sequence == attempt->sequence;
-    if (!matches) {
-        ch_log(&call->library->config, "%s: reply does not match the request", ch_gateway_name(call->library, attempt->connection->node));
+    attempt->follows_receipt = attempt->may_miss_receipt;
+    attempt->wants_receipt = ch_wants_receipt(attempt);
+    if (attempt->wants_receipt) {
+        attempt->may_miss_receipt = true;
+        attempt->receipt_route = attempt->connection->route;
     }
-    return matches;
-}
-
-enum ch_transfer ch_call_before(struct ch_attempt *attempt, struct ch_call *call) {
-    struct ch_attempt other = {.call = call, .effort = CH_SLOW, .deadline = attempt->deadline, .connection = attempt->connection};
-    if (!ch_finish_frame(&call->out)) {
-        return CH_BROKEN; /* out of memory */
-    }
-    other.sequence = atomic_fetch_add(&call->library->sequence, 1) + 1;
-    patch_u64(&call->out, SEQUENCE_AT, other.sequence);
-    enum ch_transfer result = transmit(&other);
-    result = result == CH_DONE ? wait_for_reply(&other) : result;
-    if (result == CH_DONE && !matches_request(&other)) {
-        return CH_BROKEN;
-    }
-    attempt->header = other.header;
-    return result;
+    return ch_attempt_transmit(attempt);
 }
 
 /*
@@ -287,47 +159,47 @@ enum ch_transfer ch_call_before(struct ch_attempt *attempt, struct ch_call *call
  * node, the reply may only mean that the connection is from before a move.
  */
 static enum verdict settle_reply(struct ch_attempt *attempt, struct ch_connection *connection) {
-    struct ch_library *library = attempt->call->library;
+    struct ch_transport *transport = attempt->call->transport;
     unsigned node = connection->node;
-    unsigned long long route = atomic_load(&library->gateways.route);
+    unsigned long long route = atomic_load(&transport->gateways.route);
     if ((attempt->header.flags & CH_FLAG_RETRY) != 0 && connection->route != route) {
-        ch_connection_drop(library, connection);
+        ch_connection_drop(connection);
         return ch_gateway_of(route) == node ? AGAIN : classify_reply(attempt, node);
     }
     if ((attempt->header.flags & CH_FLAG_GATEWAYS) != 0) {
-        ch_gateways_fetch(library, connection);
+        ch_gateways_fetch(transport, connection);
     }
-    ch_connection_release(library, connection);
+    ch_connection_release(transport, connection);
     return classify_reply(attempt, node);
 }
 
 /* Releases the connection and classifies the outcome of the attempt. */
 static enum verdict settle(struct ch_attempt *attempt, enum ch_transfer result) {
-    struct ch_library *library = attempt->call->library;
+    struct ch_transport *transport = attempt->call->transport;
     struct ch_connection *connection = attempt->connection;
     if (connection == NULL) {
         attempt->unreachable++;
         attempt->unavailable++;
-        return attempt->unreachable % ch_gateways_count(library) == 0 ? AGAIN_AFTER_PAUSE : AGAIN;
+        return attempt->unreachable % ch_gateways_count(transport) == 0 ? AGAIN_AFTER_PAUSE : AGAIN;
     }
     unsigned node = connection->node;
     if (result == CH_DONE) {
-        result = matches_request(attempt) ? ch_accept_receipt(attempt) : CH_BROKEN;
+        result = ch_attempt_matches(attempt) ? ch_accept_receipt(attempt) : CH_BROKEN;
     }
     attempt->connection = NULL;
     if (result == CH_DONE || result == CH_REFUSED) {
         return settle_reply(attempt, connection);
     }
-    ch_connection_drop(library, connection);
+    ch_connection_drop(connection);
     if (result == CH_REPEAT) {
         return AGAIN;
     }
     if (result == CH_TIMEOUT || result == CH_SILENT) {
         attempt->unavailable++;
-        ch_gateway_failed(library, node, "does not answer");
+        ch_gateway_failed(transport, node, "does not answer");
     } else if (attempt->fresh) {
         attempt->closed++;
-        ch_gateway_failed(library, node, "closed the connection");
+        ch_gateway_failed(transport, node, "closed the connection");
     }
     /* An idle connection may predate a restart of the gateway, so the same node is tried once more. */
     return attempt->effort == CH_ONCE || attempt->effort == CH_ONCE_SLOW ? LOST : AGAIN;
@@ -335,12 +207,12 @@ static enum verdict settle(struct ch_attempt *attempt, enum ch_transfer result) 
 
 _Static_assert(CH_MAX_KNOWN <= 64, "each gateway has one bit");
 
-static bool is_prohibited_everywhere(struct ch_library *library) {
+static bool is_prohibited_everywhere(struct ch_transport *transport) {
     unsigned refusing = 0;
-    for (unsigned long long bits = atomic_load(&library->gateways.prohibited); bits != 0; bits &= bits - 1) {
+    for (unsigned long long bits = atomic_load(&transport->gateways.prohibited); bits != 0; bits &= bits - 1) {
         refusing++;
     }
-    return refusing >= ch_gateways_count(library);
+    return refusing >= ch_gateways_count(transport);
 }
 
 /*
@@ -348,40 +220,40 @@ static bool is_prohibited_everywhere(struct ch_library *library) {
  * error.
  */
 static CK_RV prepare_retry(struct ch_attempt *attempt, enum verdict verdict) {
-    struct ch_library *library = attempt->call->library;
-    ch_disrupted(library);
-    if (ch_closing(library)) {
+    struct ch_transport *transport = attempt->call->transport;
+    ch_disrupted(transport);
+    if (ch_closing(transport)) {
         return CKR_CRYPTOKI_NOT_INITIALIZED;
     }
     if (verdict == LOST || attempt->effort == CH_OPTIONAL) {
         return CH_LOST;
     }
-    if (attempt->no_majority != CKR_OK && attempt->unavailable >= ch_gateways_count(library)) {
+    if (attempt->no_majority != CKR_OK && attempt->unavailable >= ch_gateways_count(transport)) {
         return attempt->no_majority; /* every node has been tried, so waiting would not help */
     }
     if (attempt->closed >= MAX_CLOSED) {
-        ch_log(&library->config, "giving up on a call: %u connections were closed without a reply", attempt->closed);
+        ch_log(&transport->config, "giving up on a call: %u connections were closed without a reply", attempt->closed);
         return CKR_DEVICE_ERROR;
     }
-    bool none_reached = attempt->unreachable >= ch_gateways_count(library);
-    if (none_reached && is_prohibited_everywhere(library)) {
-        if (!atomic_load(&library->refused_unchecked)) {
-            ch_log(&library->config, "the cluster does not admit this application: it is not registered, or revoked");
+    bool none_reached = attempt->unreachable >= ch_gateways_count(transport);
+    if (none_reached && is_prohibited_everywhere(transport)) {
+        if (!atomic_load(&transport->refused_unchecked)) {
+            ch_log(&transport->config, "the cluster does not admit this application: it is not registered, or revoked");
         }
         /* A program that retries in a loop must not keep the nodes busy with TLS handshakes. */
-        return ch_pause(library, LONGEST_PAUSE_MS) ? CKR_DEVICE_ERROR : CKR_CRYPTOKI_NOT_INITIALIZED;
+        return ch_pause(transport, LONGEST_PAUSE_MS) ? CKR_DEVICE_ERROR : CKR_CRYPTOKI_NOT_INITIALIZED;
     }
     uint64_t next = ch_now() + (verdict == AGAIN ? 0 : attempt->pause);
     if (next + (none_reached ? attempt->cutoff : 0) >= attempt->deadline) {
-        ch_log(&library->config, "no gateway answered a request of type %u in time (call_timeout_ms = %u)", attempt->call->type,
-               library->config.call_timeout_ms);
+        ch_log(&transport->config, "no gateway answered a request of type %u in time (call_timeout_ms = %u)", attempt->call->type,
+               transport->config.call_timeout_ms);
         if (none_reached && attempt->effort != CH_BRIEF) {
-            atomic_store(&library->outage, true);
+            atomic_store(&transport->outage, true);
         }
         return CKR_DEVICE_ERROR;
     }
     if (verdict == AGAIN_AFTER_PAUSE) {
-        if (!ch_pause(library, attempt->pause)) {
+        if (!ch_pause(transport, attempt->pause)) {
             return CKR_CRYPTOKI_NOT_INITIALIZED;
         }
         attempt->pause = attempt->pause * 2 > LONGEST_PAUSE_MS ? LONGEST_PAUSE_MS : attempt->pause * 2;
@@ -392,7 +264,7 @@ static CK_RV prepare_retry(struct ch_attempt *attempt, enum verdict verdict) {
 static CK_RV run(struct ch_attempt *attempt) {
     for (;;) {
         enum ch_transfer result = send_request(attempt);
-        enum verdict verdict = settle(attempt, result == CH_DONE ? wait_for_reply(attempt) : result);
+        enum verdict verdict = settle(attempt, result == CH_DONE ? ch_attempt_wait(attempt) : result);
         if (verdict == ANSWERED) {
             return attempt->header.code;
         }
@@ -405,28 +277,28 @@ static CK_RV run(struct ch_attempt *attempt) {
 
 /* Finishes the frame and takes a number. */
 static CK_RV prepare(struct ch_attempt *attempt, struct ch_call *call, enum ch_effort effort) {
-    struct ch_library *library = call->library;
-    uint64_t budget = library->config.call_timeout_ms;
-    *attempt = (struct ch_attempt){.call = call, .effort = effort, .pause = FIRST_PAUSE_MS, .max_probes = SLOW_FACTOR};
-    if (library->config.nodes == 0) {
+    struct ch_transport *transport = call->transport;
+    uint64_t budget = transport->config.call_timeout_ms;
+    *attempt = (struct ch_attempt){.call = call, .effort = effort, .pause = FIRST_PAUSE_MS, .max_probes = CH_SLOW_FACTOR};
+    if (transport->config.nodes == 0) {
         return CKR_DEVICE_REMOVED; /* no usable configuration */
     }
     if (!ch_finish_frame(&call->out)) {
         return CKR_ARGUMENTS_BAD; /* more than a frame can hold */
     }
     attempt->latest = ch_now() + budget * LONG_FACTOR;
-    budget = effort == CH_SLOW || effort == CH_ONCE_SLOW || effort == CH_LONG ? budget * SLOW_FACTOR : budget;
+    budget = effort == CH_SLOW || effort == CH_ONCE_SLOW || effort == CH_LONG ? budget * CH_SLOW_FACTOR : budget;
     if (effort == CH_BRIEF) {
         attempt->cutoff = budget;
-    } else if (atomic_load_explicit(&library->outage, memory_order_relaxed) && budget > OUTAGE_MS) {
+    } else if (atomic_load_explicit(&transport->outage, memory_order_relaxed) && budget > OUTAGE_MS) {
         attempt->cutoff = budget - OUTAGE_MS;
     }
     attempt->deadline = ch_now() + budget;
-    if (!take_number(library, attempt)) {
+    if (!take_number(transport, attempt)) {
         return CKR_DEVICE_ERROR; /* more calls at once than CH_MAX_CALLS */
     }
-    patch_u64(&call->out, SEQUENCE_AT, attempt->sequence);
-    patch_u64(&call->out, OLDEST_AT, oldest_unanswered(attempt));
+    ch_patch_u64(&call->out, CH_SEQUENCE_AT, attempt->sequence);
+    ch_patch_u64(&call->out, CH_OLDEST_AT, oldest_unanswered(attempt));
     return CKR_OK;
 }
 
@@ -435,21 +307,33 @@ static CK_RV prepare(struct ch_attempt *attempt, struct ch_call *call, enum ch_e
  * a move makes the node commit or discard that change before the application can see it.
  */
 static void release_number(struct ch_attempt *attempt) {
-    struct ch_library *library = attempt->call->library;
-    if (attempt->may_miss_receipt && attempt->receipt_route == atomic_load(&library->gateways.route)) {
-        ch_count_move(&library->gateways);
+    struct ch_transport *transport = attempt->call->transport;
+    if (attempt->may_miss_receipt && attempt->receipt_route == atomic_load(&transport->gateways.route)) {
+        ch_count_move(&transport->gateways);
     }
-    atomic_store(&library->in_flight[attempt->entry], 0);
+    atomic_store(&transport->in_flight[attempt->entry], 0);
+}
+
+/* Every reply comes here, and most change nothing. Without a write, threads do not compete for the cache line. */
+static void update(atomic_ullong *shared, uint64_t value) {
+    if (atomic_load_explicit(shared, memory_order_relaxed) != value) {
+        atomic_store(shared, value);
+    }
+}
+
+static void record_stamp(struct ch_transport *transport, uint32_t slot, uint64_t stamp) {
+    update(&transport->stamps[slot], stamp);
+    update(&transport->stamped[slot], ch_now());
 }
 
 static CK_RV conclude(struct ch_attempt *attempt, uint32_t slot, CK_RV rv) {
-    struct ch_library *library = attempt->call->library;
+    struct ch_transport *transport = attempt->call->transport;
     release_number(attempt);
     if (rv == CKR_DEVICE_ERROR) {
-        ch_disrupted(library);
+        ch_disrupted(transport);
     }
-    if (rv != CH_LOST && slot != CH_NO_SLOT && attempt->header.stamp != 0) {
-        ch_slot_stamped(&library->slots, slot, attempt->header.stamp);
+    if (rv != CH_LOST && slot < CH_MAX_SLOTS && attempt->header.stamp != 0) {
+        record_stamp(transport, slot, attempt->header.stamp);
     }
     return rv;
 }
@@ -469,13 +353,13 @@ CK_RV ch_call_start(struct ch_call *call, struct ch_attempt *attempt) {
 
 /* Whether a silent node is still alive. Probes it once per attempt timeout. */
 static bool is_alive(struct ch_attempt *attempt) {
-    struct ch_library *library = attempt->call->library;
+    struct ch_transport *transport = attempt->call->transport;
     uint64_t now = ch_now();
-    if (now < attempt->probed + library->config.attempt_timeout_ms) {
+    if (now < attempt->probed + transport->config.attempt_timeout_ms) {
         return true;
     }
     attempt->probed = now;
-    return now < attempt->deadline && probe(attempt);
+    return now < attempt->deadline && ch_attempt_probe(attempt);
 }
 
 CK_RV ch_call_poll(struct ch_attempt *attempt, uint32_t wait_ms, uint32_t slot) {
@@ -491,7 +375,7 @@ CK_RV ch_call_poll(struct ch_attempt *attempt, uint32_t wait_ms, uint32_t slot) 
     if (result == CH_DONE) {
         result = ch_connection_receive(attempt->connection, &call->reply, wait_ms);
         if (result == CH_TIMEOUT && is_alive(attempt)) {
-            if (!should_reconnect(attempt)) {
+            if (!ch_attempt_should_reconnect(attempt)) {
                 attempt->polled = ch_now();
                 return CKR_PENDING;
             }
@@ -505,10 +389,10 @@ CK_RV ch_call_poll(struct ch_attempt *attempt, uint32_t wait_ms, uint32_t slot) 
 }
 
 void ch_call_drop(struct ch_attempt *attempt) {
-    struct ch_library *library = attempt->call->library;
-    ch_disrupted(library);
+    struct ch_transport *transport = attempt->call->transport;
+    ch_disrupted(transport);
     if (attempt->connection != NULL) {
-        ch_connection_drop(library, attempt->connection);
+        ch_connection_drop(attempt->connection);
     }
     release_number(attempt);
 }
@@ -523,8 +407,8 @@ CK_RV ch_call_finish(struct ch_call *call, enum ch_effort effort, uint32_t slot)
     return rv;
 }
 
-CK_RV ch_call_number(struct ch_call *call, enum ch_effort effort, uint32_t slot, CK_ULONG *number) {
-    CK_ULONG read = 0;
+CK_RV ch_call_number(struct ch_call *call, enum ch_effort effort, uint32_t slot, uint64_t *number) {
+    uint64_t read = 0;
     CK_RV rv = ch_call_send(call, effort, slot);
     if (rv == CKR_OK) {
         read = ch_get_u64(&call->body);
@@ -538,10 +422,10 @@ CK_RV ch_call_number(struct ch_call *call, enum ch_effort effort, uint32_t slot,
     return rv;
 }
 
-static enum ch_transfer say_goodbye(struct ch_library *library, struct ch_connection *connection) {
+static enum ch_transfer say_goodbye(struct ch_transport *transport, struct ch_connection *connection) {
     struct ch_call call;
     struct ch_goodbye_request request = {0};
-    ch_call_begin(&call, library, CH_TYPE_GOODBYE);
+    ch_call_begin(&call, transport, CH_TYPE_GOODBYE);
     ch_put_goodbye_request(&call.out, &request);
     enum ch_transfer result = ch_finish_frame(&call.out) ? ch_connection_send(connection, call.out.data, call.out.size) : CH_DONE;
     if (result == CH_DONE) {
@@ -551,14 +435,14 @@ static enum ch_transfer say_goodbye(struct ch_library *library, struct ch_connec
     return result;
 }
 
-void ch_say_goodbye(struct ch_library *library) {
-    struct ch_connection *idle = ch_connection_idle(library);
+void ch_say_goodbye(struct ch_transport *transport) {
+    struct ch_connection *idle = ch_connection_idle(transport);
     enum ch_transfer result = CH_BROKEN;
     if (idle != NULL) {
-        result = say_goodbye(library, idle);
-        ch_connection_drop(library, idle);
+        result = say_goodbye(transport, idle);
+        ch_connection_drop(idle);
     }
-    if (result != CH_BROKEN || !library->identity.credentials.known) {
+    if (result != CH_BROKEN || !transport->identity.credentials.known) {
         return;
     }
     /*
@@ -566,9 +450,9 @@ void ch_say_goodbye(struct ch_library *library) {
      * other thread is in the library at this point.
      */
     struct ch_connection own;
-    library->config.connect_timeout_ms = GOODBYE_MS;
-    if (ch_connection_open(library, &own)) {
-        (void)say_goodbye(library, &own);
+    transport->config.connect_timeout_ms = GOODBYE_MS;
+    if (ch_connection_open(transport, &own)) {
+        (void)say_goodbye(transport, &own);
     }
     ch_connection_close(&own);
 }

@@ -7,6 +7,12 @@
 #define CH_REQUEST_HEADER_BYTES 24U
 #define CH_REPLY_HEADER_BYTES 24U
 
+/* Positions in a request, for fields that are set after the body. */
+#define CH_TYPE_AND_FLAGS_AT 4
+#define CH_SEQUENCE_AT 8
+#define CH_OLDEST_AT 16
+#define CH_DEADLINE_AT 24
+
 /* Reply flag: send the request again. */
 #define CH_FLAG_RETRY 1U
 /*

@@ -5,22 +5,17 @@
 #ifndef CRATON_GATEWAYS_H
 #define CRATON_GATEWAYS_H
 
-#include <pthread.h>
 #include <stdatomic.h>
 #include <stdbool.h>
 
-#include "config.h"
+#include "lock.h"
+#include "remote.h"
 #include "wire.h"
 
-/* Maximum number of distinct advertised addresses between C_Initialize and C_Finalize. Further ones are ignored. */
-#define CH_MAX_LEARNED 48
-#define CH_MAX_KNOWN (CH_MAX_NODES + CH_MAX_LEARNED)
-
-struct ch_connection;
-struct ch_library;
+struct ch_transport;
 
 struct ch_gateways {
-    pthread_mutex_t lock; /* held while the list is updated */
+    ch_mutex lock; /* held while the list is updated */
     /* Number of indexes in use. Entries below it are immutable, except for is_advertised. */
     atomic_uint known;
     /* Version of the last list received, or 0 before the first. */
@@ -42,35 +37,26 @@ void ch_gateways_init(struct ch_gateways *gateways, const struct ch_config *conf
 void ch_gateways_free(struct ch_gateways *gateways);
 
 /* The gateway's address, in the syntax of the configuration file. */
-const char *ch_gateway_name(const struct ch_library *library, unsigned gateway);
+const char *ch_gateway_name(const struct ch_transport *transport, unsigned gateway);
+/* Whether the gateway is configured, or still advertised. */
+bool ch_gateway_is_usable(const struct ch_transport *transport, unsigned gateway);
 /* The number of usable gateways. */
-unsigned ch_gateways_count(const struct ch_library *library);
+unsigned ch_gateways_count(const struct ch_transport *transport);
 /* The index of the route's gateway. */
 unsigned ch_gateway_of(unsigned long long route);
 /* The next usable gateway, or the same one if there is no other. */
-unsigned ch_gateway_after(const struct ch_library *library, unsigned gateway);
+unsigned ch_gateway_after(const struct ch_transport *transport, unsigned gateway);
 /* Moves calls to the next gateway, if they still go to this one. */
-void ch_gateway_leave(struct ch_library *library, unsigned gateway, const char *why);
+void ch_gateway_leave(struct ch_transport *transport, unsigned gateway, const char *why);
 /* Counts a move and keeps the gateway, whose node then takes the sessions over again. */
 void ch_count_move(struct ch_gateways *gateways);
 /* Like ch_gateway_leave, and stops reusing the gateway's connections. */
-void ch_gateway_failed(struct ch_library *library, unsigned gateway, const char *how);
+void ch_gateway_failed(struct ch_transport *transport, unsigned gateway, const char *how);
 
 /*
  * Warns once per process, even if logging is off, about a socket or TLS file that is not accessible, as can happen
  * after the process changes its user. Does nothing if all are accessible.
  */
-void ch_gateways_warn_inaccessible(struct ch_library *library);
-
-/*
- * Fetches the gateway list over an idle connection, and closes the connection if that fails. Does nothing without
- * certificates, because the process could not connect to those gateways.
- */
-void ch_gateways_fetch(struct ch_library *library, struct ch_connection *connection);
-/*
- * Applies a gateway list from a reply body: skips invalid addresses and stops using gateways that are no longer listed.
- * Returns false, changing nothing, if the body is malformed.
- */
-bool ch_gateways_learn(struct ch_library *library, struct ch_reader *body);
+void ch_gateways_warn_inaccessible(struct ch_transport *transport);
 
 #endif

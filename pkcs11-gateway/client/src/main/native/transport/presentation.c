@@ -41,7 +41,7 @@ static bool may_get_receipt(uint16_t type) {
 bool ch_wants_receipt(const struct ch_attempt *attempt) {
     const struct ch_call *call = attempt->call;
     return attempt->connection->presence != 0 && !attempt->is_asynchronous
-        && (call->type == CH_TYPE_CLOSE_SESSION || (may_get_receipt(call->type) && !ch_receipts_are_full(&call->library->receipts)));
+        && (call->type == CH_TYPE_CLOSE_SESSION || (may_get_receipt(call->type) && !ch_receipts_are_full(&call->transport->receipts)));
 }
 
 /* Whatever the refusal, the receipts are still needed. So the call goes on, at this node or another. */
@@ -55,23 +55,23 @@ static enum ch_transfer read_answer(struct ch_attempt *attempt, struct ch_call *
     if (ch_call_read(call) != CKR_OK) {
         return CH_BROKEN;
     }
-    ch_receipts_drop(&call->library->receipts, &reply.committed);
+    ch_receipts_drop(&call->transport->receipts, &reply.committed);
     totals->restored += reply.restored;
     return CH_DONE;
 }
 
 /* Presents the receipts of the sessions that got none after idle_since, in as many requests as it takes. */
 static enum ch_transfer present(struct ch_attempt *attempt, uint64_t idle_since, struct totals *totals) {
-    struct ch_library *library = attempt->call->library;
+    struct ch_transport *transport = attempt->call->transport;
     struct ch_receipt_cursor cursor = {.idle_since = idle_since};
     enum ch_transfer result = CH_DONE;
     uint32_t count;
     do {
         struct ch_call call;
-        ch_call_begin(&call, library, CH_TYPE_PRESENT_RECEIPTS);
+        ch_call_begin(&call, transport, CH_TYPE_PRESENT_RECEIPTS);
         size_t count_at = call.out.size;
         ch_put_u32(&call.out, 0);
-        count = ch_receipts_put(&library->receipts, &cursor, &call.out);
+        count = ch_receipts_put(&transport->receipts, &cursor, &call.out);
         ch_patch_u32(&call.out, count_at, count);
         ch_put_u16(&call.out, 0); /* no extensions */
         if (count > 0) {
@@ -85,13 +85,13 @@ static enum ch_transfer present(struct ch_attempt *attempt, uint64_t idle_since,
 }
 
 static enum ch_transfer present_all(struct ch_attempt *attempt) {
-    struct ch_library *library = attempt->call->library;
+    struct ch_transport *transport = attempt->call->transport;
     struct totals totals = {0};
-    const char *gateway = ch_gateway_name(library, attempt->connection->node);
+    const char *gateway = ch_gateway_name(transport, attempt->connection->node);
     enum ch_transfer result = present(attempt, UINT64_MAX, &totals);
-    ch_receipts_presented(&library->receipts, attempt->connection, result == CH_DONE);
+    ch_receipts_presented(&transport->receipts, attempt->connection, result == CH_DONE);
     if (totals.presented > 0) {
-        ch_log(&library->config, "%s: receipts presented: %u, restored: %u", gateway, totals.presented, totals.restored);
+        ch_log(&transport->config, "%s: receipts presented: %u, restored: %u", gateway, totals.presented, totals.restored);
     }
     return result;
 }
@@ -101,7 +101,7 @@ static enum ch_transfer present_all(struct ch_attempt *attempt) {
  * to wait for the cluster anyway.
  */
 static enum ch_transfer drop_committed(struct ch_attempt *attempt) {
-    struct ch_receipts *receipts = &attempt->call->library->receipts;
+    struct ch_receipts *receipts = &attempt->call->transport->receipts;
     struct totals totals = {0};
     if (!may_get_receipt(attempt->call->type)) {
         return CH_DONE;
@@ -116,17 +116,17 @@ static enum ch_transfer drop_committed(struct ch_attempt *attempt) {
 }
 
 enum ch_transfer ch_present_receipts(struct ch_attempt *attempt) {
-    struct ch_library *library = attempt->call->library;
+    struct ch_transport *transport = attempt->call->transport;
     enum ch_transfer result = CH_DONE;
     while (result == CH_DONE) {
-        switch (ch_receipts_admit(library, attempt->connection)) {
+        switch (ch_receipts_admit(transport, attempt->connection)) {
             case CH_ADMITTED:
                 return drop_committed(attempt);
             case CH_MUST_PRESENT:
                 result = present_all(attempt);
                 break;
             case CH_MUST_WAIT:
-                result = ch_now() < attempt->deadline && ch_pause(library, POLL_MS) ? CH_DONE : CH_REPEAT;
+                result = ch_now() < attempt->deadline && ch_pause(transport, POLL_MS) ? CH_DONE : CH_REPEAT;
                 break;
             case CH_MUST_RECONNECT:
                 return CH_REPEAT;
@@ -145,8 +145,8 @@ enum ch_transfer ch_accept_receipt(struct ch_attempt *attempt) {
     if (call->body.failed || (update.issued.count > 0 && !attempt->wants_receipt)) {
         return CH_BROKEN;
     }
-    ch_receipts_drop(&call->library->receipts, &update.committed);
+    ch_receipts_drop(&call->transport->receipts, &update.committed);
     bool is_logout = call->type == CH_TYPE_LOGOUT && attempt->header.code == CKR_OK && attempt->connection->presence != 0;
     bool must_be_current = update.issued.count > 0 || is_logout;
-    return must_be_current && !ch_receipts_keep(call->library, attempt->connection, &update.issued) ? CH_REPEAT : CH_DONE;
+    return must_be_current && !ch_receipts_keep(call->transport, attempt->connection, &update.issued) ? CH_REPEAT : CH_DONE;
 }

@@ -2,7 +2,7 @@
 #ifndef CRATON_PRESENTATION_H
 #define CRATON_PRESENTATION_H
 
-#include "call.h"
+#include "attempt.h"
 
 /* Whether the attempt's request should carry CH_REQUEST_RECEIPT. */
 bool ch_wants_receipt(const struct ch_attempt *attempt);

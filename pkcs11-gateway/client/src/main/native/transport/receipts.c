@@ -3,7 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "library.h"
+#include "bytes.h"
+#include "transport.h"
 
 #define FIRST_CAPACITY 16
 /* The low byte of a session handle is its slot. */
@@ -25,7 +26,7 @@ struct ch_held_session {
 };
 
 void ch_receipts_init(struct ch_receipts *receipts) {
-    (void)pthread_mutex_init(&receipts->lock, NULL);
+    ch_mutex_init(&receipts->lock);
 }
 
 static void drop_up_to(struct ch_receipts *receipts, struct ch_held_session *session, uint64_t version) {
@@ -34,7 +35,7 @@ static void drop_up_to(struct ch_receipts *receipts, struct ch_held_session *ses
         size_t bytes = sizeof *receipt + receipt->size;
         session->first = receipt->next;
         (void)atomic_fetch_sub(&receipts->bytes, bytes);
-        explicit_bzero(receipt, bytes);
+        ch_wipe(receipt, bytes);
         free(receipt);
     }
 }
@@ -44,7 +45,7 @@ void ch_receipts_free(struct ch_receipts *receipts) {
         drop_up_to(receipts, &receipts->sessions[i], UINT64_MAX);
     }
     free(receipts->sessions);
-    (void)pthread_mutex_destroy(&receipts->lock);
+    ch_mutex_destroy(&receipts->lock);
 }
 
 bool ch_receipts_are_full(const struct ch_receipts *receipts) {
@@ -72,25 +73,25 @@ static enum ch_admission admit(struct ch_receipts *receipts, struct ch_connectio
     return CH_MUST_PRESENT;
 }
 
-enum ch_admission ch_receipts_admit(struct ch_library *library, struct ch_connection *connection) {
-    struct ch_receipts *receipts = &library->receipts;
+enum ch_admission ch_receipts_admit(struct ch_transport *transport, struct ch_connection *connection) {
+    struct ch_receipts *receipts = &transport->receipts;
     if (connection->generation != 0 && connection->generation == atomic_load(&receipts->presented)) {
         return CH_ADMITTED;
     }
-    (void)pthread_mutex_lock(&receipts->lock);
-    bool is_current = connection->route == atomic_load(&library->gateways.route);
+    ch_lock(&receipts->lock);
+    bool is_current = connection->route == atomic_load(&transport->gateways.route);
     enum ch_admission admission = is_current ? admit(receipts, connection) : CH_MUST_RECONNECT;
-    (void)pthread_mutex_unlock(&receipts->lock);
+    ch_unlock(&receipts->lock);
     return admission;
 }
 
 void ch_receipts_presented(struct ch_receipts *receipts, const struct ch_connection *connection, bool succeeded) {
-    (void)pthread_mutex_lock(&receipts->lock);
+    ch_lock(&receipts->lock);
     if (connection->generation == receipts->generation) {
         receipts->is_presenting = false;
         atomic_store(&receipts->presented, succeeded ? receipts->generation : 0);
     }
-    (void)pthread_mutex_unlock(&receipts->lock);
+    ch_unlock(&receipts->lock);
 }
 
 /* ---- the receipts of each session ---- */
@@ -166,18 +167,18 @@ static bool add(struct ch_receipts *receipts, const struct ch_receipt *issued) {
  * The route is read under the lock. So a receipt is either kept before the first connection of the next route is
  * admitted, which then presents it, or it is refused.
  */
-bool ch_receipts_keep(struct ch_library *library, const struct ch_connection *connection, const struct ch_receipt_list *issued) {
-    struct ch_receipts *receipts = &library->receipts;
+bool ch_receipts_keep(struct ch_transport *transport, const struct ch_connection *connection, const struct ch_receipt_list *issued) {
+    struct ch_receipts *receipts = &transport->receipts;
     struct ch_reader in;
     struct ch_receipt each;
     ch_reader_init(&in, issued->wire.data, issued->wire.size);
-    (void)pthread_mutex_lock(&receipts->lock);
-    bool kept = connection->generation == receipts->generation && connection->route == atomic_load(&library->gateways.route);
+    ch_lock(&receipts->lock);
+    bool kept = connection->generation == receipts->generation && connection->route == atomic_load(&transport->gateways.route);
     for (uint32_t i = 0; i < issued->count && kept; i++) {
         ch_get_receipt(&in, &each);
         kept = add(receipts, &each);
     }
-    (void)pthread_mutex_unlock(&receipts->lock);
+    ch_unlock(&receipts->lock);
     return kept;
 }
 
@@ -199,28 +200,28 @@ void ch_receipts_drop(struct ch_receipts *receipts, const struct ch_committed_ve
     ch_reader_init(&in, committed->wire.data, committed->wire.size);
     for (uint32_t i = 0; i < committed->count; i++) {
         ch_get_committed_version(&in, &each);
-        (void)pthread_mutex_lock(&receipts->lock);
+        ch_lock(&receipts->lock);
         drop(receipts, &each);
-        (void)pthread_mutex_unlock(&receipts->lock);
+        ch_unlock(&receipts->lock);
     }
 }
 
 void ch_receipts_drop_session(struct ch_receipts *receipts, uint64_t handle) {
-    (void)pthread_mutex_lock(&receipts->lock);
+    ch_lock(&receipts->lock);
     drop(receipts, &(struct ch_committed_version){handle, UINT64_MAX});
-    (void)pthread_mutex_unlock(&receipts->lock);
+    ch_unlock(&receipts->lock);
 }
 
 uint64_t ch_receipts_mark(struct ch_receipts *receipts) {
-    (void)pthread_mutex_lock(&receipts->lock);
+    ch_lock(&receipts->lock);
     uint64_t mark = receipts->mark;
-    (void)pthread_mutex_unlock(&receipts->lock);
+    ch_unlock(&receipts->lock);
     return mark;
 }
 
 void ch_receipts_drop_slot(struct ch_receipts *receipts, uint32_t slot, uint64_t mark) {
     size_t kept = 0;
-    (void)pthread_mutex_lock(&receipts->lock);
+    ch_lock(&receipts->lock);
     for (size_t i = 0; i < receipts->count; i++) {
         struct ch_held_session *session = &receipts->sessions[i];
         if ((session->handle & SLOT_MASK) == slot && session->mark < mark) {
@@ -230,7 +231,7 @@ void ch_receipts_drop_slot(struct ch_receipts *receipts, uint32_t slot, uint64_t
         }
     }
     receipts->count = kept;
-    (void)pthread_mutex_unlock(&receipts->lock);
+    ch_unlock(&receipts->lock);
 }
 
 /* A frame has room for one more receipt after CH_MAX_DATA_BYTES. */
@@ -241,7 +242,7 @@ static bool has_room(const struct ch_writer *out, uint32_t count) {
 uint32_t ch_receipts_put(struct ch_receipts *receipts, struct ch_receipt_cursor *cursor, struct ch_writer *out) {
     uint32_t count = 0;
     uint32_t sessions = 0;
-    (void)pthread_mutex_lock(&receipts->lock);
+    ch_lock(&receipts->lock);
     for (size_t i = index_of(receipts, cursor->session); i < receipts->count && sessions < CH_MAX_PRESENTED_SESSIONS && has_room(out, count); i++) {
         uint32_t before = count;
         const struct ch_held_session *session = &receipts->sessions[i];
@@ -256,6 +257,6 @@ uint32_t ch_receipts_put(struct ch_receipts *receipts, struct ch_receipt_cursor 
         }
         sessions += count > before;
     }
-    (void)pthread_mutex_unlock(&receipts->lock);
+    ch_unlock(&receipts->lock);
     return count;
 }

@@ -9,11 +9,11 @@
 #ifndef CRATON_RECEIPTS_H
 #define CRATON_RECEIPTS_H
 
-#include <pthread.h>
 #include <stdatomic.h>
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "lock.h"
 #include "wire_messages.h"
 
 /* With this much memory in use, the process asks for no more receipts. Each call in flight may still add one. */
@@ -22,11 +22,11 @@
 #define CH_MAX_PRESENTED_SESSIONS 128U
 
 struct ch_connection;
-struct ch_library;
+struct ch_transport;
 struct ch_held_session;
 
 struct ch_receipts {
-    pthread_mutex_t lock; /* guards everything but the reads of the atomic fields; never held during I/O */
+    ch_mutex lock; /* guards everything but the reads of the atomic fields; never held during I/O */
     struct ch_held_session *sessions; /* ordered by handle; each has at least one receipt */
     size_t count;
     size_t capacity;
@@ -61,14 +61,14 @@ void ch_receipts_free(struct ch_receipts *receipts);
 bool ch_receipts_are_full(const struct ch_receipts *receipts);
 
 /* Assigns the connection to the current generation, or begins a new one. */
-enum ch_admission ch_receipts_admit(struct ch_library *library, struct ch_connection *connection);
+enum ch_admission ch_receipts_admit(struct ch_transport *transport, struct ch_connection *connection);
 /* Ends the presentation that ch_receipts_admit asked for. If it failed, the next connection tries again. */
 void ch_receipts_presented(struct ch_receipts *receipts, const struct ch_connection *connection, bool succeeded);
 /*
  * Keeps the receipts of a reply, which may be none. Returns false if the connection's generation has ended or memory is
  * exhausted. The application must then not see the reply.
  */
-bool ch_receipts_keep(struct ch_library *library, const struct ch_connection *connection, const struct ch_receipt_list *issued);
+bool ch_receipts_keep(struct ch_transport *transport, const struct ch_connection *connection, const struct ch_receipt_list *issued);
 void ch_receipts_drop(struct ch_receipts *receipts, const struct ch_committed_version_list *committed);
 /* Call only for a session that has ended in the cluster. */
 void ch_receipts_drop_session(struct ch_receipts *receipts, uint64_t handle);

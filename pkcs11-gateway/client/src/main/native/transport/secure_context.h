@@ -1,7 +1,7 @@
 /*
  * The client certificate and trusted CAs for connections to remote nodes. Only this file and secure_channel.c use
  * OpenSSL. It is linked statically and hidden, so it is independent of the application's own OpenSSL. Nothing here runs
- * unless TLS is configured.
+ * unless TLS is configured. Every OpenSSL call stands between ch_forks_hold and ch_forks_release.
  */
 #ifndef CRATON_SECURE_CONTEXT_H
 #define CRATON_SECURE_CONTEXT_H
@@ -27,15 +27,8 @@ bool ch_secure_is_usable(struct ch_secure_context *context);
 
 /*
  * Creates the state of one connection with the most recently loaded certificate, or returns NULL if there is none. Call
- * between ch_secure_enter and ch_secure_leave.
+ * between ch_forks_hold and ch_forks_release.
  */
 struct ssl_st *ch_secure_state(struct ch_secure_context *context);
-
-/*
- * Bracket every OpenSSL call, and do not block in between. A fork waits until no thread is inside, so that the child
- * inherits no held OpenSSL lock. Do not nest.
- */
-void ch_secure_enter(void);
-void ch_secure_leave(void);
 
 #endif

@@ -7,6 +7,8 @@
 /* A node that has lost contact with its cluster sends this byte before it closes a probe. */
 #define CH_PROBE_CUT_OFF 0xFF
 
+struct ch_transport;
+
 struct ch_silence {
     /* Both hold a route plus one, or 0: the route whose node a thread is probing, and the last one found silent. */
     atomic_ullong suspected;
@@ -18,6 +20,6 @@ struct ch_silence {
 };
 
 /* Like ch_connection_receive, but returns CH_SILENT early if the node is silent or cut off while another one is not. */
-enum ch_transfer ch_receive_unless_silent(struct ch_library *library, struct ch_connection *connection, struct ch_reply *reply, uint32_t timeout_ms);
+enum ch_transfer ch_receive_unless_silent(struct ch_transport *transport, struct ch_connection *connection, struct ch_reply *reply, uint32_t timeout_ms);
 
 #endif

@@ -7,13 +7,15 @@
 
 #include <stdint.h>
 
+#include "network.h"
+
 /* What polling has achieved on one connection. All zero at first. */
 struct ch_spin {
     uint32_t penalty; /* doubles with each miss and shrinks with each hit */
     uint32_t pause;   /* the number of waits that will not poll */
 };
 
-/* Returns when fd is readable, after limit_us, or at once during a pause after a miss. */
-void ch_spin(struct ch_spin *spin, int fd, uint32_t limit_us);
+/* Returns when the socket is readable, after limit_us, or at once during a pause after a miss. */
+void ch_spin(struct ch_spin *spin, struct ch_socket *socket, uint32_t limit_us);
 
 #endif

@@ -3,13 +3,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "bytes.h"
+
 void ch_writer_init(struct ch_writer *out, uint8_t *initial, size_t capacity, size_t limit) {
     *out = (struct ch_writer){.data = initial, .capacity = capacity, .limit = limit};
 }
 
 void ch_writer_wipe(struct ch_writer *out) {
     if (out->data != NULL) {
-        explicit_bzero(out->data, out->size);
+        ch_wipe(out->data, out->size);
     }
     if (out->on_heap) {
         free(out->data);
@@ -31,7 +33,7 @@ static bool grow(struct ch_writer *out, size_t bytes) {
     }
     if (out->size > 0) {
         memcpy(data, out->data, out->size);
-        explicit_bzero(out->data, out->size);
+        ch_wipe(out->data, out->size);
     }
     if (out->on_heap) {
         free(out->data);
@@ -125,6 +127,11 @@ void ch_patch_u32(struct ch_writer *out, size_t at, uint32_t value) {
     if (!out->failed && at + 4 <= out->size) {
         store(out->data + at, value, 4);
     }
+}
+
+void ch_patch_u64(struct ch_writer *out, size_t at, uint64_t value) {
+    ch_patch_u32(out, at, (uint32_t)value);
+    ch_patch_u32(out, at + 4, (uint32_t)(value >> 32));
 }
 
 void ch_reader_init(struct ch_reader *in, const uint8_t *data, size_t size) {

@@ -48,8 +48,9 @@ void ch_put_count(struct ch_writer *out, uint32_t count, uint32_t limit);
 void ch_put_u64_list(struct ch_writer *out, const struct ch_u64_list *list, uint32_t limit);
 /* A field that older peers skip. */
 void ch_put_extension(struct ch_writer *out, uint16_t tag, uint64_t value);
-/* Overwrites four bytes that were written before. */
+/* Overwrite bytes that were written before. */
 void ch_patch_u32(struct ch_writer *out, size_t at, uint32_t value);
+void ch_patch_u64(struct ch_writer *out, size_t at, uint64_t value);
 
 void ch_reader_init(struct ch_reader *in, const uint8_t *data, size_t size);
 uint8_t ch_get_u8(struct ch_reader *in);

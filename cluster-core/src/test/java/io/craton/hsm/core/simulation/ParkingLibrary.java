@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Simulates a client library that parks closed sessions and moves between nodes, like {@code core/parking.c}. */
+/** Simulates a client library that parks closed sessions and moves between nodes, like {@code state/parking.c}. */
 final class ParkingLibrary {
     /** @param disruptions their number before the session was opened */
     record Session(SessionHandle handle, long disruptions) {}

@@ -17,7 +17,8 @@ public enum CondaProgram {
     ETCD("etcd", "etcd"),
     ETCDCTL("etcd", "etcdctl"),
     MONGOD("mongodb", "mongod"),
-    GRPCURL("grpcurl", "grpcurl");
+    GRPCURL("grpcurl", "grpcurl"),
+    WINDOWS_KEYTOOL("openjdk", "../Library/lib/jvm/bin/keytool.exe");
 
     private final String condaPackage;
     private final String command;
@@ -32,8 +33,8 @@ public enum CondaProgram {
         String cache = System.getenv("CRATON_PROGRAM_CACHE");
         String advice = command + " is not installed: install micromamba, and run bin/test --full";
         assumeTrue(cache != null, advice);
-        Path program = Path.of(cache, condaPackage, "bin", command);
-        assumeTrue(Files.isExecutable(program), advice);
+        Path program = Path.of(cache, condaPackage, "bin", command).normalize();
+        assumeTrue(Files.isRegularFile(program), advice);
         return program;
     }
 }

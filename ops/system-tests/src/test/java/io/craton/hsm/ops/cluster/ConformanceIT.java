@@ -3,11 +3,12 @@ package io.craton.hsm.ops.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Repository;
+import io.craton.hsm.core.Shell;
+import io.craton.hsm.ops.NativeProgram;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,29 +17,47 @@ import org.slf4j.LoggerFactory;
 @Tag("full")
 class ConformanceIT {
     private static final Logger LOG = LoggerFactory.getLogger(ConformanceIT.class);
-    private static final Duration DEADLINE = Duration.ofSeconds(300);
     private static final Path SCHEMA = Repository.resolve("pkcs11-gateway/src/main/schema");
+
+    private final TestCluster cluster = TestCluster.shared();
+
+    @TempDir
+    Path directory;
 
     @Test
     void everyFunctionAnswersAsTheStandardSpecifies() {
-        TestCluster cluster = TestCluster.shared();
-        Path program = cluster.compile("conformance");
-        int slot = cluster.takeSlot();
+        assertConforms(cluster.compile("conformance"), cluster.module());
+    }
 
-        String said = cluster.run(
-                Map.of(
-                        "CRATON_HSM_CONFIG",
-                        cluster.home().resolve("client.conf").toString(),
-                        "ALLOW_STATEFUL_SIGNING",
-                        "cd '%s' && eval \"$(CRATON_HOME='%s' bin/craton env)\" && bin/craton-admin token stateful-signing on --yes --slot %d"
-                                .formatted(Repository.resolve("."), cluster.home(), slot)),
-                DEADLINE,
-                program.toString(),
-                cluster.module().toString(),
-                SCHEMA.toString(),
-                String.valueOf(slot));
+    @Test
+    void alsoWithTheTypesOfWindowsUnderTheSanitizers() {
+        Path built = cluster.module().getParent();
+        Path sources = Repository.resolve("pkcs11-gateway/client/src/main/native");
+        String library = "libcraton_hsm_narrow.so";
+        Shell.run("flock", built.toString(), "make", "-s", "-C", sources.toString(), library);
 
-        LOG.info("{}", said);
-        assertThat(said).contains(" 0 failures");
+        assertConforms(
+                NativeProgram.compile("conformance", directory, "-DCK_WINDOWS_TYPES", "-fsanitize=address"),
+                built.resolve("test").resolve(library));
+    }
+
+    private void assertConforms(Path program, Path module) {
+        ProcessBuilder builder = new ProcessBuilder(program.toString(), module.toString());
+        builder.environment()
+                .put("CRATON_HSM_CONFIG", cluster.home().resolve("client.conf").toString());
+        assertConforms(builder, cluster, cluster.takeSlot(), directory);
+    }
+
+    /** {@code builder} has the program and the module. */
+    static void assertConforms(ProcessBuilder builder, TestCluster cluster, int slot, Path directory) {
+        builder.command().add(SCHEMA.toString());
+        builder.command().add(String.valueOf(slot));
+        try (RunningProgram program = RunningProgram.start(builder, directory)) {
+            program.awaitLine("allow stateful signing", 1);
+            AdminProgram.demo(cluster, directory).done("token stateful-signing on --yes --slot " + slot);
+            String said = program.finish(0);
+            LOG.info("{}", said);
+            assertThat(said).contains(" 0 failures");
+        }
     }
 }

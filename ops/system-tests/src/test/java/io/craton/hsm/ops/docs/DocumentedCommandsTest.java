@@ -31,8 +31,8 @@ class DocumentedCommandsTest {
     /** The script craton-hsm handles them itself. */
     private static final Set<String> LAUNCHER_COMMANDS = Set.of("demo", "train", "help");
 
-    /** Names like those of programs that are something else: a token label, gRPC trailers, and the packages' user and units. */
-    private static final Pattern OTHER_NAME = Pattern.compile("craton-(demo|problem|fault|hsm-.*)");
+    /** A token label, gRPC trailers, the packages' user and units, and the program that only Windows has. */
+    private static final Pattern OTHER_NAME = Pattern.compile("craton-(demo|problem|fault|hsm-.*|cng)");
 
     private static final Pattern SECRET_ARGUMENT = Pattern.compile(
             "--(so-|new-)?pin[ =]\"?\\\\?\\$|sudo [^|\n']*(\\$\\((sudo )?cat |\\$\\{?(?i:pin|pass)|pin-value=|pass:|craton1-)");

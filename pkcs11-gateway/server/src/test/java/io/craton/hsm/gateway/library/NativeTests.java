@@ -17,7 +17,7 @@ public final class NativeTests {
     static final Path NATIVE = Repository.resolve("pkcs11-gateway/client/target/native");
     static final Path LIBRARY = NATIVE.resolve("libcraton_hsm.so");
 
-    private static final Path SOURCES = Repository.resolve("pkcs11-gateway/client/src/main/native");
+    static final Path SOURCES = Repository.resolve("pkcs11-gateway/client/src/main/native");
 
     /** The time limit per program. Each test has its own limit of 60 s. */
     private static final long LIMIT_SECONDS = 90;

@@ -9,19 +9,32 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters.Kind;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.mechanism.Output;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.gateway.wire.Cka;
+import io.craton.hsm.gateway.wire.Ckf;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Generates the client library's table of mechanisms. The result is checked in, so it can be reviewed like other C code. */
+/** Generates the client library's tables. The results are checked in, so they can be reviewed like other C code. */
 class ClientRulesTest {
     private static final String HEAD = """
             /* The rows of struct ch_rule. Do not edit: ClientRulesTest generates them from the enum Mechanism. */
             """;
 
     private static final String ANY = "ANY";
+
+    /** Milliseconds since 1970 do not fit a CK_ULONG of 32 bits, so these have eight bytes on every platform. */
+    private static final Set<AttributeType> TIMES = Set.of(
+            AttributeType.VENDOR_DEACTIVATION_TIME, AttributeType.VENDOR_START_TIME, AttributeType.VENDOR_END_TIME);
+
+    private static final Set<AttributeType> ARRAYS = Set.of(AttributeType.HSS_LMS_TYPES, AttributeType.HSS_LMOTS_TYPES);
 
     /** The library lists these mechanisms too, because it refuses parameters for a mechanism that it does not know. */
     private static final String DEFAULT_ROW = "{CKM_%s, CH_NO_PARAMETERS, CH_OUTPUT_UNKNOWN, 0, ANY, ANY, false},\n";
@@ -39,8 +52,44 @@ class ClientRulesTest {
                 .filter(mechanism -> !needsRule(mechanism))
                 .forEach(mechanism -> rows.append(DEFAULT_ROW.formatted(mechanism.name())));
         Golden.verify(
-                Repository.resolve("pkcs11-gateway/client/src/main/native/mechanism/mechanism_rules.inc"),
+                Repository.resolve("pkcs11-gateway/client/src/main/native/encoding/mechanism_rules.inc"),
                 rows.toString());
+    }
+
+    @Test
+    void theClientLibraryKnowsWhichAttributesHoldNumbersOrTemplates() throws IOException {
+        Map<Long, String> names = new TreeMap<>();
+        for (String row :
+                Files.readAllLines(Repository.resolve("pkcs11-gateway/src/main/schema/pkcs11-constants.tsv"))) {
+            if (row.startsWith("CKA_")) {
+                String[] cells = row.split("\t", -1);
+                names.put(Long.decode(cells[1]), cells[0]);
+                names.putIfAbsent(Long.decode(cells[1]) ^ Ckf.ARRAY_ATTRIBUTE, cells[0] + " ^ CKF_ARRAY_ATTRIBUTE");
+            }
+        }
+        StringBuilder cases = new StringBuilder(
+                "/* The cases of kind_of. Do not edit: ClientRulesTest generates them from the enum AttributeType. */\n");
+        for (String kind : List.of("NUMBERS", "TEMPLATE")) {
+            names.forEach(
+                    (number, name) -> cases.append(kind.equals(attributeKind(number)) ? "case " + name + ":\n" : ""));
+            cases.append("    return ").append(kind).append(";\n");
+        }
+        Golden.verify(
+                Repository.resolve("pkcs11-gateway/client/src/main/native/encoding/attribute_kinds.inc"),
+                cases.toString());
+    }
+
+    private static String attributeKind(long number) {
+        AttributeType type = ObjectNumbers.attribute(number);
+        if (type == null || TIMES.contains(type)) {
+            return "BYTES";
+        }
+        return switch (type.kind()) {
+            case NUMBER, CLASS, KEY_TYPE, MECHANISM, MECHANISMS -> "NUMBERS";
+            case TEMPLATE -> "TEMPLATE";
+            case FLAG -> number == Cka.OBJECT_VALIDATION_FLAGS ? "NUMBERS" : "BYTES";
+            case BYTES -> ARRAYS.contains(type) ? "NUMBERS" : "BYTES";
+        };
     }
 
     /** The default rule has no parameters, accepts any key, and leaves the output length to the node. */

@@ -59,8 +59,9 @@ class ReturnValuesTest {
     void theLibraryNamesNoCodeThatThePageDoesNotGiveIt() throws IOException {
         Set<String> named = new TreeSet<>();
         try (Stream<Path> files = Files.walk(NATIVE)) {
-            for (Path file :
-                    files.filter(path -> path.toString().endsWith(".c")).toList()) {
+            for (Path file : files.filter(
+                            path -> path.toString().endsWith(".c") && !path.startsWith(NATIVE.resolve("cng")))
+                    .toList()) {
                 words("\\b(CKR_[A-Z_]+)\\b", Files.readString(file)).forEach(named::add);
             }
         }

@@ -36,6 +36,7 @@ public final class ClientCertificateCommand extends FilesCommand {
             Copy these files from %s to /etc/craton-hsm on the application's machine:
               client.conf client.pem client.key ca.pem
             Install the PKCS#11 module there, and let only the application's user read client.key.
+            On Windows, the directory is %%ProgramData%%\\Craton.
             To keep the files elsewhere, set CRATON_HSM_CONFIG to the path of client.conf.
             The application will connect to: %s
             As a security officer, register it and grant it the keys that it needs:
