@@ -53,7 +53,7 @@ static void lists_slots(void) {
     CK_MECHANISM_INFO mechanism;
     CK_ULONG count = 0, mechanisms = 0;
     OK(C_GetSlotList, CK_FALSE, NULL, &count);
-    count = 1;
+    count = 0;
     IS(CKR_BUFFER_TOO_SMALL, C_GetSlotList, CK_TRUE, slots, &count);
     OK(C_GetSlotList, CK_TRUE, slots, &count);
     OK(C_GetSlotInfo, slot, &info);

@@ -205,7 +205,7 @@ class WindowsClientIT {
         openSsl("ecdsa", "site.pem", "signature.bin", "32");
         assertThat(provider("linked", "second.example.org")).isEqualTo(SUCCESS);
         openSsl("ecdsa", "site.pem", "signature.bin", "32");
-        key("suspend site --reason test --yes");
+        key("suspend site --reason test");
         assertThat(provider("linked", "second.example.org")).isEqualTo(NTE_PERM);
     }
 
