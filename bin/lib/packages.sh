@@ -65,6 +65,10 @@ missing_packages() {
             python3-boto3) [ -d /usr/lib/python3/dist-packages/boto3 ] || echo "python3-boto3 boto3" ;;
             python3-pykmip) [ -d /usr/lib/python3/dist-packages/kmip ] || echo "python3-pykmip PyKMIP" ;;
             python3-hvac) [ -d /usr/lib/python3/dist-packages/hvac ] || echo "python3-hvac hvac" ;;
+            python3-sphinx) [ -d /usr/lib/python3/dist-packages/sphinx ] || echo "python3-sphinx Sphinx" ;;
+            python3-myst-parser) [ -d /usr/lib/python3/dist-packages/myst_parser ] || echo "python3-myst-parser Markdown for Sphinx" ;;
+            python3-sphinx-copybutton) [ -d /usr/lib/python3/dist-packages/sphinx_copybutton ] || echo "python3-sphinx-copybutton copy buttons for Sphinx" ;;
+            furo) [ -d /usr/lib/python3/dist-packages/furo ] || echo "furo a theme for Sphinx" ;;
             mariadb-server) [ -x /usr/sbin/mariadbd ] || echo "mariadb-server mariadbd" ;;
             mariadb-plugin-hashicorp-key-management) [ -e /usr/lib/mysql/plugin/hashicorp_key_management.so ] || echo "mariadb-plugin-hashicorp-key-management MariaDB's plugin for Vault" ;;
             valgrind) command -v valgrind >/dev/null || echo "valgrind valgrind" ;;
