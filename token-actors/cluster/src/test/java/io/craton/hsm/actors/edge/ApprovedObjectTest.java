@@ -5,6 +5,7 @@ import static io.craton.hsm.actors.edge.TestApplication.assertRefused;
 import static io.craton.hsm.actors.edge.TestApplication.done;
 import static io.craton.hsm.actors.edge.TestApplication.text;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
@@ -32,6 +33,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -237,11 +239,16 @@ class ApprovedObjectTest {
         return call.indicator();
     }
 
-    /** The operator asks another node than the one that did the work. */
+    /**
+     * The operator asks another node than the one that did the work. That node omits the session if it gets no answer
+     * within a second, as when the nodes are still connecting.
+     */
     private void assertIndicator(boolean expected, HsmRequest<?> request) {
         assertThat(markOf(request).value()).as("%s", request).contains(expected);
         assertThat(markOf(new HsmRequest.GetSession(session)).value()).isEmpty();
-        assertThat(cluster.admin("n2").indicators(List.of(session, outside))).isEqualTo(Map.of(session, expected));
+        Map<SessionHandle, Boolean> answered = await().pollDelay(Duration.ZERO)
+                .until(() -> cluster.admin("n2").indicators(List.of(session, outside)), found -> !found.isEmpty());
+        assertThat(answered).isEqualTo(Map.of(session, expected));
     }
 
     @Test
