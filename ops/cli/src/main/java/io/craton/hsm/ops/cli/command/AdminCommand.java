@@ -82,8 +82,7 @@ public abstract class AdminCommand implements Callable<Integer> {
         out.print(
                 switch (options().output()) {
                     case table -> warning == null ? table.get() : table.get().replace(" " + warning, "");
-                    case json -> document.toPrettyString() + System.lineSeparator();
-                    case yaml -> YamlText.of(document);
+                    case json, yaml -> options().output().text(document);
                 });
         out.flush();
     }

@@ -1,5 +1,12 @@
 package io.craton.hsm.ops.cli.command;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator.Feature;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.UncheckedIOException;
+
 /** The output format of a command. */
 public enum OutputFormat {
     /** Human-readable; the columns may change between versions. */
@@ -7,5 +14,25 @@ public enum OutputFormat {
     /** The API response, unchanged. */
     json,
     /** The API response as YAML. */
-    yaml
+    yaml;
+
+    /** The document as YAML or JSON, with a final line break. */
+    public String text(JsonNode document) {
+        try {
+            return this == yaml
+                    ? mapper().writeValueAsString(document)
+                    : document.toPrettyString() + System.lineSeparator();
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    ObjectMapper mapper() {
+        return this == yaml
+                ? YAMLMapper.builder()
+                        .disable(Feature.WRITE_DOC_START_MARKER, Feature.SPLIT_LINES)
+                        .enable(Feature.INDENT_ARRAYS_WITH_INDICATOR)
+                        .build()
+                : new ObjectMapper();
+    }
 }

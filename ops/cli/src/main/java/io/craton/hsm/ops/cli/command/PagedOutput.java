@@ -2,15 +2,12 @@ package io.craton.hsm.ops.cli.command;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.util.Map;
 import java.util.function.Supplier;
 
 /**
@@ -20,51 +17,39 @@ import java.util.function.Supplier;
 public final class PagedOutput {
     private final PrintWriter out;
     private final OutputFormat format;
-    private final JsonGenerator json;
+    private final JsonGenerator generator;
     private String heading = "";
-    private boolean isListEmpty;
 
     PagedOutput(PrintWriter out, OutputFormat format) {
         this.out = out;
         this.format = format;
         try {
-            json = new ObjectMapper()
+            generator = format.mapper()
                     .disable(SerializationFeature.FLUSH_AFTER_WRITE_VALUE)
+                    .disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
                     .createGenerator(out)
                     .useDefaultPrettyPrinter();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        write(json::writeStartObject, () -> "");
+        write(generator::writeStartObject);
     }
 
     /** Adds the fields of an object to the document. */
     public void fields(JsonNode object) {
-        write(
-                () -> {
-                    for (Map.Entry<String, JsonNode> field : object.properties()) {
-                        json.writeObjectField(field.getKey(), field.getValue());
-                    }
-                },
-                () -> object.isEmpty() ? "" : YamlText.of(object));
+        object.forEachEntry((name, value) -> write(() -> generator.writeObjectField(name, value)));
     }
 
     public void beginList(String name) {
-        write(() -> json.writeArrayFieldStart(name), () -> name + ":");
-        isListEmpty = true;
+        write(() -> generator.writeArrayFieldStart(name));
     }
 
     public void entry(JsonNode entry) {
-        write(
-                () -> json.writeTree(entry),
-                () -> (isListEmpty ? "\n" : "")
-                        + YamlText.of(JsonNodeFactory.instance.arrayNode().add(entry))
-                                .indent(2));
-        isListEmpty = false;
+        write(() -> generator.writeTree(entry));
     }
 
     public void endList() {
-        write(json::writeEndArray, () -> isListEmpty ? " []\n" : "");
+        write(generator::writeEndArray);
     }
 
     /** Prints the rows of a table. Its heading is repeated only if the columns have changed. */
@@ -79,7 +64,7 @@ public final class PagedOutput {
 
     /** @throws CliException if the disk is full, or the reader of a pipe has exited */
     public void flush() throws CliException {
-        write(json::flush, () -> "");
+        write(generator::flush);
         // System.out hides its errors from the writers above it.
         if (out.checkError() || System.out.checkError()) {
             throw new CliException(ExitCode.FAILED, "cannot write the output");
@@ -88,26 +73,25 @@ public final class PagedOutput {
 
     /** @param footer follows a table */
     public void end(String footer) throws CliException {
-        write(
-                () -> {
-                    json.writeEndObject();
-                    json.writeRaw(System.lineSeparator());
-                },
-                () -> "");
-        out.print(format == OutputFormat.table ? footer : "");
+        write(generator::writeEndObject);
+        write(generator::close);
+        out.print(
+                switch (format) {
+                    case table -> footer;
+                    case json -> System.lineSeparator();
+                    case yaml -> "";
+                });
         flush();
     }
 
-    private interface JsonStep {
+    private interface Step {
         void write() throws IOException;
     }
 
-    private void write(JsonStep asJson, Supplier<String> asYaml) {
+    private void write(Step step) {
         try {
-            switch (format) {
-                case json -> asJson.write();
-                case yaml -> out.print(asYaml.get());
-                case table -> {}
+            if (format != OutputFormat.table) {
+                step.write();
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

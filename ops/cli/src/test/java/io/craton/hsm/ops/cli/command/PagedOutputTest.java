@@ -21,7 +21,7 @@ class PagedOutputTest {
         ObjectNode whole = (ObjectNode) JSON.readTree("{\"token\":\"t\",\"keys\":" + list + ",\"next\":\"n\"}");
 
         assertThat(printed(whole, OutputFormat.json)).isEqualTo(whole.toPrettyString() + "\n");
-        assertThat(printed(whole, OutputFormat.yaml)).isEqualTo(YamlText.of(whole));
+        assertThat(printed(whole, OutputFormat.yaml)).isEqualTo(OutputFormat.yaml.text(whole));
         assertThat(printed(whole, OutputFormat.table)).isEqualTo("A  B\n1  x\n2  x\nA   B\n10  x\nend");
     }
 

@@ -9,9 +9,9 @@ import io.craton.hsm.formats.query.KeyUsageDocument;
 import io.craton.hsm.ops.cli.AdminCli;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.command.OutputFormat;
 import io.craton.hsm.ops.cli.command.SecretSource;
 import io.craton.hsm.ops.cli.command.TextTable;
-import io.craton.hsm.ops.cli.command.YamlText;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -40,7 +40,8 @@ class CommandTextTest {
     void yamlKeepsStructureAndQuotesTexts() throws Exception {
         JsonNode document = JSON.readTree("{\"a\":\"no\",\"b\":[1,{\"c\":null}],\"d\":[],\"e\":{\"f\":true}}");
 
-        assertThat(YamlText.of(document)).isEqualTo("a: \"no\"\nb:\n  - 1\n  -\n    c: null\nd: []\ne:\n  f: true\n");
+        assertThat(OutputFormat.yaml.text(document))
+                .isEqualTo("a: \"no\"\nb:\n  - 1\n  - c: null\nd: []\ne:\n  f: true\n");
     }
 
     @Test
