@@ -20,7 +20,7 @@ class ClusterKeyPagesIT extends PackagedPages {
     @Test
     @Order(1)
     void theClusterKeyIsProtectedAndUnsealed() throws IOException {
-        run("bin/craton operator-certificate --group security-officers --group approvers second-officer");
+        run("craton-hsm demo operator-certificate --group security-officers --group approvers second-officer");
         String approver = approving(Path.of("/root/demo/operators/second-officer"));
 
         assertThat(run(approver + commands(page("cluster-key-protection"))))

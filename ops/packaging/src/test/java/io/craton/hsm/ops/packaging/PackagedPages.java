@@ -8,23 +8,14 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Runs the commands of the operators' pages with the installed packages, on a system without Java. The tests of the
- * source tree check what the commands do; this one finds what the packages lack. Where a page has {@code bin/craton},
- * it runs {@code craton-hsm demo}.
+ * source tree check what the commands do; this one finds what the packages lack.
  */
 @Timeout(1_200)
 abstract class PackagedPages {
-    private static final String SOURCE_TREE = """
-            mkdir -p /root/bin
-            ln -s /usr/bin/craton-admin /root/bin/
-            printf '#!/bin/sh\\nexec craton-hsm demo "$@"\\n' >/root/bin/craton
-            chmod +x /root/bin/craton
-            """;
-
     private static final String PROLOGUE = """
             export HOME=$(mktemp -d) CRATON_HOME=/root/demo
             cd $HOME
-            ln -s /root/bin bin
-            eval "$(bin/craton env)"
+            eval "$(craton-hsm demo env)"
             trap 'echo "Failed: $BASH_COMMAND"' ERR
             exec 2>&1
             """;
@@ -36,7 +27,6 @@ abstract class PackagedPages {
         system = RootFileSystem.named("operator").with("openssl").start();
         system.install(Packages.deb("node-deb"), Packages.deb("admin-deb"));
         system.run("/usr/lib/craton-hsm-admin/bin/create-cache").succeeds();
-        system.shell(SOURCE_TREE).succeeds();
         run("craton-hsm demo --nodes 1");
         await().atMost(Result.DEADLINE)
                 .until(() -> run("craton-admin application list -o json").matches("(?s).*\"replicated\" ?: ?true.*"));

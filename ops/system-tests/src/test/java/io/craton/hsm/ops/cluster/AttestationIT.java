@@ -38,7 +38,6 @@ class AttestationIT {
         cluster = TestCluster.up(1);
         admin = AdminProgram.demo(cluster, directory);
         awaitLevel(admin);
-        Files.createSymbolicLink(directory.resolve("bin"), Repository.resolve("bin"));
         output = shell(DocumentedPage.commands("docs/operate/attestation.md") + "echo -n \"$nonce\" > nonce");
         nonce = Files.readString(directory.resolve("nonce"));
     }

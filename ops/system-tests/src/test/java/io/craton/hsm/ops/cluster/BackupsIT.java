@@ -74,7 +74,7 @@ class BackupsIT {
         return BLOCK.matcher(Files.readString(Repository.resolve("docs/operate/backups.md")))
                 .results()
                 .flatMap(block -> block.group(1).lines())
-                .map(line -> line.replace("bin/craton-admin ", "")
+                .map(line -> line.replace("craton-admin ", "")
                         .replace(" demo.", " " + directory + "/demo.")
                         .replaceAll("(so|user)\\.pin", cluster.home() + "/$0"))
                 .toList();

@@ -45,7 +45,7 @@ class CommandLineIT {
         admin = AdminProgram.demo(cluster, directory);
     }
 
-    /** Runs a shell as the page assumes: in the repository, with the environment from {@code bin/craton env}. */
+    /** Runs a shell as the page assumes: with the environment from {@code bin/craton env}. */
     private static String shell(String command) {
         return cluster.run(
                 Map.of(
@@ -56,14 +56,14 @@ class CommandLineIT {
                 DEADLINE,
                 "bash",
                 "-c",
-                "cd '" + Repository.ROOT + "' && eval \"$(bin/craton env)\" && " + command);
+                DocumentedPage.ENVIRONMENT + command);
     }
 
     @Test
     void prefersTheNamedSettingsFileToTheEnvironment() {
         String elsewhere = "CRATON_ADMIN_ENDPOINT=https://127.0.0.1:1 ";
 
-        assertThat(shell(elsewhere + "bin/craton-admin --config '" + admin.settings() + "' token list"))
+        assertThat(shell(elsewhere + "craton-admin --config '" + admin.settings() + "' token list"))
                 .contains("command-line");
     }
 
@@ -86,8 +86,8 @@ class CommandLineIT {
                 .matcher(Files.readString(Repository.resolve("docs/operate/cli.md")))
                 .results()
                 .flatMap(block -> block.group(1).lines())
-                .filter(line -> line.startsWith("bin/craton-admin "))
-                .map(line -> line.replace("bin/craton-admin ", ""))
+                .filter(line -> line.startsWith("craton-admin "))
+                .map(line -> line.replace("craton-admin ", ""))
                 .toList();
     }
 
@@ -100,7 +100,7 @@ class CommandLineIT {
         List<String> commands =
                 documented().stream().filter(each -> !movesLeadership(each)).toList();
         assertThat(commands).hasSizeGreaterThan(15);
-        shell("bin/craton-admin login");
+        shell("craton-admin login");
         Path kept = directory.resolve("of-the-shell.conf");
         assertThat(kept).content().contains("endpoint = https://");
         // Signing in and out modifies the settings file.
@@ -124,14 +124,14 @@ class CommandLineIT {
 
     /** Fills in the page's placeholders and this class's own slots. */
     private static String filled(String command) {
-        String text = command.replace(".craton/", cluster.home() + "/")
+        String text = command.replace(" auditor.", " " + cluster.home() + "/operators/auditor.")
                 .replace("$CRATON_USER_PIN_FILE", cluster.pinFile().toString())
                 .replace("$CRATON_SO_PIN_FILE", cluster.home().resolve("so.pin").toString())
                 .replace("--slot 1", "--slot SECOND")
                 .replace("--slot 0", "--slot " + cluster.slot())
                 .replace("SECOND", String.valueOf(second))
-                .replace(cluster.home() + "/audit", directory + "/audit")
-                .replace(cluster.home() + "/support.zip", directory + "/support.zip");
+                .replace("audit-export", directory + "/audit")
+                .replace("support.zip", directory + "/support.zip");
         if (command.endsWith("FILE")) {
             return text.replace("--password-file FILE", "--password-file " + cluster.breakGlassFile());
         }
@@ -196,11 +196,11 @@ class CommandLineIT {
     /** Runs in a separate process to check its exit code. */
     @Test
     void aPinMayComeOverADescriptorOrStandardInput() {
-        assertThat(shell("bin/craton-admin key list --slot 0 --pin-file fd:7 7<\"$CRATON_USER_PIN_FILE\""))
+        assertThat(shell("craton-admin key list --slot 0 --pin-file fd:7 7<\"$CRATON_USER_PIN_FILE\""))
                 .contains("HANDLE");
-        assertThat(shell("bin/craton-admin key list --slot 0 --pin-file - <\"$CRATON_USER_PIN_FILE\""))
+        assertThat(shell("craton-admin key list --slot 0 --pin-file - <\"$CRATON_USER_PIN_FILE\""))
                 .contains("HANDLE");
-        assertThat(shell("{ bin/craton-admin status --endpoint https://127.0.0.1:1 2>&1 || echo ended with $?; }"))
+        assertThat(shell("{ craton-admin status --endpoint https://127.0.0.1:1 2>&1 || echo ended with $?; }"))
                 .contains("ended with 4");
     }
 }

@@ -13,11 +13,13 @@ import java.util.stream.Collectors;
 public final class DocumentedPage {
     private static final Duration DEADLINE = Duration.ofMinutes(6);
 
+    /** Provides the installed commands, and the variables of docs/install/examples.md. */
+    static final String ENVIRONMENT = "eval \"$('" + Repository.resolve("bin/craton") + "' env)\"\n";
+
     private DocumentedPage() {}
 
     /** Runs the page in {@code directory} with the cluster's token, and returns the output. */
     static String run(String page, TestCluster cluster, Path directory) throws IOException {
-        Files.createSymbolicLink(directory.resolve("bin"), Repository.resolve("bin"));
         return shell(commands(page).replace("$CRATON_TOKEN", cluster.token()), cluster, directory);
     }
 
@@ -52,12 +54,12 @@ public final class DocumentedPage {
     /** The start of a script in which a second security officer approves each request, and the command is then repeated. */
     public static String approving(Path secondOfficer) {
         return """
-                bin/craton-admin() {
-                  command bin/craton-admin "$@" 2>last-errors && { cat last-errors; return; }
+                craton-admin() {
+                  command craton-admin "$@" 2>last-errors && { cat last-errors; return; }
                   cat last-errors
                   request=$(grep -oPm1 'Request \\K[0-9a-f]+(?=:)' last-errors) || return 1
-                  command bin/craton-admin approval approve "$request" --certificate %1$s.pem --private-key %1$s.key
-                  command bin/craton-admin "$@"
+                  command craton-admin approval approve "$request" --certificate %1$s.pem --private-key %1$s.key
+                  command craton-admin "$@"
                 }
                 """.formatted(secondOfficer);
     }
@@ -73,6 +75,6 @@ public final class DocumentedPage {
                 DEADLINE,
                 "bash",
                 "-ec",
-                "cd '" + directory + "'\n" + script);
+                "cd '" + directory + "'\n" + ENVIRONMENT + script);
     }
 }

@@ -150,7 +150,8 @@ class JmxIT {
         assertThat(blocks).hasSize(1);
         Path java = Path.of(System.getProperty("java.home"), "bin");
         String commands = blocks.getFirst()
-                .replace(".craton/", cluster.home() + "/")
+                .replaceAll("operator\\.(pem|key)", cluster.home() + "/operators/demo.$1")
+.replace("ca.pem", cluster.home() + "/ca/ca.pem")
                 .replace("openssl pkcs12", "openssl pkcs12 -passout pass:changeit")
                 .replace("keytool", java + "/keytool -storepass changeit")
                 .replace("Password=...", "Password=changeit")
@@ -165,7 +166,7 @@ class JmxIT {
         String page = Files.readString(Repository.resolve("docs/operate/metrics.md"));
         Matcher scrape = Pattern.compile("(?m)^eval .*\\ncurl .*$").matcher(page);
         assertThat(scrape.find()).isTrue();
-        assertThat(shell("cd " + Repository.ROOT + " && export CRATON_HOME=" + cluster.home() + "\n" + scrape.group()))
+        assertThat(shell("export CRATON_HOME=" + cluster.home() + "\n" + DocumentedPage.ENVIRONMENT + scrape.group()))
                 .contains("craton_cluster_voters 3");
     }
 

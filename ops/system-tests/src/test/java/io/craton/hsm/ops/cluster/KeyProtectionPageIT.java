@@ -17,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 class KeyProtectionPageIT {
     @Test
     void everyCommandOfThePageWorks(@TempDir Path directory) throws IOException {
-        Files.createSymbolicLink(directory.resolve("bin"), Repository.resolve("bin"));
         String script = DocumentedPage.commands("docs/operate/cluster-key-protection.md");
         try (TestCluster cluster = TestCluster.up(1)) {
             ProtectedClusterIT.awaitLevel(AdminProgram.demo(cluster, directory));

@@ -96,7 +96,7 @@ class KeyRotationIT {
 
     /** Runs craton-admin in this process, which saves a start of Java for each command. */
     private String run(TestCluster cluster, AdminProgram admin, String command) throws IOException {
-        if (command.startsWith("eval ") || command.startsWith("key()")) {
+        if (command.startsWith("key()")) {
             return "";
         }
         if (command.startsWith("openssl ")) {
@@ -106,7 +106,7 @@ class KeyRotationIT {
                 command.replace(" www.pem", " " + directory.resolve("www.pem")).split(" > ", -1));
         String words = parts.getFirst();
         String output =
-                admin.done(words.startsWith("key ") ? words + login(cluster) : words.replace("bin/craton-admin ", ""));
+                admin.done(words.startsWith("key ") ? words + login(cluster) : words.replace("craton-admin ", ""));
         if (parts.size() > 1) {
             Files.writeString(directory.resolve(parts.getLast()), output);
         }

@@ -36,7 +36,7 @@ final class KmipGuides {
         ProgramHost host = guides.host("pykmip");
         Guide guide = Guide.read(host, "kmip.md");
         String launcher = "CRATON_NO_BUILD=1 CRATON_HOME=" + cluster.home() + " " + Repository.resolve("bin/craton");
-        assertThat(guide.with("bin/craton", launcher).follow("Try it")).contains("has 32 bytes");
+        assertThat(guide.with("craton-hsm demo", launcher).follow("Try it")).contains("has 32 bytes");
         host.grants().register(guide);
         guide.follow(Guide.SET_UP);
         host.run("sed -i s/^port=.*/port=" + proxyPort() + "/ etc/kmip/pykmip.conf");

@@ -114,7 +114,6 @@ class MigrationIT {
     void everyCommandOfThePagesWorks() throws Exception {
         SoftHsm old = source();
         old.run("p11 --keypairgen --key-type EC:prime256v1 --label page --id 77");
-        Files.createSymbolicLink(directory.resolve("bin"), Repository.resolve("bin"));
         Map<String, String> environment = new HashMap<>(old.environment());
         environment.put("CRATON_HOME", cluster.home().toString());
         environment.put("CRATON_ADMIN_CONFIG", directory.resolve("shell.conf").toString());
@@ -124,7 +123,7 @@ class MigrationIT {
                 .replace("/var/lib/softhsm/tokens", old.tokens().toString());
 
         String output =
-                cluster.run(environment, Duration.ofMinutes(8), "bash", "-ec", "cd '" + directory + "'\n" + script);
+                cluster.run(environment, Duration.ofMinutes(8), "bash", "-ec", "cd '" + directory + "'\n" + DocumentedPage.ENVIRONMENT + script);
 
         assertThat(output)
                 .contains("Can be imported:     2", "Imported:            2", "it is not extractable")

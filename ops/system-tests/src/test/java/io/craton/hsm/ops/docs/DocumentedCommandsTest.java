@@ -37,6 +37,13 @@ class DocumentedCommandsTest {
     private static final Pattern SECRET_ARGUMENT = Pattern.compile(
             "--(so-|new-)?pin[ =]\"?\\\\?\\$|sudo [^|\n']*(\\$\\((sudo )?cat |\\$\\{?(?i:pin|pass)|pin-value=|pass:|craton1-)");
 
+    private static final Pattern SOURCE_TREE = Pattern.compile(
+            "(?<![\\w*}]/)\\bbin/(craton|test|package|bench|chaos|fuzz|docs)\\S*|\\.craton/|\\btarget/\\S*|source\\s+tree");
+
+    /** The first steps, and the pages for developers and for vendors who prepare a submission. */
+    private static final Pattern FOR_THE_SOURCE_TREE = Pattern.compile("(README|docs/(\\w+/getting-started"
+            + "|architecture|internals/.*|reference/(dependencies|performance)|fips/(?!approved-mode).*))\\.md");
+
     private final CommandLine admin = AdminCli.commandLine().setExpandAtFiles(false);
     private final CommandLine setup = SetupMain.commandLine();
     private final CommandLine node = new CommandLine(Main.class);
@@ -85,6 +92,13 @@ class DocumentedCommandsTest {
                                 .filter(name -> !programs.contains(name)
                                         && !OTHER_NAME.matcher(name).matches())))
                 .isEmpty();
+    }
+
+    @Test
+    void pagesForUsersNeedNoSourceTree() {
+        Stream<Path> forUsers = pages().filter(page -> !FOR_THE_SOURCE_TREE.matcher(Repository.ROOT.relativize(page).toString()).matches());
+
+        assertThat(inFiles(forUsers, text -> SOURCE_TREE.matcher(text).results().map(MatchResult::group))).isEmpty();
     }
 
     /** The script has its own help texts, because it must show them without a build. */
