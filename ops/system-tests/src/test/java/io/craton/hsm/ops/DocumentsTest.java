@@ -9,9 +9,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,17 +58,23 @@ class DocumentsTest {
     }
 
     @Test
-    void everyDefenceInTheSecurityPolicyNamesATest() throws IOException {
+    void everyDefenceInTheSecurityPolicyLinksToTestsThatExist() throws IOException {
         String policy = read("SECURITY.md");
         String defences = policy.substring(
                 policy.indexOf("## What it defends against"), policy.indexOf("## What it does not defend against"));
+        Map<String, String> files = matches("(?m)^\\[(\\w+)]: (.*/src/test/.*)$", policy).stream()
+                .collect(Collectors.toMap(link -> link.group(1), link -> link.group(2)));
 
-        assertThat(Pattern.compile("(?m)^- \\*\\*.*(\\n  .*)*")
-                        .matcher(defences)
-                        .results()
-                        .map(MatchResult::group))
-                .isNotEmpty()
-                .allMatch(defence -> defence.contains("Test.java)") || defence.contains("IT.java)"));
+        assertThat(matches("(?m)^- .*(\\n  .*)*", defences)).isNotEmpty().allSatisfy(defence ->
+                assertThat(matches("\\[(\\w+)]\\[(\\w+)]", defence.group()))
+                        .as(defence.group())
+                        .isNotEmpty()
+                        .allSatisfy(test -> assertThat(files).hasEntrySatisfying(test.group(2), file ->
+                                assertThat(Repository.resolve(file)).content().contains("void " + test.group(1) + "("))));
+    }
+
+    private static List<MatchResult> matches(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().toList();
     }
 
     private static void checkLinks(Path document) throws IOException {

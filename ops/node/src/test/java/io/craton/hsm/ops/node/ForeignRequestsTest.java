@@ -31,6 +31,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -213,6 +214,31 @@ class ForeignRequestsTest {
             }
         }
         assertThat(trail.entries).isEmpty();
+    }
+
+    @Test
+    void browsersMayNotFrameCacheOrAddScriptsToAnAnswer() throws Exception {
+        try (HttpClient client = client(anonymous())) {
+            for (HttpRequest.Builder request : List.of(
+                    request(javalin("console.value.server.server"), new Asked(HandlerType.GET, "/sign-in"), null),
+                    request(javalin("listener.server.server"), new Asked(HandlerType.GET, "/api/v1/cluster"), null))) {
+                HttpHeaders headers = client.send(request.build(), BodyHandlers.discarding()).headers();
+
+                assertThat(headers.firstValue("Cache-Control")).contains("no-store");
+                assertThat(headers.firstValue("Content-Security-Policy").orElseThrow())
+                        .contains("default-src 'none'", "frame-ancestors 'none'")
+                        .doesNotContain("unsafe-", "*", ":");
+            }
+        }
+    }
+
+    @Test
+    void metricsNeedASignInByDefault() throws Exception {
+        HttpRequest scrape = request(javalin("listener.server.server"), new Asked(HandlerType.GET, "/metrics"), null).build();
+        try (HttpClient stranger = client(anonymous()); HttpClient operator = client(browser.context())) {
+            assertThat(stranger.send(scrape, BodyHandlers.discarding()).statusCode()).isEqualTo(401);
+            assertThat(operator.send(scrape, BodyHandlers.discarding()).statusCode()).isEqualTo(200);
+        }
     }
 
     @Test
