@@ -35,6 +35,7 @@ import io.craton.hsm.core.session.SessionLimits;
 import java.io.IOException;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -184,6 +185,15 @@ class ReceiptTest {
         present(receipts);
 
         assertThat(application.find(session, inSessions())).containsExactly(made.getLast());
+    }
+
+    @Test
+    void aReceiptDoesNotShowItsObject() {
+        String label = "only-the-nodes-can-read-this";
+
+        withoutCommit(() -> ask(new HsmRequest.CreateObject(session, data(label, false, false))));
+
+        assertThat(receipts.getFirst().sealed().toByteArray()).asString(StandardCharsets.ISO_8859_1).hasSizeGreaterThan(label.length()).doesNotContain(label);
     }
 
     @Test
