@@ -217,6 +217,6 @@ class ClusterOperationsTest {
                     0,
                     "`" + info.getName() + "(" + parameters + ")` calls `" + id + "`: " + info.getDescription() + ".");
         }
-        section.verify("docs/operate/jmx.md", ClusterOperationsTest.class);
+        section.verify("docs/reference/jmx.md", ClusterOperationsTest.class);
     }
 }

@@ -252,7 +252,7 @@ class FigureNamesTest {
 
     @Test
     void theMetricsPageNamesEveryMetric() throws Exception {
-        String page = java.nio.file.Files.readString(Repository.resolve("docs/operate/metrics.md"));
+        String page = java.nio.file.Files.readString(Repository.resolve("docs/reference/metrics.md"));
         Set<String> documented = Pattern.compile("craton_[a-z0-9_]+")
                 .matcher(page)
                 .results()

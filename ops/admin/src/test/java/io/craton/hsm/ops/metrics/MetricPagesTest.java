@@ -28,7 +28,7 @@ class MetricPagesTest {
                                 + labels(" Additional label: ", metric.labels()));
             }
         }
-        section.verify("docs/operate/metrics.md", MetricPagesTest.class);
+        section.verify("docs/reference/metrics.md", MetricPagesTest.class);
     }
 
     @Test
@@ -48,7 +48,7 @@ class MetricPagesTest {
                     .filter(it -> it.type() == Type.TEXT)
                     .forEach(it -> section.item(1, "`" + it.attributeName() + "`: " + it.help()));
         }
-        section.verify("docs/operate/jmx.md", MetricPagesTest.class);
+        section.verify("docs/reference/jmx.md", MetricPagesTest.class);
     }
 
     @Test

@@ -31,7 +31,7 @@ class AdminOperationTest {
 
             <!-- Generated from AdminOperation by AdminOperationTest. Do not edit. -->
 
-            Every request to the [API](../operate/api.md), whether it comes from a script, the command line or
+            Every request to the [API](admin-api.md), whether it comes from a script, the command line or
             the console, is one of these operations. The ID names the operation in the
             [audit log](../concepts/audit.md), in the [approval](../operate/approvals.md) settings and in the
             OpenAPI document. *This node* is the node that receives the request.
@@ -83,7 +83,7 @@ class AdminOperationTest {
                 .map(it -> it.method() + " " + it.path().replace("/api/v1", ""))
                 .toList();
         assertThat(Pattern.compile("`((?:GET|POST|PUT|DELETE) /[^`?]*)")
-                        .matcher(Files.readString(Repository.resolve("docs/operate/api.md")))
+                        .matcher(Files.readString(Repository.resolve("docs/reference/admin-api.md")))
                         .results()
                         .map(found -> found.group(1).replace("/api/v1", "")))
                 .isNotEmpty()

@@ -142,7 +142,7 @@ class JmxIT {
     @Test
     void theCommandsOfThePagesWork() throws Exception {
         List<String> blocks = Pattern.compile("(?s)```\n(.*?)```")
-                .matcher(Files.readString(Repository.resolve("docs/operate/jmx.md")))
+                .matcher(Files.readString(Repository.resolve("docs/reference/jmx.md")))
                 .results()
                 .map(block -> block.group(1).replace("\\\n", " "))
                 .filter(block -> block.startsWith("openssl"))
@@ -163,7 +163,7 @@ class JmxIT {
                 .replace("7203", String.valueOf(clients.port("n1")));
         assertThat(shell("set -e\n" + commands)).contains("voters 3");
 
-        String page = Files.readString(Repository.resolve("docs/operate/metrics.md"));
+        String page = Files.readString(Repository.resolve("docs/reference/metrics.md"));
         Matcher scrape = Pattern.compile("(?m)^eval .*\\ncurl .*$").matcher(page);
         assertThat(scrape.find()).isTrue();
         assertThat(shell("export CRATON_HOME=" + cluster.home() + "\n" + DocumentedPage.ENVIRONMENT + scrape.group()))
