@@ -68,7 +68,7 @@ final class FaultPhases {
         return found;
     }
 
-    /** For {@code docs/internals/fault-runs.md}: requests, failures and the longest wait in seconds, for each phase and program. */
+    /** Requests, failures and the longest wait in seconds, for each phase and program. */
     String table(List<ProgramLoad> loads) {
         StringBuilder table = new StringBuilder("| Phase |");
         loads.forEach(load -> table.append(' ').append(load.program()).append(" |"));
