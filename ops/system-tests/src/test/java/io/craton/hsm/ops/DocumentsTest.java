@@ -65,12 +65,17 @@ class DocumentsTest {
         Map<String, String> files = matches("(?m)^\\[(\\w+)]: (.*/src/test/.*)$", policy).stream()
                 .collect(Collectors.toMap(link -> link.group(1), link -> link.group(2)));
 
-        assertThat(matches("(?m)^- .*(\\n  .*)*", defences)).isNotEmpty().allSatisfy(defence ->
-                assertThat(matches("\\[(\\w+)]\\[(\\w+)]", defence.group()))
+        assertThat(matches("(?m)^- .*(\\n  .*)*", defences))
+                .isNotEmpty()
+                .allSatisfy(defence -> assertThat(matches("\\[(\\w+)]\\[(\\w+)]", defence.group()))
                         .as(defence.group())
                         .isNotEmpty()
-                        .allSatisfy(test -> assertThat(files).hasEntrySatisfying(test.group(2), file ->
-                                assertThat(Repository.resolve(file)).content().contains("void " + test.group(1) + "("))));
+                        .allSatisfy(test -> assertThat(files)
+                                .hasEntrySatisfying(
+                                        test.group(2),
+                                        file -> assertThat(Repository.resolve(file))
+                                                .content()
+                                                .contains("void " + test.group(1) + "("))));
     }
 
     private static List<MatchResult> matches(String pattern, String text) {

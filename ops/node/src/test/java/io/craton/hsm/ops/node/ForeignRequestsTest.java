@@ -222,7 +222,8 @@ class ForeignRequestsTest {
             for (HttpRequest.Builder request : List.of(
                     request(javalin("console.value.server.server"), new Asked(HandlerType.GET, "/sign-in"), null),
                     request(javalin("listener.server.server"), new Asked(HandlerType.GET, "/api/v1/cluster"), null))) {
-                HttpHeaders headers = client.send(request.build(), BodyHandlers.discarding()).headers();
+                HttpHeaders headers =
+                        client.send(request.build(), BodyHandlers.discarding()).headers();
 
                 assertThat(headers.firstValue("Cache-Control")).contains("no-store");
                 assertThat(headers.firstValue("Content-Security-Policy").orElseThrow())
@@ -234,10 +235,14 @@ class ForeignRequestsTest {
 
     @Test
     void metricsNeedASignInByDefault() throws Exception {
-        HttpRequest scrape = request(javalin("listener.server.server"), new Asked(HandlerType.GET, "/metrics"), null).build();
-        try (HttpClient stranger = client(anonymous()); HttpClient operator = client(browser.context())) {
-            assertThat(stranger.send(scrape, BodyHandlers.discarding()).statusCode()).isEqualTo(401);
-            assertThat(operator.send(scrape, BodyHandlers.discarding()).statusCode()).isEqualTo(200);
+        HttpRequest scrape = request(javalin("listener.server.server"), new Asked(HandlerType.GET, "/metrics"), null)
+                .build();
+        try (HttpClient stranger = client(anonymous());
+                HttpClient operator = client(browser.context())) {
+            assertThat(stranger.send(scrape, BodyHandlers.discarding()).statusCode())
+                    .isEqualTo(401);
+            assertThat(operator.send(scrape, BodyHandlers.discarding()).statusCode())
+                    .isEqualTo(200);
         }
     }
 

@@ -151,7 +151,7 @@ class JmxIT {
         Path java = Path.of(System.getProperty("java.home"), "bin");
         String commands = blocks.getFirst()
                 .replaceAll("operator\\.(pem|key)", cluster.home() + "/operators/demo.$1")
-.replace("ca.pem", cluster.home() + "/ca/ca.pem")
+                .replace("ca.pem", cluster.home() + "/ca/ca.pem")
                 .replace("openssl pkcs12", "openssl pkcs12 -passout pass:changeit")
                 .replace("keytool", java + "/keytool -storepass changeit")
                 .replace("Password=...", "Password=changeit")

@@ -2,9 +2,7 @@ package io.craton.hsm.ops.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.craton.hsm.core.Repository;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

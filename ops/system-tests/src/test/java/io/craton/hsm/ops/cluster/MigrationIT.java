@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.core.FreePorts;
-import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.Shell;
 import io.craton.hsm.core.SoftHsm;
 import io.craton.hsm.cryptoki.Cryptoki;
@@ -122,8 +121,12 @@ class MigrationIT {
                 .replace("$CRATON_TOKEN", cluster.token())
                 .replace("/var/lib/softhsm/tokens", old.tokens().toString());
 
-        String output =
-                cluster.run(environment, Duration.ofMinutes(8), "bash", "-ec", "cd '" + directory + "'\n" + DocumentedPage.ENVIRONMENT + script);
+        String output = cluster.run(
+                environment,
+                Duration.ofMinutes(8),
+                "bash",
+                "-ec",
+                "cd '" + directory + "'\n" + DocumentedPage.ENVIRONMENT + script);
 
         assertThat(output)
                 .contains("Can be imported:     2", "Imported:            2", "it is not extractable")

@@ -96,9 +96,12 @@ class DocumentedCommandsTest {
 
     @Test
     void pagesForUsersNeedNoSourceTree() {
-        Stream<Path> forUsers = pages().filter(page -> !FOR_THE_SOURCE_TREE.matcher(Repository.ROOT.relativize(page).toString()).matches());
+        Stream<Path> forUsers = pages().filter(page -> !FOR_THE_SOURCE_TREE
+                .matcher(Repository.ROOT.relativize(page).toString())
+                .matches());
 
-        assertThat(inFiles(forUsers, text -> SOURCE_TREE.matcher(text).results().map(MatchResult::group))).isEmpty();
+        assertThat(inFiles(forUsers, text -> SOURCE_TREE.matcher(text).results().map(MatchResult::group)))
+                .isEmpty();
     }
 
     /** The script has its own help texts, because it must show them without a build. */

@@ -193,7 +193,10 @@ class ReceiptTest {
 
         withoutCommit(() -> ask(new HsmRequest.CreateObject(session, data(label, false, false))));
 
-        assertThat(receipts.getFirst().sealed().toByteArray()).asString(StandardCharsets.ISO_8859_1).hasSizeGreaterThan(label.length()).doesNotContain(label);
+        assertThat(receipts.getFirst().sealed().toByteArray())
+                .asString(StandardCharsets.ISO_8859_1)
+                .hasSizeGreaterThan(label.length())
+                .doesNotContain(label);
     }
 
     @Test
