@@ -19,10 +19,13 @@ smartquotes = False  # they would turn --option into a dash
 
 html_theme = "furo"
 html_title = project
-html_static_path = [os.environ["CRATON_MERMAID"]]
+html_static_path = [os.environ["CRATON_MERMAID"], "theme"]
 html_copy_source = False
 html_show_copyright = False
 html_use_index = False
+html_css_files = ["site.css"]
+html_favicon = "../ops/console/src/main/resources/io/craton/hsm/ops/console/page/icon.svg"
+html_theme_options = {"light_css_variables": {"color-brand-primary": "#0b5cad", "color-brand-content": "#0b5cad"}}
 
 
 def toctree(pages, caption=""):
@@ -38,12 +41,22 @@ def is_nested(page):
 def navigation():
     """One group for each heading of the index, with the pages that are first mentioned below it."""
     seen, text = {REPOSITORY / "README.md"}, toctree(["All pages <docs/README>"])
-    for caption, body in re.findall(r"(?ms)^###? (.*?)$(.*?)(?=^#|\Z)", (DOCS / "README.md").read_text()):
+    for level, heading, body in re.findall(r"(?ms)^(###?) (.*?)$(.*?)(?=^#|\Z)", (DOCS / "README.md").read_text()):
+        if level == "##":
+            part = heading
+        caption = part if level == "##" else f"{part} / {heading}"
         links = dict.fromkeys((DOCS / link).resolve() for link in re.findall(r"]\(([^)#:]+\.md)\)", body))
         pages = [page for page in links if page not in seen and not is_nested(page)]
         seen.update(pages)
         text += toctree((str(page.relative_to(REPOSITORY).with_suffix("")) for page in pages), caption) if pages else ""
     return text
+
+
+def drop_imports(app, failure):
+    """Debian's theme imports a style sheet that only Debian's web servers have."""
+    if not failure:
+        sheet = Path(app.outdir, "_static/styles/furo.css")
+        sheet.write_text(re.sub(r"@import [^;]*/javascript/[^;]*;", "", sheet.read_text()))
 
 
 def prepare(app, name, source):
@@ -58,6 +71,7 @@ def prepare(app, name, source):
 
 
 def setup(app):
+    app.connect("build-finished", drop_imports)
     for language in ("haproxy", "hcl", "hocon", "nft"):  # unknown to Pygments
         app.add_lexer(language, TextLexer)
     app.connect("source-read", prepare)
