@@ -80,7 +80,7 @@ print_kms_env() { # vault|aws|azure|kmip
             ;;
         kmip)
             # Each run writes the address of a running node.
-            log=$(as_operator "$(admin_urls)" application onboard demo-kmip --profile pykmip --token "$token" --out "$files" 2>&1 </dev/null) ||
+            log=$(as_operator "$(admin_urls)" application onboard demo-kmip --for pykmip --token "$token" --out "$files" 2>&1 </dev/null) ||
                 die "the demo application could not be created: $(tail -n 1 <<<"$log")"
             grep -q '^port=[0-9]' "$files/pykmip.conf" || die "no node in $home has a KMIP listener; set kmip.port in node.conf"
             print_exports KMIP_HOST=127.0.0.1 KMIP_PORT="$(sed -n 's/^port=//p' "$files/pykmip.conf")" KMIP_CA="$ca" \

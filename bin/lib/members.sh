@@ -15,8 +15,24 @@ as_operator() {
     local endpoints=$1 operator
     shift
     operator=$home/operators/$(default_operator)
-    "$repo/bin/craton-admin" --endpoint "$endpoints" --ca "$home/ca/ca.pem" \
+    "$repo/bin/craton-admin" --config "$home/admin.conf" --profile default --endpoint "$endpoints" --ca "$home/ca/ca.pem" \
         --certificate "$operator.pem" --private-key "$operator.key" "$@"
+}
+
+# Writes a profile of craton-admin for each operator. They are in $home, apart from the user's own profiles.
+write_profiles() {
+    [ -e "$home/cluster.name" ] && [ -w "$home" ] || return 0
+    local key name draft endpoints
+    endpoints=$(admin_urls)
+    mkdir -p -m 700 "$home/admin.profiles"
+    for key in "$home"/operators/*.key; do
+        name=$(basename "$key" .key)
+        # The first two are keys of the CA.
+        case $name in operators | next | default | '*') continue ;; esac
+        draft=$(mktemp "$home/admin.profiles/.XXXXXX")
+        printf '%s = %s\n' endpoint "$endpoints" ca "$home/ca/ca.pem" certificate "${key%.key}.pem" private-key "$key" >"$draft"
+        mv "$draft" "$home/admin.profiles/$name.conf"
+    done
 }
 
 # Waits until node $1 has finished starting. It may be serving, or waiting to be added.

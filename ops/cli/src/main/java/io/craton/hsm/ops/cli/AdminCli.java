@@ -1,5 +1,9 @@
 package io.craton.hsm.ops.cli;
 
+import java.util.Collections;
+import io.craton.hsm.ops.cli.operator.ProfileCommands;
+import io.craton.hsm.ops.cli.client.Profiles;
+import io.craton.hsm.ops.cli.client.Profile;
 import io.craton.hsm.ops.cli.application.ApplicationCommands;
 import io.craton.hsm.ops.cli.application.SessionCommands;
 import io.craton.hsm.ops.cli.audit.AuditCommands;
@@ -35,7 +39,6 @@ import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.program.ProgramArguments;
 import io.craton.hsm.ops.program.ProgramVersion;
 import io.craton.hsm.ops.program.UnknownCommand;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
@@ -67,6 +70,15 @@ import picocli.CommandLine.UnmatchedArgumentException;
                     + " reachable; 5 approval pending; 8 warning alert; 9 critical alert; 10 policy finding; 11 migration incomplete."
         })
 public final class AdminCli implements GlobalOptions {
+    private static final String PROFILE_VARIABLE = "CRATON_ADMIN_PROFILE";
+
+    @Option(
+            names = "--profile",
+            scope = ScopeType.INHERIT,
+            paramLabel = "NAME",
+            description = "Saved cluster and operator to use (default: " + PROFILE_VARIABLE + ", or the current profile).")
+    private @Nullable String profile;
+
     @Option(
             names = "--endpoint",
             scope = ScopeType.INHERIT,
@@ -99,7 +111,7 @@ public final class AdminCli implements GlobalOptions {
             names = "--config",
             scope = ScopeType.INHERIT,
             paramLabel = "FILE",
-            description = "File with the connection settings, which then replaces the CRATON_ADMIN_* variables"
+            description = "Settings file, with its own profiles. It replaces the CRATON_ADMIN_* variables"
                     + " (default: ~/.config/craton/admin.conf).")
     private @Nullable Path config;
 
@@ -117,12 +129,17 @@ public final class AdminCli implements GlobalOptions {
 
     private static final Set<String> NEED_ALL_COMMANDS = Set.of("-h", "--help", "-V", "--version", COMPLETION);
 
-    private AdminCli() {}
+    private final Map<String, String> environment;
+
+    private AdminCli(Map<String, String> environment) {
+        this.environment = environment;
+    }
 
     private static Map<String, Class<?>> commands() {
         Map<String, Class<?>> commands = new LinkedHashMap<>();
         commands.put("login", LoginCommand.class);
         commands.put("logout", LogoutCommand.class);
+        commands.put("profile", ProfileCommands.class);
         commands.put("status", OverviewCommand.class);
         commands.put("alerts", AlertsCommand.class);
         commands.put("unseal", UnsealCommand.class);
@@ -181,7 +198,11 @@ public final class AdminCli implements GlobalOptions {
      * built if none is named, or for help, version and completion.
      */
     public static CommandLine commandLine(List<String> arguments) {
-        AdminCli options = new AdminCli();
+        return commandLine(arguments, System.getenv());
+    }
+
+    static CommandLine commandLine(List<String> arguments, Map<String, String> environment) {
+        AdminCli options = new AdminCli(environment);
         CommandLine line = new CommandLine(options);
         boolean all = arguments.stream().anyMatch(NEED_ALL_COMMANDS::contains)
                 || COMMANDS.keySet().stream().noneMatch(arguments::contains);
@@ -227,12 +248,20 @@ public final class AdminCli implements GlobalOptions {
             return "";
         }
         try {
-            String used = connection()
-                    .key()
+            ConnectionSettings settings = connection();
+            Profile own = profile();
+            String used = settings.key()
                     .map(key -> "the certificate " + key.certificate())
-                    .orElse("the sign-in saved in " + savedSignIn().file());
-            return PlainText.of(
-                    " You used " + used + ". To act as another operator, add --certificate FILE --private-key FILE.");
+                    .orElse("the sign-in of the profile " + own.name());
+            List<Profile> others = profiles().list().stream()
+                    .filter(other -> other.settings()
+                            .filter(saved -> !Collections.disjoint(saved.endpoints(), settings.endpoints()))
+                            .filter(saved -> saved.key().isEmpty() ? !other.equals(own) : !saved.key().equals(settings.key()))
+                            .isPresent())
+                    .toList();
+            return PlainText.of(" You used " + used + ". To act as another operator, add --profile NAME ("
+                    + (others.isEmpty() ? "see 'craton-admin login --help'" : "for this cluster: " + Profiles.names(others))
+                    + ").");
         } catch (CliException e) {
             // The settings file has changed since the request.
             return "";
@@ -250,20 +279,38 @@ public final class AdminCli implements GlobalOptions {
     }
 
     @Override
-    public Path configFile() {
-        return config == null ? ConnectionSettings.defaultFile(System.getenv()) : config;
+    public Profiles profiles() {
+        return new Profiles(config == null ? ConnectionSettings.defaultFile(environment) : config);
     }
 
     @Override
-    public ConnectionSettings connection() throws CliException {
+    public Profile profile() throws CliException {
+        String name = profile == null ? variables().get(PROFILE_VARIABLE) : profile;
+        return name == null ? profiles().current() : profiles().named(name);
+    }
+
+    @Override
+    public List<String> overridingVariables() {
+        return variables().keySet().stream().sorted().toList();
+    }
+
+    /** The variables that apply. Those for another cluster must not redirect a named profile or file, or mix into it. */
+    private Map<String, String> variables() {
+        if (profile != null || config != null) {
+            return Map.of();
+        }
+        String name = environment.getOrDefault(PROFILE_VARIABLE, "");
+        return name.isEmpty() ? ConnectionSettings.variablesIn(environment) : Map.of(PROFILE_VARIABLE, name);
+    }
+
+    @Override
+    public ConnectionSettings connection(Profile saved) throws CliException {
         Map<Key, String> options = new EnumMap<>(Key.class);
         put(options, Key.ENDPOINT, endpoint);
         put(options, Key.CA, ca);
         put(options, Key.CERTIFICATE, certificate);
         put(options, Key.PRIVATE_KEY, privateKey);
-        // Variables for another cluster must not redirect a command, or mix their credentials into the named file.
-        boolean isNamed = config != null && Files.exists(config);
-        return ConnectionSettings.resolve(options, isNamed ? Map.of() : System.getenv(), configFile());
+        return ConnectionSettings.resolve(options, variables(), saved.file());
     }
 
     private static void put(Map<Key, String> options, Key key, @Nullable String value) {

@@ -37,7 +37,6 @@ final class AdminTraining {
         Path authority = directory.resolve(TrainingCertificates.AUTHORITY);
         try (TrainingServer server = new TrainingServer(key, authority)) {
             Path settings = Files.writeString(directory.resolve("admin.conf"), "ca = " + authority + "\n");
-            // Options, because the environment would override the settings file.
             List<String> options = List.of(
                     "--config=" + settings,
                     "--endpoint=" + server.endpoint(),

@@ -28,7 +28,7 @@ class InstallationPagesIT {
         try (RootFileSystem first = machine("hsm1");
                 RootFileSystem second = machine("new")) {
             setUpAndSign(first);
-            run(first, select("application |officer=|key generate", commands("docs/install/cluster-setup.md")));
+            run(first, select("application |key generate", commands("docs/install/cluster-setup.md")));
             run(first, """
                     sudo craton-admin backup create
                     sudo craton-admin backup download --out prod.backup
@@ -67,6 +67,10 @@ class InstallationPagesIT {
 
         run(machine, select("tool=|\\$tool", commands("README.md")) + "test -s hello.sig; rm hello.sig");
         run(machine, select("tool=|\\$tool", summary).replace("--id 01", "--id 02") + "test -s hello.sig");
+
+        assertThat(summary).contains("https://192.0.2.11:7104", "operator-certificate --pkcs12 security-officer");
+        assertThat(run(machine, "sudo craton-admin profile list"))
+                .contains("cluster-admin.pem", "security-officer.pem", "crypto-officer.pem", "auditor.pem");
     }
 
     private static void restore(RootFileSystem machine) throws IOException {

@@ -50,9 +50,7 @@ class CommandLineIT {
         return cluster.run(
                 Map.of(
                         "CRATON_HOME",
-                        cluster.home().toString(),
-                        "CRATON_ADMIN_CONFIG",
-                        directory.resolve("of-the-shell.conf").toString()),
+                        cluster.home().toString()),
                 DEADLINE,
                 "bash",
                 "-c",
@@ -65,6 +63,14 @@ class CommandLineIT {
 
         assertThat(shell(elsewhere + "craton-admin --config '" + admin.settings() + "' token list"))
                 .contains("command-line");
+    }
+
+    @Test
+    void theDemoClusterHasAProfileForEachOperator() {
+        assertThat(shell("bin/craton-admin profile list")).contains("auditor.pem", "demo.pem");
+        assertThat(shell("bin/craton-admin --profile auditor backup create 2>&1 || echo exit $?"))
+                .containsPattern("auditor.pem.*--profile NAME \\(for this cluster: .*demo")
+                .contains("exit 3");
     }
 
     private static void ends(int exitCode, String command) {
@@ -100,14 +106,16 @@ class CommandLineIT {
         List<String> commands =
                 documented().stream().filter(each -> !movesLeadership(each)).toList();
         assertThat(commands).hasSizeGreaterThan(15);
-        shell("craton-admin login");
         Path kept = directory.resolve("of-the-shell.conf");
+        shell("CRATON_ADMIN_CONFIG='" + kept + "' bin/craton-admin login");
         assertThat(kept).content().contains("endpoint = https://");
         // Signing in and out modifies the settings file.
         AdminProgram signingIn = new AdminProgram(kept);
         for (String command : commands) {
             if (command.startsWith("log")) {
                 signingIn.doneWhenAvailable(filled(command));
+            } else if (command.contains("profile ")) {
+                shell("bin/craton-admin " + filled(command));
             } else if (command.equals("status") || command.equals("alerts")) {
                 awaitQuorum(command);
             } else if (command.matches("(audit search|key usage) .*")) {

@@ -54,7 +54,7 @@ final class KmipGuides {
         Guide guide = Guide.read(host, "mongodb.md")
                 .with("27017", mongoPort())
                 .with("kms.example.org:5696", "127.0.0.1:" + proxyPort())
-                .with("--profile mongodb-delegated", "--profile " + profile)
+                .with("--for mongodb-delegated", "--for " + profile)
                 .with("delegated: true", "delegated: " + isDelegated)
                 .with("shop", profile);
         KmsGuides.linkJars(

@@ -54,7 +54,7 @@ class OnboardingIT {
     }
 
     private String onboard(String name, String profile) {
-        return "application onboard " + PREFIX + name + " --profile " + profile + " --token " + cluster.token()
+        return "application onboard " + PREFIX + name + " --for " + profile + " --token " + cluster.token()
                 + " --out " + directory.resolve(name);
     }
 

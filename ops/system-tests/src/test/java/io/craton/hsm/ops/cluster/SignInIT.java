@@ -163,7 +163,7 @@ class SignInIT {
             assertThat(admin.run("cluster status").exitCode()).isZero();
 
             String token =
-                    Files.readString(directory.resolve("cli/admin.token")).strip();
+                    Files.readAllLines(directory.resolve("cli/admin.token")).getFirst();
             assertThat(operator(third, token).at("/provider").asText()).isEqualTo("idp");
             person.open(URI.create("http://127.0.0.1:" + providers.issuerPort() + "/session/end"));
             person.submit(Map.of("logout", "yes"));

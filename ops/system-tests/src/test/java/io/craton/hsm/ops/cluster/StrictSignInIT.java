@@ -140,7 +140,7 @@ class StrictSignInIT {
                 .isTrue();
         assertThat(login.exitValue()).as(Files.readString(log)).isZero();
         new AdminProgram(directory.resolve("olga/admin.conf")).done("cluster status");
-        String kept = Files.readString(directory.resolve("olga/admin.token")).strip();
+        String kept = Files.readAllLines(directory.resolve("olga/admin.token")).getFirst();
         assertThat(kept).endsWith(" certificate");
         return kept.replace(" certificate", "");
     }

@@ -76,7 +76,7 @@ public final class ApplicationCommands {
         private @Nullable String description;
 
         @Option(
-                names = "--profile",
+                names = "--for",
                 paramLabel = "PRODUCT",
                 completionCandidates = OnboardCommand.Profiles.class,
                 description = "The KMIP product: ${COMPLETION-CANDIDATES}. It changes no grant.")

@@ -45,8 +45,8 @@ import picocli.CommandLine.Parameters;
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  craton-admin application onboard vcenter --profile vsphere --token vms --out vcenter",
-            "  craton-admin application onboard bao --profile openbao --token seals --key seal --out bao"
+            "  craton-admin application onboard vcenter --for vsphere --token vms --out vcenter",
+            "  craton-admin application onboard bao --for openbao --token seals --key seal --out bao"
         })
 final class OnboardCommand extends AdminCommand {
     /** The values for the help text. */
@@ -61,7 +61,7 @@ final class OnboardCommand extends AdminCommand {
     private String name = "";
 
     @Option(
-            names = "--profile",
+            names = "--for",
             required = true,
             paramLabel = "PRODUCT",
             completionCandidates = Profiles.class,
@@ -139,7 +139,7 @@ final class OnboardCommand extends AdminCommand {
             throw new CliException(
                     ExitCode.FAILED,
                     "the application " + name + " exists with another profile; use another name, or run"
-                            + " 'craton-admin application set " + name + " --profile " + product + "'");
+                            + " 'craton-admin application set " + name + " --for " + product + "'");
         }
         return Optional.of(application);
     }

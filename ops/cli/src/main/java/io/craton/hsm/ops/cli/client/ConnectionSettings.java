@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli.client;
 
+import java.util.stream.Collectors;
 import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
@@ -107,6 +108,14 @@ public record ConnectionSettings(List<String> endpoints, Path authorities, Optio
         return new ConnectionSettings(endpoints, Path.of(required(values, Key.CA, file)), clientKey(values, file));
     }
 
+    /** The variables of {@code environment} that override a setting. */
+    public static Map<String, String> variablesIn(Map<String, String> environment) {
+        return Arrays.stream(Key.values())
+                .map(key -> key.variable)
+                .filter(variable -> !environment.getOrDefault(variable, "").isBlank())
+                .collect(Collectors.toMap(variable -> variable, environment::get));
+    }
+
     /** The client certificate that a settings file names, if the file is valid. */
     public static Optional<Path> savedCertificate(Path file) {
         try {
@@ -137,7 +146,7 @@ public record ConnectionSettings(List<String> endpoints, Path authorities, Optio
         if (value == null || value.isBlank()) {
             throw new CliException(
                     ExitCode.USAGE,
-                    key.option + " is missing: specify the option, set " + key.variable + ", or add '" + key.fileKey
+                    key.option + " is missing: specify the option, set " + key.variable + " (not with --profile or --config), or add '" + key.fileKey
                             + " = ...' to " + file
                             + ". See 'craton-admin login --help'."
                             + (key == Key.ENDPOINT

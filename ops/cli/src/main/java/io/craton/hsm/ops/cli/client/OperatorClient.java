@@ -50,16 +50,15 @@ public final class OperatorClient {
     }
 
     /**
-     * Saves this connection as the current user's settings of {@code craton-admin}.
+     * Saves this connection as a profile of {@code craton-admin}.
      *
-     * @return false if the user already has settings for another operator, which are kept
+     * @return false if the profile belongs to another operator, and is kept
      */
-    public boolean saveAsDefault() throws IOException {
-        Path file = ConnectionSettings.defaultFile(System.getenv());
-        if (Files.exists(file) && !Files.readString(file).contains(certificate.toString())) {
+    public boolean saveAs(Profile profile) throws IOException {
+        if (profile.exists() && !ConnectionSettings.savedCertificate(profile.file()).equals(Optional.of(certificate.toAbsolutePath()))) {
             return false;
         }
-        settings.save(file);
+        settings.save(profile.file());
         return true;
     }
 }

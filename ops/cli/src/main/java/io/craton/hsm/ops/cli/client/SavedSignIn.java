@@ -3,14 +3,27 @@ package io.craton.hsm.ops.cli.client;
 import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 
-/** The token of a sign-in, stored in a file that only the owner can read. The token expires within a day. */
+/**
+ * The token of a sign-in, stored in a file that only the owner can read. The token expires within a day.
+ *
+ * <p>The lines after the token name the endpoints and the CA of the sign-in, so that no other cluster gets it. Both are
+ * needed: clusters can share a CA, and a forwarded port can lead to different clusters.
+ */
 public record SavedSignIn(Path file) {
-    private static final int MAX_BYTES = 256;
+    private static final int MAX_BYTES = 8192;
     private static final String CERTIFICATE = " certificate";
 
     /**
@@ -23,15 +36,24 @@ public record SavedSignIn(Path file) {
         }
     }
 
-    public Optional<Token> read() throws CliException {
+    public boolean exists() {
+        return Files.exists(file);
+    }
+
+    /** Empty unless the sign-in was made with the CA and all endpoints of {@code settings}. */
+    public Optional<Token> read(ConnectionSettings settings) throws CliException {
         try {
-            if (!Files.exists(file)) {
+            if (!exists()) {
                 return Optional.empty();
             }
             if (Files.size(file) > MAX_BYTES) {
                 throw new CliException(ExitCode.USAGE, file + " is not a valid sign-in token file");
             }
-            String text = Files.readString(file).strip();
+            List<String> lines = Files.readAllLines(file);
+            if (!lines.containsAll(audience(settings))) {
+                return Optional.empty();
+            }
+            String text = lines.getFirst();
             return Optional.of(
                     text.endsWith(CERTIFICATE)
                             ? new Token(text.substring(0, text.length() - CERTIFICATE.length()), true)
@@ -41,12 +63,28 @@ public record SavedSignIn(Path file) {
         }
     }
 
-    public void write(Token saved) throws IOException {
-        String text = saved.token() + (saved.withCertificate() ? CERTIFICATE : "") + System.lineSeparator();
+    /** @param settings with which the sign-in was made */
+    public void write(String token, ConnectionSettings settings) throws CliException, IOException {
+        String text = token + (settings.key().isPresent() ? CERTIFICATE : "") + "\n"
+                + String.join("\n", audience(settings)) + "\n";
         PrivateFile.replace(file, text.getBytes(StandardCharsets.UTF_8));
     }
 
     public void delete() throws IOException {
         Files.deleteIfExists(file);
+    }
+
+    private static List<String> audience(ConnectionSettings settings) throws CliException {
+        try (InputStream authorities = Files.newInputStream(settings.authorities())) {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            new DigestInputStream(authorities, digest).transferTo(OutputStream.nullOutputStream());
+            List<String> lines = new ArrayList<>(settings.endpoints());
+            lines.add("ca-sha256:" + HexFormat.of().formatHex(digest.digest()));
+            return lines;
+        } catch (IOException e) {
+            throw new CliException(ExitCode.USAGE, settings.authorities() + " cannot be read: " + FileErrors.reason(e));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
     }
 }

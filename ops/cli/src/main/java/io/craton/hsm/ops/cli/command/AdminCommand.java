@@ -59,8 +59,7 @@ public abstract class AdminCommand implements Callable<Integer> {
     /** The saved sign-in. One that was made with a certificate is used only with a certificate, and vice versa. */
     public final Optional<String> signInToken(ConnectionSettings settings) throws CliException {
         return options()
-                .savedSignIn()
-                .read()
+                .profile().signIn().read(settings)
                 .filter(saved -> saved.withCertificate() == settings.key().isPresent())
                 .map(SavedSignIn.Token::token);
     }
@@ -70,8 +69,8 @@ public abstract class AdminCommand implements Callable<Integer> {
         if (settings.key().isEmpty() && token.isEmpty()) {
             throw new CliException(
                     ExitCode.DENIED,
-                    "not signed in: run 'craton-admin login' with --name NAME or --device, or specify"
-                            + " --certificate and --private-key");
+                    "not signed in" + (options().profile().signIn().exists() ? " with these endpoints and this CA" : "")
+ + ": run 'craton-admin login' with --name NAME, --device or a certificate, or specify another --profile");
         }
         return new AdminClient(settings, token);
     }

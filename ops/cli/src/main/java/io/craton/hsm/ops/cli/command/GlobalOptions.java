@@ -1,5 +1,8 @@
 package io.craton.hsm.ops.cli.command;
 
+import java.util.List;
+import io.craton.hsm.ops.cli.client.Profiles;
+import io.craton.hsm.ops.cli.client.Profile;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.ConnectionSettings;
 import io.craton.hsm.ops.cli.client.SavedSignIn;
@@ -9,14 +12,19 @@ import java.nio.file.Path;
 public interface GlobalOptions {
     OutputFormat output();
 
-    /** The file with the connection settings. It need not exist. */
-    Path configFile();
+    Profiles profiles();
 
-    /** The sign-in token is stored next to the settings file. */
-    default SavedSignIn savedSignIn() {
-        return new SavedSignIn(configFile().toAbsolutePath().resolveSibling("admin.token"));
+    /** The selected profile. It need not exist. */
+    Profile profile() throws CliException;
+
+    /** The names of the environment variables that take precedence over the current profile. */
+    List<String> overridingVariables();
+
+    /** The settings from the command line, the environment and the selected profile, which must exist. */
+    default ConnectionSettings connection() throws CliException {
+        return connection(profiles().existing(profile().name()));
     }
 
-    /** The settings from the command line, the environment and the file. */
-    ConnectionSettings connection() throws CliException;
+    /** As {@link #connection()}, for a profile that may be new. */
+    ConnectionSettings connection(Profile saved) throws CliException;
 }

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.cli.operator;
 
+import io.craton.hsm.ops.cli.client.SavedSignIn;
+import io.craton.hsm.ops.cli.client.Profile;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.cli.client.AdminClient;
@@ -23,16 +25,18 @@ import picocli.CommandLine.Option;
 @Command(
         name = "login",
         description = {
-            "Sign in and save the settings for later commands.",
+            "Sign in and save the connection as a profile for later commands.",
             "There are three methods:",
             "  --name NAME  Password, plus a one-time code if required.",
             "  --device     OpenID Connect: enter the displayed code in a browser.",
             "  neither      Client certificate, plus a one-time code if required.",
-            "Set the endpoint, CA and certificate with options or environment variables.",
-            "The new sign-in replaces the saved one. To keep several, use --config FILE.",
+            "Use --profile NAME to keep one sign-in for each cluster and role. Without it, the sign-in replaces that of the current profile.",
+"A new profile needs --endpoint and --ca.",
             "For a demo cluster, 'craton-hsm demo env' prints the settings.",
             "",
-            "Example:",
+            "Examples:",
+"  craton-admin login --profile prod --name olga \\",
+"      --endpoint https://192.0.2.11:7103 --ca ca.pem",
             "  craton-admin login --endpoint https://192.0.2.11:7103 --ca ca.pem \\",
             "      --certificate auditor.pem --private-key auditor.key"
         })
@@ -59,48 +63,47 @@ public final class LoginCommand extends AdminCommand {
 
     @Override
     public Integer call() throws CliException, IOException {
-        ConnectionSettings settings = options().connection();
+        Profile profile = options().profile();
+ConnectionSettings settings = options().connection(profile);
         if (device && name != null) {
             throw new CliException(ExitCode.USAGE, "specify --name or --device, not both");
         }
         if (!device && name == null && settings.key().isEmpty()) {
             throw new CliException(ExitCode.USAGE, "specify --name, --device, or --certificate and --private-key");
         }
-        return device || name != null ? withoutCertificate(settings) : withCertificate(settings);
+        return device || name != null ? withoutCertificate(profile, settings) : withCertificate(profile, settings);
     }
 
-    private int withCertificate(ConnectionSettings settings) throws CliException, IOException {
+    private int withCertificate(Profile profile, ConnectionSettings settings) throws CliException, IOException {
         AdminClient client = new AdminClient(settings, Optional.empty());
         try {
             JsonNode cluster = client.call(AdminOperation.CLUSTER_SHOW);
             JsonNode operator = client.call(AdminOperation.SIGN_IN_SHOW);
-            String replaced = replaced(settings);
-            if (options().savedSignIn().read().filter(Token::withCertificate).isPresent()) {
-                options().savedSignIn().delete();
+            SavedSignIn earlier = profile.signIn();
+            if (earlier.read(settings).filter(Token::withCertificate).isPresent()) {
+                earlier.delete();
             }
-            settings.save(options().configFile());
             return done(
                     cluster,
-                    "Signed in to " + cluster.path("name").asText() + " as " + describe(operator)
-                            + ". Settings saved in " + options().configFile() + "." + replaced);
+                    "Signed in to " + cluster.path("name").asText() + " as " + describe(operator) + ". " + saveSettings(profile, settings));
         } catch (CliException e) {
             if (!e.hasKind(CODE_NEEDED)) {
                 throw e;
             }
         }
         try (RequestBody empty = new RequestBody()) {
-            return save(settings, complete(client, client.send(AdminOperation.SIGN_IN_CERTIFICATE, empty)));
+            return save(profile, settings, complete(client, client.send(AdminOperation.SIGN_IN_CERTIFICATE, empty)));
         }
     }
 
-    private int withoutCertificate(ConnectionSettings settings) throws CliException, IOException {
+    private int withoutCertificate(Profile profile, ConnectionSettings settings) throws CliException, IOException {
         ConnectionSettings anonymous =
                 new ConnectionSettings(settings.endpoints(), settings.authorities(), Optional.empty());
         AdminClient client = new AdminClient(anonymous, Optional.empty());
         JsonNode started = name == null
                 ? new DeviceLogin(client, this).signIn(providerName(client, "openId"))
                 : firstFactor(client, name);
-        int exitCode = save(anonymous, complete(client, started));
+        int exitCode = save(profile, anonymous, complete(client, started));
         if (settings.key().isPresent()) {
             note("A client certificate is also configured. While it is set, it takes precedence over this sign-in.");
         }
@@ -108,17 +111,20 @@ public final class LoginCommand extends AdminCommand {
     }
 
     /** Saves the sign-in token and the connection settings. */
-    private int save(ConnectionSettings settings, JsonNode signIn) throws IOException {
-        String replaced = replaced(settings);
-        options()
-                .savedSignIn()
-                .write(new Token(signIn.path("token").asText(), settings.key().isPresent()));
-        settings.save(options().configFile());
+    private int save(Profile profile, ConnectionSettings settings, JsonNode signIn) throws CliException, IOException {
+        profile.signIn().write(signIn.path("token").asText(), settings);
         JsonNode operator = signIn.path("operator");
-        return done(
-                operator,
-                "Signed in as " + describe(operator) + ". Session saved in "
-                        + options().savedSignIn().file() + "." + replaced);
+        return done(operator, "Signed in as " + describe(operator) + ". " + saveSettings(profile, settings));
+    }
+
+    /** Returns the sentences that report it. */
+    private String saveSettings(Profile profile, ConnectionSettings settings) throws CliException, IOException {
+        String replaced = replaced(profile, settings);
+        settings.save(profile.file());
+        String advice = profile.equals(options().profiles().current())
+                ? ""
+                : " Add --profile " + profile.name() + " to commands, or run 'craton-admin profile use " + profile.name() + "'.";
+        return "Profile " + profile.name() + " saved in " + profile.file() + "." + replaced + advice;
     }
 
     private static String describe(JsonNode operator) {
@@ -127,12 +133,12 @@ public final class LoginCommand extends AdminCommand {
     }
 
     /** A notice if saving {@code settings} replaces another certificate; otherwise empty. */
-    private String replaced(ConnectionSettings settings) {
+    private static String replaced(Profile profile, ConnectionSettings settings) {
         Optional<Path> next =
                 settings.key().map(key -> key.certificate().toAbsolutePath().normalize());
-        return ConnectionSettings.savedCertificate(options().configFile())
+        return ConnectionSettings.savedCertificate(profile.file())
                 .filter(saved -> !next.equals(Optional.of(saved.toAbsolutePath().normalize())))
-                .map(saved -> " This replaces the sign-in with " + saved + ". To keep several, use --config FILE.")
+                .map(saved -> " This replaces the sign-in with " + saved + ". To keep several, use --profile NAME.")
                 .orElse("");
     }
 

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli.operator;
 
+import io.craton.hsm.ops.cli.client.ConnectionSettings;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
@@ -16,13 +17,14 @@ import picocli.CommandLine.Command;
 public final class LogoutCommand extends AdminCommand {
     @Override
     public Integer call() throws CliException, IOException {
-        SavedSignIn saved = options().savedSignIn();
-        Optional<String> token = saved.read().map(SavedSignIn.Token::token);
+        ConnectionSettings settings = options().connection();
+SavedSignIn saved = options().profile().signIn();
+        Optional<String> token = saved.read(settings).map(SavedSignIn.Token::token);
         if (token.isEmpty()) {
-            throw new CliException(ExitCode.FAILED, "not signed in: no session in " + saved.file());
+            throw new CliException(ExitCode.FAILED, "not signed in: no session for these endpoints and this CA in " + saved.file());
         }
         try (RequestBody body = new RequestBody().put("token", token.get())) {
-            new AdminClient(options().connection(), Optional.empty()).send(AdminOperation.SIGN_IN_END, body);
+            new AdminClient(settings, Optional.empty()).send(AdminOperation.SIGN_IN_END, body);
         }
         saved.delete();
         note("Signed out.");

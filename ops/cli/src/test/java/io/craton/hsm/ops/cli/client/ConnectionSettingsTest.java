@@ -66,17 +66,18 @@ class ConnectionSettingsTest {
 
     @Test
     void savesASignInInAnOwnerOnlyFile() throws Exception {
+ConnectionSettings settings = new ConnectionSettings(List.of("https://a:1"), Files.writeString(directory.resolve("ca.pem"), "CA"), Optional.of(new ClientKey(Path.of("/o.pem"), Path.of("/o.key"))));
         SavedSignIn saved = new SavedSignIn(directory.resolve("new/admin.token"));
-        assertThat(saved.read()).isEmpty();
+        assertThat(saved.read(settings)).isEmpty();
 
-        saved.write(new SavedSignIn.Token("abc", true));
-        assertThat(saved.read()).contains(new SavedSignIn.Token("abc", true));
-        saved.write(new SavedSignIn.Token("abc", false));
-        assertThat(saved.read()).contains(new SavedSignIn.Token("abc", false));
+        saved.write("abc", settings);
+        assertThat(saved.read(settings)).contains(new SavedSignIn.Token("abc", true));
+        saved.write("abc", new ConnectionSettings(settings.endpoints(), settings.authorities(), Optional.empty()));
+        assertThat(saved.read(settings)).contains(new SavedSignIn.Token("abc", false));
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(saved.file())))
                 .isEqualTo("rw-------");
         saved.delete();
-        assertThat(saved.read()).isEmpty();
+        assertThat(saved.read(settings)).isEmpty();
     }
 
     @Test

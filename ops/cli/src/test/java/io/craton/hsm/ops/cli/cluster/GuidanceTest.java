@@ -78,7 +78,7 @@ class GuidanceTest {
                 "--private-key=" + key.privateKey()
             };
 
-            assertThat(run(ExitCode.OK, login)).contains("replaces the sign-in with /earlier.pem", "--config FILE");
+            assertThat(run(ExitCode.OK, login)).contains("replaces the sign-in with /earlier.pem", "--profile NAME");
             assertThat(run(ExitCode.OK, login))
                     .contains("Signed in to training as")
                     .doesNotContain("replaces");
@@ -98,7 +98,7 @@ class GuidanceTest {
         AdminCli options = line.getCommand();
 
         assertThat(options.adviceOnDenial(new CliException(ExitCode.DENIED, "", "not-allowed")))
-                .contains("olga.pem", "--certificate FILE --private-key FILE");
+                .contains("olga.pem", "--profile NAME");
         assertThat(options.adviceOnDenial(new CliException(ExitCode.DENIED, "", "wrong-pin")))
                 .isEmpty();
     }

@@ -138,7 +138,7 @@ public final class OperatorCertificateCommand extends FilesCommand {
             print("To use the console, import this file into a browser: " + operators.pkcs12File(name));
         }
         print("Give the operator the three files that this command names:");
-        print("  craton-admin login --endpoint "
+        print("  craton-admin login --profile " + name + " --endpoint "
                 + cluster.nodes().stream()
                         .flatMap(node -> node.adminUrl().stream())
                         .collect(Collectors.joining(","))

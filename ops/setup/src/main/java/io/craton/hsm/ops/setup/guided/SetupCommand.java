@@ -1,5 +1,8 @@
 package io.craton.hsm.ops.setup.guided;
 
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.ConnectionSettings;
+import io.craton.hsm.ops.cli.client.Profiles;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.craton.hsm.core.admin.AdminOperation;
@@ -143,7 +146,8 @@ public final class SetupCommand extends GuidedCommand {
         String chosen = label == null ? SafeFiles.readText(unfinished(installation)) : label;
         retry.until(Retry.REMOTE, () -> token.initialise(chosen));
         protection.apply(installation, retry, this::progress);
-        saveAdminSettings(AdminApi.asClusterAdmin(installation));
+        saveProfile(Profiles.DEFAULT, AdminApi.asClusterAdmin(installation));
+        Operators.FIRST.forEach(operator -> saveProfile(operator.name(), new AdminApi(installation, operator.name())));
         introduceOperators(installation);
         NodeConf conf = installation.conf().orElseThrow();
         print(Summary.ofSetup(installation, conf, token));
@@ -164,13 +168,17 @@ public final class SetupCommand extends GuidedCommand {
         }
     }
 
-    private void saveAdminSettings(AdminApi api) {
+    private void saveProfile(String name, AdminApi api) {
+        Profiles profiles = new Profiles(ConnectionSettings.defaultFile(System.getenv()));
+        String advice = " To use this cluster, see \"craton-admin login --help\".";
         try {
-            if (!api.client().saveAsDefault()) {
-                progress("Your settings of craton-admin were kept. To use this cluster, run \"craton-admin login\".");
+            if (!api.client().saveAs(profiles.named(name))) {
+                progress("Your profile " + name + " is for another cluster or operator, and was kept." + advice);
+            } else if (name.equals(Profiles.DEFAULT) && !profiles.current().name().equals(name)) {
+                progress("Your current profile was kept. To use this cluster, run \"craton-admin profile use default\".");
             }
-        } catch (IOException e) {
-            progress("The settings of craton-admin could not be saved (" + e + "). Run \"craton-admin login\".");
+        } catch (CliException | IOException | SetupException e) {
+            progress("The profile " + name + " could not be saved (" + e + ")." + advice);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.setup.guided;
 
+import java.util.stream.Collectors;
+import io.craton.hsm.ops.setup.pki.Subject;
 import io.craton.hsm.ops.setup.cluster.Installation;
 import io.craton.hsm.ops.setup.cluster.Lifetimes;
 import io.craton.hsm.ops.setup.cluster.NodeConf;
@@ -20,12 +22,18 @@ final class Summary {
             Node %s of the cluster %s is serving at %s.
 
               Status:     sudo craton-admin status
+              Operators:  sudo craton-admin --profile NAME ...
+                          (%18$s)
+              Console:    %17$s
               User PIN:   %s (token in slot 0)
               SO PIN:     %s
               KMS:        %15$s (gRPC, REST and the Vault API; see docs/operate/kms.md)
               KMIP:       %16$s (see docs/integrate/kmip.md)
               Guides:     %13$s
             %14$s
+            To open the console, run "sudo craton-hsm operator-certificate --pkcs12 security-officer".
+            Import the file that it writes into your browser, and %19$s as an authority.
+
             Create a key and sign with it (needs the packages craton-hsm-client and opensc):
 
               tool='PIN=$(cat %4$s) pkcs11-tool --pin env:PIN --module %s'
@@ -71,7 +79,10 @@ final class Summary {
                 documents(),
                 keptClientConf(installation, conf),
                 conf.kmsUrl().orElse("off"),
-                conf.kmipAddress().orElse("off"));
+                conf.kmipAddress().orElse("off"),
+ conf.consoleUrl().orElse("off"),
+ Operators.FIRST.stream().map(Subject::name).collect(Collectors.joining(", ")),
+ NodeFile.NODE_CA.in(installation.configuration()));
     }
 
     private static String breakGlassPassword(Installation installation) {

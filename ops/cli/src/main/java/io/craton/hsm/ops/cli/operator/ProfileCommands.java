@@ -1,0 +1,115 @@
+package io.craton.hsm.ops.cli.operator;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.ConnectionSettings;
+import io.craton.hsm.ops.cli.client.Profile;
+import io.craton.hsm.ops.cli.client.Profiles;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.TextTable;
+import io.craton.hsm.ops.program.ExitCode;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code profile}: the saved connections. These commands contact no node. */
+@Command(
+        name = "profile",
+        description = {
+            "List, choose and delete your saved connections to clusters.",
+            "'craton-admin login --profile NAME' creates or changes a profile.",
+            "",
+            "Examples:",
+            "  craton-admin profile use prod",
+            "  craton-admin --profile prod-auditor audit status"
+        },
+        subcommands = {ProfileCommands.ListProfiles.class, ProfileCommands.Use.class, ProfileCommands.Delete.class})
+public final class ProfileCommands {
+    private ProfileCommands() {}
+
+    private static ObjectNode document(String name) {
+        return JsonNodeFactory.instance.objectNode().put("name", name);
+    }
+
+    private static void noteVariables(AdminCommand command) {
+        List<String> variables = command.options().overridingVariables();
+        if (!variables.isEmpty()) {
+            command.note("Without --profile, these variables take precedence: " + String.join(", ", variables) + ".");
+        }
+    }
+
+    @Command(name = "list", description = "List your profiles.")
+    static final class ListProfiles extends AdminCommand {
+        @Override
+        public Integer call() throws CliException {
+            Profile current = options().profile();
+            ObjectNode document = JsonNodeFactory.instance.objectNode().put("current", current.name());
+            ArrayNode entries = document.putArray("profiles");
+            TextTable table = new TextTable("NAME", "CURRENT", "SIGN-IN", "ENDPOINTS");
+            for (Profile profile : options().profiles().list()) {
+                Optional<ConnectionSettings> settings = profile.settings();
+                List<String> endpoints =
+                        settings.map(ConnectionSettings::endpoints).orElse(List.of());
+                Optional<String> certificate = settings.flatMap(ConnectionSettings::key)
+                        .map(key -> key.certificate().toString());
+                ObjectNode entry = document(profile.name())
+                        .put("file", profile.file().toString())
+                        .put("certificate", certificate.orElse(null))
+                        .put("session", profile.signIn().exists());
+                endpoints.forEach(entry.putArray("endpoints")::add);
+                entries.add(entry);
+                table.row(
+                        profile.name(),
+                        profile.equals(current) ? "yes" : "",
+                        certificate.orElse(profile.signIn().exists() ? "session" : ""),
+                        settings.isEmpty() ? "incomplete or invalid: " + profile.file() : String.join(",", endpoints));
+            }
+            print(
+                    document,
+                    () -> entries.isEmpty()
+                            ? "No profiles. To create one, see 'craton-admin login --help'.\n"
+                            : table.toString());
+            noteVariables(this);
+            return ExitCode.OK;
+        }
+    }
+
+    @Command(name = "use", description = "Choose the profile for commands without --profile.")
+    static final class Use extends AdminCommand {
+        @Parameters(paramLabel = "NAME", description = "Name of the profile.")
+        private String name = "";
+
+        @Override
+        public Integer call() throws CliException, IOException {
+            options().profiles().use(name);
+            noteVariables(this);
+            return done(document(name), "The current profile is now " + name + ".");
+        }
+    }
+
+    @Command(
+            name = "delete",
+            description = {
+                "Delete a profile and its saved session. Certificates and keys are kept.",
+                "To end the session on the nodes too, run 'craton-admin logout --profile NAME' first."
+            })
+    static final class Delete extends AdminCommand {
+        @Parameters(paramLabel = "NAME", description = "Name of the profile.")
+        private String name = "";
+
+        @Override
+        public Integer call() throws CliException, IOException {
+            Profiles profiles = options().profiles();
+            Profile profile = profiles.existing(name);
+            String advice = profile.equals(profiles.current())
+                    ? " It was the current profile: choose another with 'craton-admin profile use NAME'."
+                    : "";
+            profile.delete();
+            return done(document(name), "Profile " + name + " deleted." + advice);
+        }
+    }
+}
