@@ -80,7 +80,7 @@ train_kms() {
     local request url options=(-sS --noproxy '*' --max-time "$AOT_WORKLOAD_SECONDS" --cacert "$home/ca/ca.pem")
     command -v curl || return 0
     url=$(kms_url n1)
-    as_operator "$(admin_urls)" token unattended on --yes --token slot1 --user-pin-file "$home/user.pin" </dev/null &&
+    as_operator "$(admin_urls)" token unattended on --yes --token slot1 --pin-file "$home/user.pin" </dev/null &&
         create_demo_credential slot1 api-token demo.token </dev/null &&
         as_operator "$(admin_urls)" application access-key create demo </dev/null >"$home/demo.access-key" || return 0
     for request in {v1/transit/encrypt/training,kms/v1/tokens/slot1/keys/training/encrypt}' {"plaintext":"aGVsbG8="}' \

@@ -54,7 +54,7 @@ scale_start() {
     done
     "$craton" up >"$work/up.log" 2>&1 || die "the cluster did not start: $(tail -n 1 "$work/up.log")"
     "$craton" operator-certificate --group security-officers --group approvers second >/dev/null
-    scale_pins=(--so-pin-file "$CRATON_SO_PIN_FILE" --user-pin-file "$CRATON_USER_PIN_FILE")
+    scale_pins=(--so-pin-file "$CRATON_SO_PIN_FILE" --pin-file "$CRATON_USER_PIN_FILE")
     for token in small large; do
         scale_admin token create --label $token "${scale_pins[@]}" >/dev/null
     done

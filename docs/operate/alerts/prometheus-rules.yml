@@ -144,7 +144,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A node is drained: {{ $labels.subject }}"
-          description: "When the maintenance is done, run 'craton-admin cluster drain NODE --off'."
+          description: "When the maintenance is done, run 'craton-admin node drain NODE --off'."
           runbook: docs/operate/alerts/node-drained.md
       - alert: CratonDeviceDown
         expr: craton:alert_start_timestamp_seconds:min{id="device-down"}

@@ -20,7 +20,7 @@
     `)
   @endif
   @if(frame.may(AdminOperation.BACKUP_SCHEDULE_SET))
-    @template.ui.dialog(frame = frame, label = "Change the schedule", action = "/backups/schedule", cli = "craton-admin backup schedule --interval-seconds 3600 --keep-count 24", content = @`
+    @template.ui.dialog(frame = frame, label = "Change the schedule", action = "/backups/schedule", cli = "craton-admin backup schedule --every 1h --keep-count 24", content = @`
       <div class="fields">
         @template.ui.field(label = "Seconds between backups (0 for none)", name = "intervalSeconds", type = "number", value = schedule.path("intervalSeconds").asText(), required = true)
         @template.ui.field(label = "Offset in seconds", name = "offsetSeconds", type = "number", value = schedule.path("offsetSeconds").asText(), required = true)

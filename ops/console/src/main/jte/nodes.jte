@@ -47,7 +47,7 @@
             @if(node.path("draining").asBoolean())
               @template.ui.action(frame = frame, label = "Stop draining", about = name, action = "/nodes/" + name + "/drain", fields = Map.of("draining", "false"))
             @else
-              @template.ui.dialog(frame = frame, label = "Drain", about = "node " + name, action = "/nodes/" + name + "/drain", fields = Map.of("draining", "true"), cli = "craton-admin cluster drain " + name, content = @`
+              @template.ui.dialog(frame = frame, label = "Drain", about = "node " + name, action = "/nodes/" + name + "/drain", fields = Map.of("draining", "true"), cli = "craton-admin node drain " + name, content = @`
                 <p>Moves all leadership away from ${name}, so that you can stop it without an election. You can undo this.</p>
               `)
             @endif

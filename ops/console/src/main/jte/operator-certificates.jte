@@ -12,7 +12,7 @@
 !{boolean may = frame.may(Permission.MANAGE_OPERATORS);}
 @template.layout(frame = frame, actions = @`
 @if(may)
-  @template.ui.dialog(frame = frame, label = "Enrol certificate", submit = "Enrol", action = path + "/enrol", style = "primary", cli = "craton-admin operator certificate create NAME --from NAME.pem", content = @`
+  @template.ui.dialog(frame = frame, label = "Enrol certificate", submit = "Enrol", action = path + "/enrol", style = "primary", cli = "craton-admin operator certificate create NAME --request NAME.pem", content = @`
     <p>The operator generates the key on their own machine with <code>craton-admin operator certificate request NAME --group GROUP --pkcs12</code>, and sends you only <code>NAME.pem</code>.</p>
     @template.ui.field(label = "Name", name = "name", required = true, hint = "As in the certificate.")
     @template.ui.field(label = "Certificate", name = "certificate", type = "pem", required = true, placeholder = "-----BEGIN CERTIFICATE-----")

@@ -52,7 +52,7 @@ spec:
           command: [craton-kubernetes]
           args:
             - csi-provider
-            - {{ printf "--nodes=%s" (join "," ($provider.nodes | default $nodes)) | quote }}
+            - {{ printf "--endpoint=%s" (join "," ($provider.nodes | default $nodes)) | quote }}
             - {{ printf "--audience=%s" $provider.audience | quote }}
             - --ca=/etc/craton-kubernetes/ca.pem
             - --socket=/providers/craton.sock

@@ -55,7 +55,7 @@ final class StatusCommand implements Callable<Integer> {
     @Option(names = "--wait", paramLabel = "SECONDS", description = "Wait up to SECONDS until every node is serving.")
     private int waitSeconds;
 
-    @Option(names = "--node", paramLabel = "NAME", description = "With --wait: wait only for this node.")
+    @Option(names = "--node", paramLabel = "NODE", description = "With --wait: wait only for this node.")
     private @Nullable String node;
 
     @Spec

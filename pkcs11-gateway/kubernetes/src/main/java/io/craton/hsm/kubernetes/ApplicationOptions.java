@@ -27,14 +27,14 @@ final class ApplicationOptions {
     private @Nullable Path apiToken;
 
     @Option(
-            names = "--client-certificate",
+            names = "--certificate",
             paramLabel = "FILE",
             defaultValue = "${env:CRATON_CLIENT_CERTIFICATE}",
             description = "Its certificate, instead of an API token (CRATON_CLIENT_CERTIFICATE).")
     private @Nullable Path certificate;
 
     @Option(
-            names = "--client-key",
+            names = "--private-key",
             paramLabel = "FILE",
             defaultValue = "${env:CRATON_CLIENT_KEY}",
             description = "The private key of that certificate (CRATON_CLIENT_KEY).")
@@ -51,6 +51,6 @@ final class ApplicationOptions {
             return new RemoteKey(
                     cluster.client(new NodeChannels.Identity(certificate, privateKey)), () -> "", token, name);
         }
-        throw new IllegalArgumentException("give either --api-token-file, or --client-certificate and --client-key");
+        throw new IllegalArgumentException("give either --api-token-file, or --certificate and --private-key");
     }
 }

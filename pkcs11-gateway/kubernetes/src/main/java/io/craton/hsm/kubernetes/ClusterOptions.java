@@ -13,12 +13,12 @@ final class ClusterOptions {
     private static final int MAX_PORT = 65_535;
 
     @Option(
-            names = "--nodes",
+            names = "--endpoint",
             required = true,
             split = ",",
-            paramLabel = "HOST:PORT",
+            paramLabel = "URL",
             defaultValue = "${env:CRATON_KMS_NODES}",
-            description = "The KMS listeners of all nodes (CRATON_KMS_NODES).")
+            description = "The KMS listeners of all nodes, as https://HOST:PORT or HOST:PORT (CRATON_KMS_NODES).")
     private List<String> nodes = new ArrayList<>();
 
     @Option(
@@ -31,7 +31,7 @@ final class ClusterOptions {
 
     ClusterClient client(NodeChannels.@Nullable Identity identity) throws SSLException {
         if (nodes.isEmpty()) {
-            throw new IllegalArgumentException("--nodes needs at least one address");
+            throw new IllegalArgumentException("--endpoint needs at least one address");
         }
         return new ClusterClient(new NodeChannels(
                 nodes.stream().map(String::strip).map(ClusterOptions::address).toList(), authorities, identity));
@@ -41,7 +41,7 @@ final class ClusterOptions {
         String url = node.startsWith("https://") ? node : "https://" + node;
         URI address = URI.create(url);
         if (!url.equals("https://" + address.getHost() + ":" + address.getPort()) || address.getPort() > MAX_PORT) {
-            throw new IllegalArgumentException("--nodes needs HOST:PORT, not \"" + node + "\"");
+            throw new IllegalArgumentException("--endpoint needs HOST:PORT, not \"" + node + "\"");
         }
         return address;
     }

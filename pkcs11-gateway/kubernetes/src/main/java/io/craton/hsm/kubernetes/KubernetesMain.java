@@ -71,7 +71,7 @@ public final class KubernetesMain {
             @Mixin ApplicationOptions application,
             @Option(
                             names = "--key",
-                            paramLabel = "NAME",
+                            paramLabel = "LABEL",
                             defaultValue = "${env:CRATON_ENCRYPTION_KEY:-kubernetes-secrets}",
                             description = "An AES key (CRATON_ENCRYPTION_KEY). Default: ${DEFAULT-VALUE}")
                     String key,
@@ -90,7 +90,7 @@ public final class KubernetesMain {
             @Mixin ApplicationOptions application,
             @Option(
                             names = "--key",
-                            paramLabel = "NAME",
+                            paramLabel = "LABEL",
                             defaultValue = "${env:CRATON_SIGNING_KEY:-kubernetes-tokens}",
                             description = "An EC or RSA key (CRATON_SIGNING_KEY). Default: ${DEFAULT-VALUE}")
                     String key,
@@ -109,7 +109,7 @@ public final class KubernetesMain {
             @Mixin ClusterOptions cluster,
             @Option(
                             names = "--audience",
-                            paramLabel = "NAME",
+                            paramLabel = "TEXT",
                             defaultValue = "craton",
                             description = "The audience of the pods' tokens. Default: ${DEFAULT-VALUE}")
                     String audience,

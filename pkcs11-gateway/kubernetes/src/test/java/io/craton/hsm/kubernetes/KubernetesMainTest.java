@@ -46,13 +46,13 @@ class KubernetesMainTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            csi-provider --ca c                                               | --nodes
-            csi-provider --ca c --nodes hsm1                                  | needs HOST:PORT
-            csi-provider --ca c --nodes http://hsm1:1                         | needs HOST:PORT
-            csi-provider --ca missing.pem --nodes https://a:1,[::1]:2         | missing.pem
-            csi-provider --ca c --nodes a:1 --api-token-file t                | Unknown option
-            kms-plugin --ca c --nodes a:1 --token t --client-key k            | give either
-            token-signer --ca c --nodes a:1 --token t --api-token-file hunter | cannot be read
+            csi-provider --ca c                                               | --endpoint
+            csi-provider --ca c --endpoint hsm1                                  | needs HOST:PORT
+            csi-provider --ca c --endpoint http://hsm1:1                         | needs HOST:PORT
+            csi-provider --ca missing.pem --endpoint https://a:1,[::1]:2         | missing.pem
+            csi-provider --ca c --endpoint a:1 --api-token-file t                | Unknown option
+            kms-plugin --ca c --endpoint a:1 --token t --private-key k            | give either
+            token-signer --ca c --endpoint a:1 --token t --api-token-file hunter | cannot be read
             """)
     void explainsWrongSettings(String arguments, String reason) {
         StringWriter errors = new StringWriter();

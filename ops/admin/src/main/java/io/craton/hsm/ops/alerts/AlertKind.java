@@ -120,7 +120,7 @@ public enum AlertKind {
             NODE,
             NONE,
             "A node is drained",
-            "When the maintenance is done, run 'craton-admin cluster drain NODE --off'."),
+            "When the maintenance is done, run 'craton-admin node drain NODE --off'."),
     DEVICE_DOWN(
             "device-down",
             WARNING,

@@ -35,7 +35,7 @@ final class AcvpRun extends AcvpCommand {
     private Path vectors = Path.of("");
 
     @Option(
-            names = {"-o", "--output"},
+            names = "--out",
             required = true,
             paramLabel = "FILE",
             description = "Output file for the responses.")

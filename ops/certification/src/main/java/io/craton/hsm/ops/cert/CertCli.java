@@ -39,7 +39,7 @@ public final class CertCli {
         return program().execute(arguments);
     }
 
-    static CommandLine program() {
+    public static CommandLine program() {
         return new CommandLine(new CertCli())
                 .addSubcommand("completion", new GenerateCompletion())
                 .setCaseInsensitiveEnumValuesAllowed(true)

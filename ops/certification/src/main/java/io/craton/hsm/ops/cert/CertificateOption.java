@@ -5,10 +5,10 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The {@code --certificate} option, which sets the validation statement in reports. */
+/** The {@code --cmvp-certificate} option, which sets the validation statement in reports. */
 final class CertificateOption {
     @Option(
-            names = "--certificate",
+            names = "--cmvp-certificate",
             paramLabel = "NUMBER",
             converter = CertificateNumber.class,
             description =

@@ -34,7 +34,7 @@ final class EntropyCollect extends CertCommand {
     private boolean restarts;
 
     @Option(
-            names = {"-o", "--output"},
+            names = "--out",
             required = true,
             paramLabel = "FILE",
             description = "Output file for the samples.")

@@ -55,9 +55,9 @@ final class PackageCommand extends CertCommand {
     private RepositoryOption repository = new RepositoryOption();
 
     @Option(
-            names = {"-o", "--output"},
+            names = "--out",
             required = true,
-            paramLabel = "DIR_OR_ZIP",
+            paramLabel = "FILE|DIRECTORY",
             description = "A ZIP archive if the name ends with .zip, otherwise a new or empty directory.")
     private Path output = Path.of("");
 

@@ -15,7 +15,7 @@ abstract class ReportCommand extends CertCommand {
     private CertificateOption certificate = new CertificateOption();
 
     @Option(
-            names = {"-o", "--output"},
+            names = "--out",
             paramLabel = "FILE",
             description = "Output file for the report; default: standard output.")
     private @Nullable Path output;

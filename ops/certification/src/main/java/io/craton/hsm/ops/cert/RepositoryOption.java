@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 final class RepositoryOption {
     @Option(
             names = "--repository",
-            paramLabel = "DIR",
+            paramLabel = "DIRECTORY",
             defaultValue = "${sys:craton.repository:-.}",
             description = "The repository that was built and tested; default: the one that contains bin/craton-cert.")
     private Path repository = Path.of("");

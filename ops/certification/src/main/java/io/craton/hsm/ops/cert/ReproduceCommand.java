@@ -38,7 +38,7 @@ final class ReproduceCommand extends CertCommand {
     private boolean keep;
 
     @Option(
-            names = {"-o", "--output"},
+            names = "--out",
             paramLabel = "FILE",
             description = "Also write a JSON report to this file.")
     private @Nullable Path output;

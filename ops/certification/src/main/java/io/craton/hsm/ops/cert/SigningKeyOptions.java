@@ -34,7 +34,7 @@ final class SigningKeyOptions {
     /** Exactly one key source. */
     static final class KeySource {
         @Option(
-                names = "--key",
+                names = "--key-file",
                 paramLabel = "FILE",
                 description = "The key file: 32 to 1024 random bytes, readable only by its owner.")
         private @Nullable Path file;
@@ -46,7 +46,7 @@ final class SigningKeyOptions {
     /** A key on a PKCS#11 token. */
     static final class OnToken {
         @Option(
-                names = "--token",
+                names = "--pkcs11-config",
                 required = true,
                 paramLabel = "FILE",
                 description = "Sign with a key on a PKCS#11 token. FILE configures Java's SunPKCS11 provider"
@@ -54,7 +54,7 @@ final class SigningKeyOptions {
         private Path configuration = Path.of("");
 
         @Option(
-                names = "--key-label",
+                names = "--key",
                 required = true,
                 paramLabel = "LABEL",
                 description = "The label of the secret key on the token.")

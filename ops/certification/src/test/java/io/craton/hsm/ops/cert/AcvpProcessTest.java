@@ -41,7 +41,7 @@ class AcvpProcessTest {
                 "--backend",
                 "jdk",
                 vectors.toString(),
-                "--output",
+                "--out",
                 responses.toString());
 
         assertThat(digests(responses)).isEqualTo(TESTS);

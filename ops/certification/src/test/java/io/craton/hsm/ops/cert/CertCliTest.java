@@ -36,17 +36,17 @@ class CertCliTest {
         String responses = directory.resolve("responses.json").toString();
         String vectors = file("vectors.json", VECTORS.formatted("AFT"));
 
-        assertThat(CertCli.execute("acvp", "run", "--backend", "jdk", "-o", responses, vectors))
+        assertThat(CertCli.execute("acvp", "run", "--backend", "jdk", "--out", responses, vectors))
                 .isEqualTo(ExitCode.OK);
         assertThat(CertCli.execute("acvp", "compare", responses, responses)).isEqualTo(ExitCode.OK);
         assertThat(CertCli.execute("acvp", "compare", responses, vectors)).isEqualTo(ExitCode.FAILED);
         assertThat(CertCli.execute(
-                        "acvp", "run", "--backend", "jdk", "-o", responses, file("odd.json", VECTORS.formatted("ODD"))))
+                        "acvp", "run", "--backend", "jdk", "--out", responses, file("odd.json", VECTORS.formatted("ODD"))))
                 .isEqualTo(ExitCode.FAILED);
-        assertThat(CertCli.execute("acvp", "run", "-o", responses, file("later.json", "{\"vsId\":1,\"retry\":30}")))
+        assertThat(CertCli.execute("acvp", "run", "--out", responses, file("later.json", "{\"vsId\":1,\"retry\":30}")))
                 .isEqualTo(ExitCode.NOT_READY);
         assertThat(CertCli.execute(
-                        "acvp", "run", "-o", responses, file("old.json", "{\"vsId\":1,\"status\":\"expired\"}")))
+                        "acvp", "run", "--out", responses, file("old.json", "{\"vsId\":1,\"status\":\"expired\"}")))
                 .isEqualTo(ExitCode.EXPIRED);
         assertThat(CertCli.execute(
                         "acvp",
@@ -54,7 +54,7 @@ class CertCliTest {
                         "--partial",
                         "--backend",
                         "jdk",
-                        "-o",
+                        "--out",
                         responses,
                         file("odd.json", VECTORS.formatted("ODD"))))
                 .isEqualTo(ExitCode.OK);
@@ -81,21 +81,21 @@ class CertCliTest {
         String key = key("rw-------", 32);
         String program = file("program", "as it was built");
 
-        output("sign", "--key", key, "--release", "1.2", "--commit", "4b825dc", "--time", "0", program);
+        output("sign", "--key-file", key, "--release", "1.2", "--commit", "4b825dc", "--time", "0", program);
 
-        assertThat(output("verify", "--key", key, program))
+        assertThat(output("verify", "--key-file", key, program))
                 .contains("program: signature valid; version 1.2, commit 4b825dc, built 1970-01-01T00:00:00Z, key ");
-        assertThat(CertCli.execute("verify", "--key", key("r--------", 33), program))
+        assertThat(CertCli.execute("verify", "--key-file", key("r--------", 33), program))
                 .isEqualTo(ExitCode.FAILED);
         Files.write(Path.of(program), new byte[1], StandardOpenOption.APPEND);
-        assertThat(CertCli.execute("verify", "--key", key, program)).isEqualTo(ExitCode.FAILED);
+        assertThat(CertCli.execute("verify", "--key-file", key, program)).isEqualTo(ExitCode.FAILED);
     }
 
     @Test
     void acceptsNoKeyThatOthersCanReadOrThatIsShort() throws IOException {
         String program = file("program", "as it was built");
         for (String key : new String[] {key("rw-r-----", 32), key("rw-------", 31), "/there/is/none"}) {
-            assertThat(CertCli.execute("sign", "--time", "0", "--key", key, program))
+            assertThat(CertCli.execute("sign", "--time", "0", "--key-file", key, program))
                     .isEqualTo(ExitCode.FAILED);
         }
         assertThat(CertCli.execute("sign", "--time", "0", program)).isEqualTo(ExitCode.USAGE);
@@ -113,9 +113,9 @@ class CertCliTest {
     @Test
     void collectsAsManySamplesAsAreAskedFor() throws IOException {
         Path samples = directory.resolve("samples");
-        output("entropy", "collect", "--samples", "100001", "-o", samples.toString());
+        output("entropy", "collect", "--samples", "100001", "--out", samples.toString());
         assertThat(samples).hasSize(100_001);
-        output("entropy", "collect", "--restarts", "-o", samples.toString());
+        output("entropy", "collect", "--restarts", "--out", samples.toString());
         assertThat(samples).hasSize(1_000_000);
     }
 
@@ -129,11 +129,11 @@ class CertCliTest {
     void keepsTheLogOfEachRunOfTheHarness() throws IOException {
         Path log = directory.resolve("jdk.json");
 
-        assertThat(CertCli.execute("harness", "--backend", "jdk", "-o", log.toString()))
+        assertThat(CertCli.execute("harness", "--backend", "jdk", "--out", log.toString()))
                 .isEqualTo(ExitCode.OK);
         assertThat(log).content().contains("\"passed\" : true", "no CMVP certificate");
         // No backends directory is configured here.
-        assertThat(CertCli.execute("harness", "--backend", "bcfips", "-o", log.toString()))
+        assertThat(CertCli.execute("harness", "--backend", "bcfips", "--out", log.toString()))
                 .isEqualTo(ExitCode.FAILED);
         assertThat(log).content().contains("\"passed\" : false", "no backends directory is configured");
     }
@@ -142,16 +142,16 @@ class CertCliTest {
     void namesACertificateOnlyIfThereIsOne() throws IOException {
         Path states = directory.resolve("states.json");
 
-        assertThat(CertCli.execute("fsm", "--certificate", "4943", "-o", states.toString()))
+        assertThat(CertCli.execute("fsm", "--cmvp-certificate", "4943", "--out", states.toString()))
                 .isEqualTo(ExitCode.OK);
         assertThat(states).content().startsWith("%% CMVP certificate #4943");
-        assertThat(CertCli.execute("fsm", "--certificate", "pending")).isEqualTo(ExitCode.USAGE);
+        assertThat(CertCli.execute("fsm", "--cmvp-certificate", "pending")).isEqualTo(ExitCode.USAGE);
     }
 
     @Test
     void packsTheSameBytesTwice() throws IOException {
         String log = directory.resolve("jdk.json").toString();
-        CertCli.execute("harness", "--backend", "jdk", "-o", log);
+        CertCli.execute("harness", "--backend", "jdk", "--out", log);
         Path first = directory.resolve("first.zip");
         Path second = directory.resolve("second.zip");
         String repository = builtRepository().toString();
@@ -159,7 +159,7 @@ class CertCliTest {
         assertThat(pack(repository, log, first)).isEqualTo(ExitCode.OK);
         assertThat(pack(repository, log, second)).isEqualTo(ExitCode.OK);
         assertThat(second).hasSameBinaryContentAs(first);
-        CertCli.execute("harness", "--backend", "bcfips", "-o", log);
+        CertCli.execute("harness", "--backend", "bcfips", "--out", log);
         assertThat(pack(repository, log, second)).isEqualTo(ExitCode.FAILED);
     }
 
@@ -172,7 +172,7 @@ class CertCliTest {
                 "1795996800",
                 "--harness",
                 log,
-                "-o",
+                "--out",
                 archive.toString());
     }
 

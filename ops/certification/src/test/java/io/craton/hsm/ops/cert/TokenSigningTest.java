@@ -36,11 +36,11 @@ class TokenSigningTest {
                 environment(),
                 List.of(),
                 command,
-                "--token",
+                "--pkcs11-config",
                 directory.resolve("java-pkcs11.conf").toString(),
                 "--pin-file",
                 directory.resolve("pin").toString(),
-                "--key-label",
+                "--key",
                 label,
                 file.toString());
     }

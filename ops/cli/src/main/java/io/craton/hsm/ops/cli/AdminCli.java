@@ -82,8 +82,8 @@ public final class AdminCli implements GlobalOptions {
     @Option(
             names = "--endpoint",
             scope = ScopeType.INHERIT,
-            paramLabel = "URL[,URL]",
-            description = "API addresses of the nodes (https://HOST:PORT), in order of preference.")
+            paramLabel = "URL",
+            description = "API addresses of the nodes (https://HOST:PORT), with commas, in order of preference.")
     private @Nullable String endpoint;
 
     @Option(

@@ -47,12 +47,12 @@ record ManualPage(int section, String version, LocalDate date) {
         return body.isEmpty() ? "" : ".SH " + title + "\n" + body;
     }
 
-    private static List<String> description(CommandSpec command) {
+    static List<String> description(CommandSpec command) {
         return lines(command.usageMessage().description());
     }
 
     /** A footer that is inherited from the program is only on the program's page. */
-    private static List<String> footer(CommandSpec command) {
+    static List<String> footer(CommandSpec command) {
         List<String> footer = lines(command.usageMessage().footer());
         CommandSpec root = command.root();
         boolean inherited = command.parent() != null
@@ -61,7 +61,7 @@ record ManualPage(int section, String version, LocalDate date) {
     }
 
     /** Help texts are format strings. */
-    private static List<String> lines(String[] texts) {
+    static List<String> lines(String[] texts) {
         return String.join("\n", texts)
                 .replace("%n", "\n")
                 .replace("%%", "%")
@@ -79,7 +79,7 @@ record ManualPage(int section, String version, LocalDate date) {
     }
 
     /** Inherited options are only on the page of the command that declares them. */
-    private static List<OptionSpec> options(CommandSpec command) {
+    static List<OptionSpec> options(CommandSpec command) {
         return command.options().stream()
                 .filter(option -> !option.hidden() && !option.inherited())
                 .filter(option -> command.parent() == null || !(option.usageHelp() || option.versionHelp()))

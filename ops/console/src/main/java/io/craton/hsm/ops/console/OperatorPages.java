@@ -181,7 +181,7 @@ final class OperatorPages implements Area {
     }
 
     private Page providers(SignedInRequest request, PageRequest parameters) {
-        Frame frame = frame(request, "craton-admin operator providers");
+        Frame frame = frame(request, "craton-admin operator provider list");
         return writer.answered(
                 get(request, AdminOperation.PROVIDER_LIST),
                 frame,

@@ -110,7 +110,7 @@ final class SessionPages implements Area {
                 .answer()
                 .orElse(MissingNode.getInstance());
         String token = CommandLines.token(tokens, slot);
-        String command = "craton-admin session list" + token + " --application " + CommandLines.quoted(process);
+        String command = "craton-admin session list" + token + " --process " + CommandLines.quoted(process);
         Frame frame = writer.frame(request, Section.SESSIONS, "Sessions of a process", command);
         Map<String, String> query = new HashMap<>(Map.of("application", process, "limit", Integer.toString(ROWS)));
         parameters.queryParam("cursor").ifPresent(cursor -> query.put("cursor", cursor));

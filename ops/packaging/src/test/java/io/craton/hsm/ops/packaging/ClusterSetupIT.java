@@ -155,7 +155,7 @@ class ClusterSetupIT {
         assertThat(first.runAs("daemon", "craton-hsm", "setup").fails(1).err()).contains("as root");
         var _ = new Network(first);
 
-        Result begun = first.run("craton-hsm", "setup", "--host", "hsm1", "--token-label", "web");
+        Result begun = first.run("craton-hsm", "setup", "--host", "hsm1", "--token", "web");
         first.shell(find("(craton-hsm node --config \\S+)", shown(begun.fails(START_THE_NODE))) + " >/tmp/log 2>&1 &");
         eventually(() -> Files.exists(first.file("/run/craton-hsm/status.sock")));
         assertThat(first.run("craton-hsm", "setup", "--host", FIRST).fails(1).err())

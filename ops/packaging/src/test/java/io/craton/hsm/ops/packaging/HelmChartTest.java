@@ -126,12 +126,12 @@ class HelmChartTest {
         own.validate();
         JsonObject provider = own.get("DaemonSet", "hsm-csi-provider");
         assertThat(provider.toString())
-                .contains("--nodes=hsm-0.hsm-nodes.hsm.svc.cluster.local:7110,hsm-1.", ",hsm-2.");
+                .contains("--endpoint=hsm-0.hsm-nodes.hsm.svc.cluster.local:7110,hsm-1.", ",hsm-2.");
         assertThat(Manifests.at(provider, "spec.template.metadata.labels").toString())
                 .as("admitted as an application, and not taken for a node")
                 .contains("craton-hsm/client")
                 .doesNotContain("\"craton-hsm\"");
-        assertThat(others.get("DaemonSet", "hsm-csi-provider").toString()).contains("\"--nodes=a:1,b:2\"");
+        assertThat(others.get("DaemonSet", "hsm-csi-provider").toString()).contains("\"--endpoint=a:1,b:2\"");
     }
 
     @Test

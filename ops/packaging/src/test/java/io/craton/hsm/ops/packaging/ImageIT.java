@@ -79,7 +79,7 @@ class ImageIT {
                                 "--user=0",
                                 "--entrypoint=craton-kubernetes",
                                 "--volume=" + shared + ":/tmp"),
-                        words("csi-provider --nodes=127.0.0.1:7110 --ca=/tmp/ca.pem --socket=/tmp/craton.sock"))
+                        words("csi-provider --endpoint=127.0.0.1:7110 --ca=/tmp/ca.pem --socket=/tmp/craton.sock"))
                 .succeeds();
 
         await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(shared.resolve("craton.sock")));
@@ -172,7 +172,7 @@ class ImageIT {
 
     private static void createToken() throws IOException {
         Files.setAttribute(Files.writeString(home().resolve("pin"), PIN), "unix:mode", 0600);
-        admin("token create --label first --unattended --so-pin-file pin --user-pin-file pin");
+        admin("token create --label first --unattended --so-pin-file pin --pin-file pin");
     }
 
     private static void signFromAnApplicationPod() throws IOException {

@@ -62,7 +62,7 @@ class InstallAndSignIT {
         node.shell("""
                 cd /etc/craton-hsm/ca/operators
                 officer='--certificate security-officer.pem --private-key security-officer.key'
-                craton-admin token unattended on --yes --slot 0 --user-pin-file ../../pins/user.pin $officer
+                craton-admin token unattended on --yes --slot 0 --pin-file ../../pins/user.pin $officer
                 craton-admin application onboard nas --for pykmip --slot 0 --out /etc/kmip $officer
                 sed -i 's|/etc/kmip|%s|' /etc/kmip/pykmip.conf
                 """.formatted(node.file("/etc/kmip"))).succeeds();

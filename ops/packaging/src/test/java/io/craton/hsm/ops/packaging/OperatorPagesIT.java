@@ -55,7 +55,7 @@ class OperatorPagesIT extends PackagedPages {
                 .replace("--label billing", "--label payments")
                 .replace(
                         "token create",
-                        "token create --so-pin-file $CRATON_SO_PIN_FILE --user-pin-file $CRATON_USER_PIN_FILE");
+                        "token create --so-pin-file $CRATON_SO_PIN_FILE --pin-file $CRATON_USER_PIN_FILE");
 
         assertThat(run(without("force-init|token delete|change-so|Continue", script)))
                 .contains("payments");
@@ -85,7 +85,7 @@ class OperatorPagesIT extends PackagedPages {
     void backupsLogsAndSupportBundlesAreWritten() throws IOException {
         String backups = without("token ", blocks(page("backups"), "sh"));
 
-        assertThat(run(backups + blocks(page("logs"), "sh") + "craton-admin support-bundle support.zip; ls"))
+        assertThat(run(backups + blocks(page("logs"), "sh") + "craton-admin support-bundle --out support.zip; ls"))
                 .contains("demo.backup", "support.zip");
     }
 }

@@ -70,7 +70,7 @@ class RollingUpgradeIT {
             rollingInstall(Packages.deb("node-deb"), "n2", "n3");
             String madeByNewNodes = generator.awaitProgress();
             assertThat(level()).as("the level is raised only by an operator").isEqualTo(OlderBuild.LEVEL);
-            run("craton-admin support-bundle /root/support.zip").succeeds();
+            run("craton-admin support-bundle --out /root/support.zip").succeeds();
             rollingInstall(older, "n1", "n2", "n3");
             checkNothingIsLost(generator, madeByNewNodes);
             checkAuditLogs();
@@ -161,7 +161,7 @@ class RollingUpgradeIT {
                     .succeeds();
         }
         for (String command : List.of(
-                "token create --label first --so-pin-file /root/so-pin --user-pin-file /root/pin",
+                "token create --label first --so-pin-file /root/so-pin --pin-file /root/pin",
                 "application create load",
                 "application grant load --token first --all-keys --allow use,create")) {
             runAs("security-officer", command).succeeds();
@@ -222,15 +222,15 @@ class RollingUpgradeIT {
     private void checkSafeToStopAmongOlderNodes() {
         await().atMost(Result.DEADLINE).until(() -> health("ready").endsWith("200"));
         await().atMost(Result.DEADLINE).until(() -> health("safe-to-stop").endsWith("200"));
-        run("craton-admin node wait n2 --for safe-to-stop && craton-admin cluster drain n2")
+        run("craton-admin node wait n2 --state safe-to-stop && craton-admin node drain n2")
                 .succeeds();
         await().atMost(Result.DEADLINE).until(() -> health("safe-to-stop").endsWith("503"));
         assertThat(health("safe-to-stop")).doesNotContain("n2");
-        assertThat(run("craton-admin node wait n1 --for safe-to-stop --timeout 0")
+        assertThat(run("craton-admin node wait n1 --state safe-to-stop --timeout 0")
                         .fails(1)
                         .err())
                 .contains("n1 is not safe to stop");
-        run("craton-admin cluster drain --off n2").succeeds();
+        run("craton-admin node drain --off n2").succeeds();
     }
 
     /** The body and the status of a health check of n1. */
@@ -272,7 +272,7 @@ class RollingUpgradeIT {
 
     /** Each log has records of both versions. */
     private void checkAuditLogs() {
-        runAs("auditor", "audit export /root/audit").succeeds();
+        runAs("auditor", "audit export --out /root/audit").succeeds();
         run("craton-admin audit verify /root/audit/n1 /root/audit/n2 /root/audit/n3")
                 .succeeds();
     }

@@ -197,7 +197,7 @@ final class AlertTriggers {
         cluster.craton("start", victim);
         return () -> {
             // The other nodes then unseal it.
-            admin.doneApproved(cluster, "cluster key protect file --yes --wait 120");
+            admin.doneApproved(cluster, "cluster key protect file --yes --timeout 120");
             restartVictim();
         };
     }
@@ -244,8 +244,8 @@ final class AlertTriggers {
     }
 
     private Repair drain() {
-        admin.doneWhenAvailable("cluster drain " + victim);
-        return () -> admin.doneWhenAvailable("cluster drain " + victim + " --off");
+        admin.doneWhenAvailable("node drain " + victim);
+        return () -> admin.doneWhenAvailable("node drain " + victim + " --off");
     }
 
     private Repair set(int word, long value) throws IOException {
@@ -270,7 +270,7 @@ final class AlertTriggers {
     /** The victim is drained, because a slow leader would slow down the load instead. */
     private Repair slowDownDiskUnderLoad() throws IOException {
         Repair undrain = drain();
-        admin.doneWhenAvailable("node wait " + victim + " --for drained");
+        admin.doneWhenAvailable("node wait " + victim + " --state drained");
         LoopClient load = cluster.loop(cluster.clientConfiguration("n1"), "generate", "lag", 120);
         Repair speedUp = set(SYNC_MILLIS, 3_000);
         return () -> {

@@ -85,7 +85,7 @@ class AttestationIT {
                 + " openssl req -x509 -key other.key -subj /CN=Test -out other.pem");
 
         assertRejected("ca.pem", "--nonce 0123456789", "nonce");
-        assertRejected("ca.pem", "--key " + directory.resolve("other.pub"), "not about this public key");
+        assertRejected("ca.pem", "--public-key " + directory.resolve("other.pub"), "not about this public key");
         assertRejected(
                 "ca.pem",
                 "--require generated,approved-mode,transport-key",

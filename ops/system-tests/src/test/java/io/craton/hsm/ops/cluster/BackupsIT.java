@@ -53,7 +53,7 @@ class BackupsIT {
                     .until(() -> admin.run("audit search --operation WriteBackup")
                             .out()
                             .contains("WriteBackup"));
-            assertThat(admin.done("backup schedule --interval-seconds 0")).contains("no backups; keep the newest 24");
+            assertThat(admin.done("backup schedule --every 0")).contains("no backups; keep the newest 24");
             assertThat(directory.resolve("demo.backup"))
                     .hasSameBinaryContentAs(cluster.home()
                             .resolve("n1/data/backups")

@@ -98,7 +98,7 @@ class CommandLineIT {
     }
 
     static boolean movesLeadership(String command) {
-        return command.matches("cluster (transfer|drain) .*");
+        return command.matches("(cluster transfer|node drain) .*");
     }
 
     @Test

@@ -66,7 +66,7 @@ class DeviceAdminIT {
             Files.writeString(store.pinFile(), SoftHsm.PIN);
             node.awaitEnd(AlertKind.DEVICE_UNAVAILABLE);
             assertThat(admin.done("device check hsm --node n1")).contains("works", "passed");
-            String pins = " --so-pin-file " + cluster.pinFile() + " --user-pin-file " + cluster.pinFile();
+            String pins = " --so-pin-file " + cluster.pinFile() + " --pin-file " + cluster.pinFile();
             assertThat(admin.run("token create --label other --device absent" + pins)
                             .err())
                     .contains("No node reports a device named");
@@ -121,7 +121,7 @@ class DeviceAdminIT {
 
         admin.doneApproved(cluster, "device adopt --label root-ca" + login);
         admin.done("key destroy root-ca --yes" + login);
-        String adopt = "device adopt --id 0a01 --name root --usage sign" + login;
+        String adopt = "device adopt --id 0a01 --new-label root --usage sign" + login;
         AdminProgram.Ended requested = admin.run(adopt);
         assertThat(requested.exitCode()).isEqualTo(ExitCode.APPROVAL_PENDING);
         assertThat(admin.approve(cluster, requested.err()).exitCode()).isZero();

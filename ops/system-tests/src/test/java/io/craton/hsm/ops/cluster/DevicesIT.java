@@ -291,7 +291,7 @@ class DevicesIT {
         assertThat(CbomSchema.errors(cbom)).isEmpty();
         assertThat(cbom).contains("craton:device").doesNotContainIgnoringCase("software");
         assertThat(admin.run("token backup --token craton --threshold 2 --shares 3 --out " + root.resolve("token")
-                                + " --so-pin-file " + cluster.pinFile() + " --user-pin-file " + cluster.pinFile())
+                                + " --so-pin-file " + cluster.pinFile() + " --pin-file " + cluster.pinFile())
                         .err())
                 .contains("stay in its device");
     }

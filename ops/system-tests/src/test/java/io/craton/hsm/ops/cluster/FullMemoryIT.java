@@ -79,7 +79,7 @@ class FullMemoryIT {
         for (int slot : SLOTS.subList(1, SLOTS.size())) {
             AdminProgram.demo(cluster, directory)
                     .doneWhenAvailable("token create --slot " + slot + " --label full" + slot + " --so-pin-file " + pin
-                            + " --user-pin-file " + cluster.pinFile());
+                            + " --pin-file " + cluster.pinFile());
         }
     }
 

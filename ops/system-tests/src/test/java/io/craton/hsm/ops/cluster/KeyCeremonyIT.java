@@ -55,9 +55,9 @@ class KeyCeremonyIT {
 
     private void unseal(TestCluster cluster, AdminProgram admin, String... custodians) throws IOException {
         for (String name : custodians) {
-            String share = admin.done("ceremony open " + directory.resolve("ceremony/" + name + ".share") + " --key "
+            String share = admin.done("ceremony open " + directory.resolve("ceremony/" + name + ".share") + " --key-file "
                     + directory.resolve(name + ".key"));
-            admin.done("unseal --file " + Files.writeString(directory.resolve("opened"), share));
+            admin.done("unseal --unseal-file " + Files.writeString(directory.resolve("opened"), share));
         }
         cluster.awaitService();
     }
@@ -131,7 +131,7 @@ class KeyCeremonyIT {
                     .until(() -> Files.exists(out.resolve(name + ".share")));
             Files.writeString(
                     out.resolve(name + ".confirmation"),
-                    admin.done("ceremony confirm " + out.resolve(name + ".share") + " --key "
+                    admin.done("ceremony confirm " + out.resolve(name + ".share") + " --key-file "
                             + directory.resolve(name + ".key")));
         }
         String request = await().atMost(PATIENCE)
@@ -164,7 +164,7 @@ class KeyCeremonyIT {
 
             store.run("p11 --delete-object --type secrkey --label craton-seal");
             restart(cluster, "sealed");
-            admin.done("unseal --file " + passphrase);
+            admin.done("unseal --unseal-file " + passphrase);
             cluster.awaitService();
         }
     }

@@ -82,7 +82,7 @@ class KeyTransferIT {
             assertThat(certificate).hasContent(target.inToken("key certificates signing"));
             Path request = target.save("key csr signing --subject CN=signing");
             second.run(Map.of(), DEADLINE, "openssl", "req", "-verify", "-noout", "-in", request.toString());
-            String verify = "attest verify --trusted-ca " + target.authority() + " --key " + certificate + " "
+            String verify = "attest verify --trusted-ca " + target.authority() + " --public-key " + certificate + " "
                     + target.save("key attest signing");
             assertThat(target.admin.done(verify)).containsPattern("Origin: +imported");
             assertThat(target.admin.run(verify + " --require generated").exitCode())

@@ -20,7 +20,7 @@ record KmsApplication(TestCluster cluster, String name, String apiToken) {
                 .findPath("unattended")
                 .asBoolean()) {
             admin.doneWhenAvailable(
-                    "token unattended on --yes --token " + cluster.token() + " --user-pin-file " + cluster.pinFile());
+                    "token unattended on --yes --token " + cluster.token() + " --pin-file " + cluster.pinFile());
         }
         admin.done("application create " + name);
         admin.doneWhenAvailable(

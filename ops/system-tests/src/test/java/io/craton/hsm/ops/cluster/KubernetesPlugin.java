@@ -23,7 +23,7 @@ record KubernetesPlugin(Process process, ManagedChannel channel) implements Auto
         Process process = new ProcessBuilder(
                         Repository.resolve("bin/craton-kubernetes").toString(),
                         "kms-plugin",
-                        "--nodes=" + cluster.kmsUrl(node),
+                        "--endpoint=" + cluster.kmsUrl(node),
                         "--ca=" + cluster.caFile(),
                         "--token=" + cluster.token(),
                         "--api-token-file=" + apiToken,

@@ -39,7 +39,7 @@ class OnboardingIT {
         admin = AdminProgram.demo(cluster, directory);
         warnings = admin.run(onboard("early", "edb")).err();
         admin.doneWhenAvailable(
-                "token unattended on --yes --token " + cluster.token() + " --user-pin-file " + cluster.pinFile());
+                "token unattended on --yes --token " + cluster.token() + " --pin-file " + cluster.pinFile());
     }
 
     @AfterAll

@@ -61,7 +61,7 @@ class OperatorSettingsIT {
                 pki,
                 Ldif.directory(0) + Ldif.person("bob", "") + Ldif.group("readers", "uid=bob,ou=people"));
         addProvider =
-                "operator provider ldap corp --servers 127.0.0.1:" + slapd.tlsPort() + " --authorities " + authorities
+                "operator provider ldap corp --servers 127.0.0.1:" + slapd.tlsPort() + " --trusted-ca " + authorities
                         + " --account-dn cn=hsm,dc=example,dc=com --people-base ou=people,dc=example,dc=com --object-class inetOrgPerson"
                         + " --groups-base ou=groups,dc=example,dc=com --secret-file ";
         cluster = TestCluster.up(3);
@@ -139,7 +139,7 @@ class OperatorSettingsIT {
                     .withDeadlineAfter(PATIENCE.toSeconds(), TimeUnit.SECONDS)
                     .follow(FollowRequest.newBuilder().setAfter(0).build());
             assertThat(stream.hasNext()).isTrue();
-            admin.done("operator revoke auditor --group ou=auditors");
+            admin.done("operator ungrant auditor --group ou=auditors");
             assertThatThrownBy(() -> stream.forEachRemaining(_ -> {})).hasMessageContaining("UNAUTHENTICATED");
         } finally {
             channel.shutdownNow();
@@ -152,7 +152,7 @@ class OperatorSettingsIT {
                 "{\"provider\":\"certificate\",\"group\":\"ou=administrators\",\"roles\":[\"security-officer\"]}";
         // No certificate has the group ou=security-officers, and no one can approve.
         admin.done("approval require role.grant 1");
-        admin.done("operator revoke security-officer --group ou=administrators");
+        admin.done("operator ungrant security-officer --group ou=administrators");
         try (ApiClient demo = ApiClient.demo(cluster.home(), "n2");
                 ApiClient anybody = ApiClient.anonymous(cluster.home(), "n2")) {
             await(() -> assertThat(demo.get("/api/v1/operators").status()).isEqualTo(403));

@@ -86,7 +86,7 @@ class ProtectedClusterIT {
 
     @Test
     void startsSealedAndAddsUpSharesFromDifferentNodes() throws Exception {
-        admin.done(withShares() + " --wait 120");
+        admin.done(withShares() + " --timeout 120");
         assertThat(admin.json("cluster key protection").findValuesAsText("plainCopy"))
                 .containsOnly("false");
         cluster.killAll();
@@ -94,11 +94,11 @@ class ProtectedClusterIT {
         assertThat(cluster.status()).extracting(NodeReport::state).containsOnly("sealed");
         assertReportsSealed("n2");
 
-        assertThat(on("n1", "unseal --file " + share(1)).out()).contains("1 of 2", "Still sealed: n1, n2, n3");
-        AdminProgram.Ended invalid = on("n2", "unseal --file " + forged(share(2)));
+        assertThat(on("n1", "unseal --unseal-file " + share(1)).out()).contains("1 of 2", "Still sealed: n1, n2, n3");
+        AdminProgram.Ended invalid = on("n2", "unseal --unseal-file " + forged(share(2)));
         assertThat(invalid.exitCode()).isEqualTo(ExitCode.DENIED);
         assertThat(invalid.err()).contains("Share 2 is invalid");
-        assertThat(on("n3", "unseal --file " + share(3)).out()).contains("Unsealed: n1, n2, n3");
+        assertThat(on("n3", "unseal --unseal-file " + share(3)).out()).contains("Unsealed: n1, n2, n3");
         cluster.awaitService();
 
         cluster.craton("kill", "n1");
@@ -109,8 +109,8 @@ class ProtectedClusterIT {
                     .until(() -> api.get("/metrics").body().contains("craton_peer_sealed{id=\"n1\"} 1"));
         }
         admin.done("backup create");
-        assertThat(on("n2", "unseal --file " + share(2)).out()).contains("Still sealed: n1");
-        assertThat(on("n3", "unseal --file " + share(3)).out()).contains("Unsealed: n1");
+        assertThat(on("n2", "unseal --unseal-file " + share(2)).out()).contains("Still sealed: n1");
+        assertThat(on("n3", "unseal --unseal-file " + share(3)).out()).contains("Unsealed: n1");
         cluster.awaitService();
 
         AuditLogs logs = new AuditLogs(cluster);
@@ -145,27 +145,27 @@ class ProtectedClusterIT {
         signer.awaitOperationsAfter(System.nanoTime(), 10);
 
         // n2 dies while it applies the switch, and starts with whichever file it has.
-        admin.run(withPassphrase() + " --wait 0");
+        admin.run(withPassphrase() + " --timeout 0");
         cluster.craton("kill", "n2");
         cluster.craton("start", "n2");
-        on("n2", "unseal --file " + passphrase);
+        on("n2", "unseal --unseal-file " + passphrase);
         cluster.awaitService();
         awaitComplete();
 
         // n3 misses a switch, and is unsealed with the new secret.
         cluster.craton("kill", "n3");
-        assertThat(admin.runApproved(cluster, withShares() + " --wait 12").out())
+        assertThat(admin.runApproved(cluster, withShares() + " --timeout 12").out())
                 .containsPattern("n3 +passphrase +no +switch pending");
         cluster.craton("start", "n3");
-        on("n1", "unseal --file " + share(1));
-        assertThat(on("n2", "unseal --file " + share(2)).out()).contains("Unsealed: n3");
+        on("n1", "unseal --unseal-file " + share(1));
+        assertThat(on("n2", "unseal --unseal-file " + share(2)).out()).contains("Unsealed: n3");
         cluster.awaitService();
         awaitComplete();
 
         // n1 misses the switch back to a plain file, and needs no secret.
         cluster.craton("kill", "n1");
         await().atMost(PATIENCE)
-                .until(() -> admin.runApproved(cluster, "cluster key protect file --yes --wait 0")
+                .until(() -> admin.runApproved(cluster, "cluster key protect file --yes --timeout 0")
                         .out()
                         .contains("Protection: file"));
         cluster.craton("start", "n1");
@@ -178,7 +178,7 @@ class ProtectedClusterIT {
 
     @Test
     void replacesTheKeyWhileProtected() throws IOException {
-        admin.done(withPassphrase() + " --wait 120");
+        admin.done(withPassphrase() + " --timeout 120");
         admin.done("cluster key begin");
         await().atMost(PATIENCE).until(() -> admin.run("cluster key activate").exitCode() == ExitCode.OK);
         admin.done("cluster key finish --yes");
@@ -195,7 +195,7 @@ class ProtectedClusterIT {
                 configuration("n1"), "cluster.key-protection.unseal-peers = true\n", StandardOpenOption.APPEND);
         cluster.killAll();
         cluster.craton("up");
-        admin.done("unseal --file " + passphrase);
+        admin.done("unseal --unseal-file " + passphrase);
         cluster.awaitService();
         cluster.craton("kill", "n2");
         cluster.craton("start", "n2");
@@ -206,7 +206,7 @@ class ProtectedClusterIT {
     void restoresABackupFromBeforeTheProtectionAndStaysProtected() throws IOException {
         Path made = Path.of(admin.json("backup create").path("file").asText());
         String backup = Files.copy(made, directory.resolve("copy.backup")).toString();
-        admin.done(withShares() + " --wait 120");
+        admin.done(withShares() + " --timeout 120");
         cluster.killAll();
         Files.move(cluster.home().resolve("n1/data"), cluster.home().resolve("n1/lost"));
         String configuration = configuration("n1").toString();
@@ -216,8 +216,8 @@ class ProtectedClusterIT {
         cluster.craton(
                 "restore", "--config", configuration, "--unseal-file=" + share(1), "--unseal-file=" + share(3), backup);
         cluster.craton("start", "n1");
-        admin.done("unseal --file " + share(2));
-        admin.done("unseal --file " + share(3));
+        admin.done("unseal --unseal-file " + share(2));
+        admin.done("unseal --unseal-file " + share(3));
 
         await().atMost(PATIENCE)
                 .until(() -> admin.run("cluster key protection").out().matches("(?s)Protection: shares.*up to date.*"));

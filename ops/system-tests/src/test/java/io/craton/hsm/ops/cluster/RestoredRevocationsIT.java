@@ -50,7 +50,7 @@ class RestoredRevocationsIT {
             admin.done("application jwt-issuer set replaced --issuer https://other.example --audience craton");
             admin.done("application jwt-issuer remove removed --yes");
             admin.done("operator break-glass disable --yes");
-            admin.done("operator revoke auditor --provider certificate --name eve");
+            admin.done("operator ungrant auditor --provider certificate --name eve");
             admin.done("operator certificate revoke mallory --yes");
 
             cluster.craton("kill", "n1");
@@ -71,7 +71,7 @@ class RestoredRevocationsIT {
             assertThat(leakedKey.isAcceptedBy(cluster.home(), "n1")).isFalse();
             assertThat(admin.json("application jwt-issuer list").findValuesAsText("name"))
                     .containsExactly("unchanged");
-            assertThat(admin.run("operator test local").toString()).contains("disabled");
+            assertThat(admin.run("operator provider test local").toString()).contains("disabled");
             assertThat(admin.done("operator roles")).doesNotContain(" eve");
             assertThat(admin.done("operator certificate list")).contains("mallory");
             assertThat(admin.done("backup schedule")).contains("keep the newest 7");

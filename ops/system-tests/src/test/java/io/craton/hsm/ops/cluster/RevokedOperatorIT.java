@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * After {@code bin/craton certificate revoke --operator}, every administration port rejects the certificate: on new connections, and on
+ * After {@code bin/craton operator-certificate --revoke}, every administration port rejects the certificate: on new connections, and on
  * connections, sessions and streams that were opened before. Each test first shows that the certificate was accepted.
  */
 @Tag("cluster")
@@ -57,7 +57,7 @@ class RevokedOperatorIT {
     }
 
     private static void revoke(String operator) {
-        cluster.craton("certificate", "revoke", "--operator", operator);
+        cluster.craton("operator-certificate", "--revoke", operator);
     }
 
     @Test

@@ -25,7 +25,7 @@ import java.util.zip.ZipFile;
  */
 record SupportBundle(JsonNode manifest, Map<String, String> files) {
     static SupportBundle collect(AdminProgram admin, Path file, String options) {
-        JsonNode manifest = admin.json("support-bundle " + file + " " + options);
+        JsonNode manifest = admin.json("support-bundle --out " + file + " " + options);
         Map<String, String> files = new TreeMap<>();
         try (ZipFile zip = new ZipFile(file.toFile())) {
             for (ZipEntry entry : zip.stream().toList()) {

@@ -199,7 +199,7 @@ final class TestCluster implements AutoCloseable {
                 .doneApproved(
                         this,
                         "token create --unattended --slot " + slot + " --label " + device + " --device " + device
-                                + " --so-pin-file " + pinFile() + " --user-pin-file " + pinFile());
+                                + " --so-pin-file " + pinFile() + " --pin-file " + pinFile());
         return view(new Token(slot, device));
     }
 

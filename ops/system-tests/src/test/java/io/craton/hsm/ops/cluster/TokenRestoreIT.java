@@ -69,7 +69,7 @@ class TokenRestoreIT {
         Path secret = Files.writeString(directory.resolve("secret"), PIN);
         String restore = "token restore " + backup() + " --slot " + SLOT + " --share-file "
                 + directory.resolve("share-1") + " --share-file " + directory.resolve("share-2") + " --so-pin-file "
-                + secret + " --user-pin-file " + secret;
+                + secret + " --pin-file " + secret;
         try (TestCluster cluster = TestCluster.up(3)) {
             AdminProgram admin = AdminProgram.demo(cluster, directory);
 

@@ -61,7 +61,7 @@ class TokensAndCertificatesIT {
 
     @Test
     void aTokenIsCreatedRenamedReplacedWithApprovalAndDeleted() {
-        String pins = " --so-pin-file " + secret + " --user-pin-file " + secret;
+        String pins = " --so-pin-file " + secret + " --pin-file " + secret;
         admin.done("token create --label draft --min-pin-length 12 --slot " + cluster.takeSlot() + pins);
         admin.done("token rename --token draft --label payroll");
         String key = admin.json("key generate --token payroll --type aes --label k --pin-file " + secret)
@@ -95,7 +95,7 @@ class TokensAndCertificatesIT {
         }
         assertThat(admin.run("token list" + as("enrolled")).exitCode()).isNotZero();
 
-        ends(5, "operator certificate create enrolled --from " + operators.resolve("enrolled.pem"));
+        ends(5, "operator certificate create enrolled --request " + operators.resolve("enrolled.pem"));
         approve("Enrol a certificate for operator \"enrolled\" as auditor");
 
         assertRevocationEndsAccess("enrolled");

@@ -273,7 +273,7 @@ class VaultMigrationIT {
     private void restoreToken(TestCluster cluster) {
         AdminProgram admin = AdminProgram.demo(cluster, directory);
         Path file = directory.resolve("demo.token");
-        String userPin = " --user-pin-file " + cluster.pinFile();
+        String userPin = " --pin-file " + cluster.pinFile();
         String pins = " --so-pin-file " + cluster.home().resolve("so.pin") + userPin;
         String token = " --token " + cluster.token();
         admin.doneApproved(cluster, "token backup --threshold 2 --shares 2 --out " + file + token + pins);

@@ -66,7 +66,7 @@ class InitIT {
         assertThat(list.isRevoked(other)).isFalse();
 
         Path operators = commands.home().resolve("operators");
-        commands.craton("certificate", "revoke", "--operator", "cluster-admin").succeeds();
+        commands.craton("operator-certificate", "--revoke", "cluster-admin").succeeds();
         X509CRL formerOperators = list(operators.resolve("operators.crl"));
         assertThat(formerOperators.isRevoked(PemFiles.certificates(operators.resolve("cluster-admin.pem"))
                         .getFirst()))

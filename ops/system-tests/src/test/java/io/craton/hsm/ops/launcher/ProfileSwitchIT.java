@@ -31,7 +31,7 @@ class ProfileSwitchIT {
             {"title": "Test", "cluster": "$(cat cluster.name)", "threshold": 2, "custodians": [
               {"name": "alice", "publicKey": "alice.pub"}, {"name": "bob", "publicKey": "bob.pub"}]}
             END
-            craton-admin ceremony run plan.json --out shares --yes --wait 2 &
+            craton-admin ceremony run plan.json --out shares --yes --timeout 120 &
             """;
 
     @TempDir
@@ -102,7 +102,7 @@ class ProfileSwitchIT {
                 craton operator-certificate --roles security-officer,approver carol
                 craton down n1; craton-integrity
                 cp n1/node.conf n1/standard.conf; echo 'crypto.profile = fips' >>n1/node.conf
-                craton start n1; craton-admin unseal --file passphrase
+                craton start n1; craton-admin unseal --unseal-file passphrase
                 # With --wait, a node that is still sealed would end the wait.
                 until craton status; do sleep 1; done
                 """).succeeds();
@@ -112,7 +112,7 @@ class ProfileSwitchIT {
         shell(CEREMONY.formatted("RSA") + """
                 until [ -e shares/bob.share ]; do kill -0 $!; sleep 1; done
                 grep -q 'IN APPROVED MODE' shares/bob.share
-                craton-admin ceremony open shares/alice.share --key alice.key >alice.txt
+                craton-admin ceremony open shares/alice.share --key-file alice.key >alice.txt
                 sed /-----/d shares/bob.share | base64 -d |
                     openssl pkeyutl -decrypt -inkey bob.key -pkeyopt rsa_padding_mode:oaep -pkeyopt rsa_oaep_md:sha256 >bob.txt
                 for name in alice bob; do craton-admin ceremony confirm $name.txt >shares/$name.confirmation; done
@@ -134,7 +134,7 @@ class ProfileSwitchIT {
         Files.delete(program.resolve("crypto-backend/module/target/backends/bcfips/provider.jar"));
         for (String command : List.of(
                 restore + "node.conf",
-                "craton-admin ceremony open shares/alice.share --key alice.key",
+                "craton-admin ceremony open shares/alice.share --key-file alice.key",
                 "craton init --approved-mode --home new 192.0.2.1 192.0.2.2 192.0.2.3")) {
             assertThat(shell(command).fails(1).err()).contains("bcfips: not loaded");
         }

@@ -74,7 +74,7 @@ public final class HealthResource {
                 ? new Health(true, "the node is safe to stop")
                 : new Health(
                         false,
-                        "the node is not safe to stop; 'craton-admin node wait NAME --for safe-to-stop' shows why");
+                        "the node is not safe to stop; 'craton-admin node wait NAME --state safe-to-stop' shows why");
     }
 
     private Route<Nothing, Health> route(AdminOperation operation, Function<NodeDescription, Health> check) {

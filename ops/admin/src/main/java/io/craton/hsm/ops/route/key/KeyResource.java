@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.route.key;
 
+import io.craton.hsm.ops.api.PeriodText;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
@@ -195,7 +196,7 @@ final class KeyResource {
         String name = KeyWords.capitalized(call.keys().inWords(key));
         return Plan.of(
                 key,
-                "Destroy, after " + Periods.text(delay.toMillis()) + ", all versions of "
+                "Destroy, after " + PeriodText.of(delay.toMillis()) + ", all versions of "
                         + KeyWords.of(key.selectedVersion()),
                 () -> new KeyChanged(name + " will be destroyed with all its versions"
                         + call.keys()

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.route.key;
 
+import io.craton.hsm.ops.api.PeriodText;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
@@ -55,8 +56,8 @@ final class RotationResource {
                 key.versions().stream().map(RotationResource::entry).toList(),
                 key.schedule()
                         .map(it -> new VersionList.ScheduleEntry(
-                                Periods.text(it.everyMillis()),
-                                Periods.text(it.overlapMillis()),
+                                PeriodText.of(it.everyMillis()),
+                                PeriodText.of(it.overlapMillis()),
                                 it.isStaged(),
                                 Periods.time(it.dueMillis())))
                         .orElse(null),
@@ -159,7 +160,7 @@ final class RotationResource {
                 : Periods.parse("time until the first rotation", request.first(), Duration.ZERO, every);
         Duration overlap = overlap(key, request.overlap());
         String words = (isStaged ? "Stage a new version of " : "Rotate ") + name(key) + " every "
-                + Periods.text(every.toMillis()) + ", first after " + Periods.text(first.toMillis()) + ","
+                + PeriodText.of(every.toMillis()) + ", first after " + PeriodText.of(first.toMillis()) + ","
                 + withOverlap(overlap);
         return Plan.of(key, words, () -> {
             String done = "Schedule set for " + call.keys().inWords(key) + ".";
@@ -196,7 +197,7 @@ final class RotationResource {
     }
 
     private static String withOverlap(Duration overlap) {
-        return " with an overlap of " + Periods.text(overlap.toMillis());
+        return " with an overlap of " + PeriodText.of(overlap.toMillis());
     }
 
     private static String notGranted(List<String> applications) {

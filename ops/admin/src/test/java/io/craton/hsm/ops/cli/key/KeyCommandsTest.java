@@ -159,7 +159,7 @@ class KeyCommandsTest {
         key("import --label web " + directory.resolve("holder.key"));
         assertThat(key("self-sign web --subject CN=web --san a.example --san b.example"))
                 .contains("BEGIN CERTIFICATE");
-        key("export web --certificates-only --file " + chain);
+        key("export web --certificates-only --out " + chain);
         assertThat(chain).content().isEqualTo(key("certificates web"));
         assertThat(key("show web --attributes")).contains("certificate", "always-sensitive");
 
@@ -196,7 +196,7 @@ class KeyCommandsTest {
         assertThat(run(ExitCode.OK, "secret put db " + Files.writeString(value, "two")))
                 .contains("version 2 of the secret \"db\"");
 
-        assertThat(run(ExitCode.OK, "secret get db.v1 --file " + read)).doesNotContain("one\n");
+        assertThat(run(ExitCode.OK, "secret get db.v1 --out " + read)).doesNotContain("one\n");
         assertThat(read).hasContent("one\n");
         assertThat(run(ExitCode.OK, "secret get db -o json")).contains("dHdv");
         assertThat(key("list --kind data") + key("versions db") + key("show db"))

@@ -77,7 +77,7 @@ public final class ApplicationCommands {
 
         @Option(
                 names = "--for",
-                paramLabel = "PRODUCT",
+                paramLabel = "CLIENT",
                 completionCandidates = OnboardCommand.Profiles.class,
                 description = "The KMIP product: ${COMPLETION-CANDIDATES}. It changes no grant.")
         private @Nullable String profile;

@@ -80,7 +80,7 @@ final class JwtIssuerCommands {
         @Option(names = "--jwks-file", paramLabel = "FILE", description = "The issuer's public keys, as JWKS.")
         private @Nullable Path jwks;
 
-        @Option(names = "--issuer-ca", paramLabel = "FILE", description = "CAs of the issuer's HTTPS server, in PEM.")
+        @Option(names = "--trusted-ca", paramLabel = "FILE", description = "CAs of the issuer's HTTPS server, in PEM.")
         private @Nullable Path authorities;
 
         Store() {

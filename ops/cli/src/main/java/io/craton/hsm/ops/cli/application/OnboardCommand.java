@@ -63,7 +63,7 @@ final class OnboardCommand extends AdminCommand {
     @Option(
             names = "--for",
             required = true,
-            paramLabel = "PRODUCT",
+            paramLabel = "CLIENT",
             completionCandidates = Profiles.class,
             description = "One of ${COMPLETION-CANDIDATES}. Use kmip for a product that is not listed.")
     private String product = "";

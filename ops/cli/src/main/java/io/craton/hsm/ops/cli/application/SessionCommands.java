@@ -34,7 +34,7 @@ public final class SessionCommands {
         @Mixin
         private TokenOption token = new TokenOption();
 
-        @Option(names = "--application", paramLabel = "ID", description = "List only the sessions of this process.")
+        @Option(names = "--process", paramLabel = "ID", description = "List only the sessions of this process.")
         private @Nullable String application;
 
         @Mixin

@@ -62,7 +62,7 @@ public final class AuditCommands {
             name = "keys",
             description = {
                 "Print the nodes' public audit keys, one per line.",
-                "Save them outside the cluster right after you create it, for use with 'audit verify --keys'."
+                "Save them outside the cluster right after you create it, for use with 'audit verify --audit-keys'."
             })
     static final class Keys extends AdminCommand {
         @Override

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 final class AuditExport extends AdminCommand {
     private static final long FOLLOW_INTERVAL_SECONDS = 5;
 
-    @Parameters(paramLabel = "DIRECTORY", description = "Destination directory.")
+    @Option(names = "--out", required = true, paramLabel = "DIRECTORY", description = "Destination directory.")
     private Path directory = Path.of("");
 
     @Option(names = "--follow", description = "Keep copying new records until interrupted.")

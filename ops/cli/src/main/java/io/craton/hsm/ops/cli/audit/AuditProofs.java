@@ -77,8 +77,8 @@ final class AuditProofs {
         private Path from = Path.of("");
 
         @Option(
-                names = "--to",
-                paramLabel = "CHECKPOINT",
+                names = "--new-checkpoint",
+                paramLabel = "FILE",
                 description = "File with the newer checkpoint (default: the latest checkpoint in the files).")
         private @Nullable Path to;
 
@@ -108,7 +108,7 @@ final class AuditProofs {
         private Path file = Path.of("");
 
         @Option(
-                names = "--keys",
+                names = "--audit-keys",
                 required = true,
                 paramLabel = "FILE",
                 description = "The nodes' public keys, as printed by 'audit keys'.")

@@ -68,7 +68,7 @@ final class AuditSearch extends AdminCommand {
     @Mixin
     private PeriodOptions period = new PeriodOptions();
 
-    @Option(names = "--node", paramLabel = "NAME", description = "Only the records of this node.")
+    @Option(names = "--node", paramLabel = "NODE", description = "Only the records of this node.")
     private @Nullable String node;
 
     @Option(names = "--application", paramLabel = "NAME", description = "Application name, or the ID of a process.")
@@ -101,7 +101,7 @@ final class AuditSearch extends AdminCommand {
             description = "Key label at the time of the record, or the key's ID in hexadecimal.")
     private @Nullable String key;
 
-    @Option(names = "--object", paramLabel = "HANDLE", description = "Handle of a key or other object.")
+    @Option(names = "--handle", paramLabel = "HANDLE", description = "Handle of a key or other object.")
     private @Nullable String object;
 
     @Option(

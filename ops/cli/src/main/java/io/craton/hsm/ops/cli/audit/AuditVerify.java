@@ -39,7 +39,7 @@ final class AuditVerify extends AdminCommand {
     private List<Path> files = List.of();
 
     @Option(
-            names = "--keys",
+            names = "--audit-keys",
             paramLabel = "FILE",
             description = "The nodes' public keys, as printed by 'audit keys' when the cluster was created. Without"
                     + " this option, signatures are not verified.")
@@ -68,7 +68,7 @@ final class AuditVerify extends AdminCommand {
         if (result.logs().isEmpty()) {
             note("No audit records were found. Specify the directory that 'audit export' has written.");
         } else if (keyFile == null) {
-            note("Signatures were not verified: specify --keys.");
+            note("Signatures were not verified: specify --audit-keys.");
         }
         return result.isWhole() ? ExitCode.OK : ExitCode.FAILED;
     }

@@ -69,7 +69,7 @@ public final class ClientCertificateCommands {
         @Option(names = "--days", paramLabel = "N", description = "Lifetime of the certificate (default: 90).")
         private @Nullable Integer days;
 
-        @Option(names = "--pkcs12", paramLabel = "FILE", description = "Also write this file for a browser.")
+        @Option(names = "--pkcs12-file", paramLabel = "FILE", description = "Also write this file for a browser.")
         private @Nullable Path pkcs12;
 
         @Option(

@@ -43,7 +43,7 @@ public final class NewCertificate {
 
     @Option(
             names = "--group",
-            paramLabel = "NAME",
+            paramLabel = "GROUP",
             description = "A group that has roles as ou=NAME, such as auditors. Can be repeated.")
     private List<String> groups = new ArrayList<>();
 
@@ -135,7 +135,7 @@ public final class NewCertificate {
             if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
                 throw new CliException(
                         ExitCode.USAGE,
-                        file + " exists; use another --out, or enrol the existing certificate with 'create --from'");
+                        file + " exists; use another --out, or enrol the existing certificate with 'create --request'");
             }
         }
         return files;

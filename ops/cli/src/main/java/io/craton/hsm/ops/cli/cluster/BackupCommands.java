@@ -1,5 +1,8 @@
 package io.craton.hsm.ops.cli.cluster;
 
+import picocli.CommandLine.TypeConversionException;
+import picocli.CommandLine.ITypeConverter;
+import io.craton.hsm.ops.api.PeriodText;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.craton.hsm.core.admin.AdminOperation;
@@ -73,21 +76,29 @@ public final class BackupCommands {
         }
     }
 
+    static final class Seconds implements ITypeConverter<Integer> {
+        @Override
+        public Integer convert(String text) {
+            return PeriodText.parse(text)
+                    .map(period -> Math.clamp(period.toSeconds(), 0, Integer.MAX_VALUE))
+                    .orElseThrow(() -> new TypeConversionException("expected a number with the unit d, h, m or s, such as 6h"));
+        }
+    }
+
     @Command(
             name = "schedule",
             description = {
                 "Change when the cluster makes backups and how long it keeps them. Values that you leave out stay as"
                         + " they are. Without options, show the schedule.",
                 "",
-                "Example: craton-admin backup schedule --interval-seconds 3600 --keep-count 24 --keep-days 14"
+                "Example: craton-admin backup schedule --every 1h --keep-count 24 --keep-days 14"
             })
     static final class Schedule extends AdminCommand {
-        @Option(names = "--interval-seconds", paramLabel = "N", description = "Time between backups; 0 for none.")
+        @Option(names = "--every", paramLabel = "PERIOD", converter = Seconds.class, description = "Time between backups, for example 6h or 1d; 0 for none.")
         private @Nullable Integer intervalSeconds;
 
         @Option(
-                names = "--offset-seconds",
-                paramLabel = "N",
+                names = "--offset", paramLabel = "PERIOD", converter = Seconds.class,
                 description = "Shift the backups from multiples of the interval, in UTC.")
         private @Nullable Integer offsetSeconds;
 
@@ -96,7 +107,7 @@ public final class BackupCommands {
 
         @Option(
                 names = "--keep-days",
-                paramLabel = "DAYS",
+                paramLabel = "N",
                 description = "Keep all backups of this many days. If both are 0, none is deleted.")
         private @Nullable Integer keepDays;
 
@@ -240,7 +251,7 @@ public final class BackupCommands {
         @Option(names = "--keep-count", paramLabel = "N", description = "Keep the newest N backups.")
         private @Nullable Integer keepCount;
 
-        @Option(names = "--keep-days", paramLabel = "DAYS", description = "Keep all backups of this many days.")
+        @Option(names = "--keep-days", paramLabel = "N", description = "Keep all backups of this many days.")
         private @Nullable Integer keepDays;
 
         @Option(names = "--dry-run", description = "Only show what would be deleted.")

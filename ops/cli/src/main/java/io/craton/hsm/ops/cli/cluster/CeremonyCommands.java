@@ -44,7 +44,7 @@ public final class CeremonyCommands {
         private String file = "";
 
         @Option(
-                names = "--key",
+                names = "--key-file",
                 paramLabel = "FILE",
                 description = "Your private key (PEM, PKCS#8). Without it, the share must be decrypted already.")
         private @Nullable Path key;
@@ -67,7 +67,7 @@ public final class CeremonyCommands {
             } catch (InvalidShareException | IllegalArgumentException e) {
                 throw new CliException(
                         ExitCode.USAGE,
-                        file + ": " + e.getMessage() + (key == null ? "; an encrypted share needs --key" : ""));
+                        file + ": " + e.getMessage() + (key == null ? "; an encrypted share needs --key-file" : ""));
             } catch (TlsFilesException e) {
                 throw e.getCause() instanceof GeneralSecurityException
                         ? wrongKey()
@@ -91,7 +91,7 @@ public final class CeremonyCommands {
                 "Decrypt your share, and print a code that shows that you can. Needs no cluster.",
                 "The code is not secret. Give it to the operator who runs the ceremony."
             },
-            footer = {"", "Example:", "  craton-admin ceremony confirm alice.share --key alice.key > alice.confirmation"
+            footer = {"", "Example:", "  craton-admin ceremony confirm alice.share --key-file alice.key > alice.confirmation"
             })
     static final class Confirm extends AdminCommand {
         @Mixin
@@ -113,7 +113,7 @@ public final class CeremonyCommands {
             footer = {
                 "",
                 "Example:",
-                "  craton-admin ceremony open alice.share --key alice.key | craton-admin unseal --file -"
+                "  craton-admin ceremony open alice.share --key-file alice.key | craton-admin unseal --unseal-file -"
             })
     static final class Open extends AdminCommand {
         @Mixin

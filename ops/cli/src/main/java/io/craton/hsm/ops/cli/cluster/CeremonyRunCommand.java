@@ -45,7 +45,7 @@ import picocli.CommandLine.Parameters;
 final class CeremonyRunCommand extends AdminCommand {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration NODES_TIMEOUT = Duration.ofSeconds(60);
-    private static final int MAX_MINUTES = 24 * 60;
+    private static final int MAX_SECONDS = 24 * 3600;
 
     @Parameters(paramLabel = "FILE", description = "The plan of the ceremony (JSON).")
     private Path file = Path.of("");
@@ -57,10 +57,10 @@ final class CeremonyRunCommand extends AdminCommand {
     private boolean dryRun;
 
     @Option(
-            names = "--wait",
-            paramLabel = "MINUTES",
-            description = "Maximum time to wait for custodians and approvers (default: 60).")
-    private int waitMinutes = 60;
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            description = "Maximum time to wait for custodians and approvers (default: 3600).")
+    private int timeoutSeconds = 3600;
 
     @Mixin
     private Confirmation confirmation = new Confirmation();
@@ -72,8 +72,8 @@ final class CeremonyRunCommand extends AdminCommand {
         if (out == null && !dryRun) {
             throw new CliException(ExitCode.USAGE, "specify --out DIRECTORY, or --dry-run");
         }
-        if (waitMinutes < 1 || waitMinutes > MAX_MINUTES) {
-            throw new CliException(ExitCode.USAGE, "--wait must be between 1 and " + MAX_MINUTES);
+        if (timeoutSeconds < 1 || timeoutSeconds > MAX_SECONDS) {
+            throw new CliException(ExitCode.USAGE, "--timeout must be between 1 and " + MAX_SECONDS);
         }
         CeremonyPlan plan = CeremonyPlan.read(file);
         AdminClient client = client();
@@ -120,7 +120,7 @@ final class CeremonyRunCommand extends AdminCommand {
 
     private int run(AdminClient client, CeremonyPlan plan, Path directory)
             throws CliException, IOException, GeneralSecurityException, InterruptedException {
-        deadlineNanos = System.nanoTime() + Duration.ofMinutes(waitMinutes).toNanos();
+        deadlineNanos = System.nanoTime() + Duration.ofSeconds(timeoutSeconds).toNanos();
         JsonNode switched;
         try (ShareSet.Split split =
                 ShareSet.split(plan.threshold(), plan.custodians().size(), NewShares.random()::nextBytes)) {
@@ -172,7 +172,7 @@ final class CeremonyRunCommand extends AdminCommand {
 
     private void pause(String problem) throws CliException, InterruptedException {
         if (System.nanoTime() - deadlineNanos > 0) {
-            throw abandoned(problem + " within " + waitMinutes + " min");
+            throw abandoned(problem + " within " + timeoutSeconds + " s");
         }
         Thread.sleep(POLL_INTERVAL);
     }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 /** The {@code cluster} commands: Raft groups, leadership, certificates and upgrades. */
 @Command(
         name = "cluster",
-        description = "Show replicas and certificates, transfer leadership, drain nodes, finish upgrades and"
+        description = "Show replicas and certificates, transfer leadership, finish upgrades and"
                 + " rotate the cluster key.",
         subcommands = {
             ClusterCommands.Status.class,
@@ -27,7 +27,6 @@ import picocli.CommandLine.Parameters;
             ClientCertificateCommands.ListAll.class,
             TrafficCommand.class,
             ClusterCommands.Transfer.class,
-            ClusterCommands.Drain.class,
             ClusterCommands.Upgrade.class,
             ClusterKeyCommands.class
         })
@@ -98,27 +97,6 @@ public final class ClusterCommands {
             return done(
                     upgraded,
                     "The cluster is at feature level " + upgraded.path("level").asInt() + ".");
-        }
-    }
-
-    @Command(name = "drain", description = "Move all leadership away from a node, for example before you stop it.")
-    static final class Drain extends AdminCommand {
-        @Parameters(paramLabel = "NODE", description = "Node name.")
-        private String node = "";
-
-        @Option(names = "--off", description = "Allow the node to accept leadership again.")
-        private boolean off;
-
-        @Override
-        public Integer call() throws CliException {
-            progress("Contacting " + node + "...");
-            try (RequestBody body = new RequestBody().put("draining", !off)) {
-                return done(
-                        client().send(AdminOperation.NODE_DRAIN, body, node),
-                        off
-                                ? node + " accepts leadership again."
-                                : node + " is draining: leadership is moving to other nodes.");
-            }
         }
     }
 }

@@ -124,7 +124,7 @@ final class ClusterKeyCommands {
     static final class Finish extends AdminCommand {
         private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-        @Option(names = "--wait", paramLabel = "SECONDS", description = "Maximum time to wait (default: 600).")
+        @Option(names = "--timeout", paramLabel = "SECONDS", description = "Maximum time to wait (default: 600).")
         private int waitSeconds = 600;
 
         @Mixin

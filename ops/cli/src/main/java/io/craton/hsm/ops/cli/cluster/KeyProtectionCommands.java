@@ -127,7 +127,7 @@ final class KeyProtectionCommands {
         private @Nullable Integer threshold;
 
         @Option(
-                names = "--wait",
+                names = "--timeout",
                 paramLabel = "SECONDS",
                 description = "Maximum time to wait for the nodes (default: 30).")
         private int waitSeconds = 30;

@@ -1,5 +1,9 @@
 package io.craton.hsm.ops.cli.cluster;
 
+import io.craton.hsm.ops.cli.command.OperationCommand;
+import io.craton.hsm.ops.cli.command.ClusterText;
+import io.craton.hsm.ops.cli.certificate.ClientCertificateCommands;
+import io.craton.hsm.ops.cli.certificate.CertificateText;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.cli.client.CliException;
@@ -15,13 +19,14 @@ import picocli.CommandLine.Parameters;
 /** The {@code node} commands, which change the cluster's membership. */
 @Command(
         name = "node",
-        description = "List, add, remove, replace and wait for the nodes of a running cluster.",
+        description = "List, add, remove, replace, drain and wait for the nodes of a running cluster.",
         subcommands = {
             NodeCommands.ListAll.class,
             NodeCommands.Add.class,
             NodeCommands.Remove.class,
             NodeCommands.Replace.class,
-            NodeWaitCommand.class
+NodeCommands.Drain.class,
+NodeWaitCommand.class
         })
 public final class NodeCommands {
     private NodeCommands() {}
@@ -106,7 +111,7 @@ public final class NodeCommands {
                 "It is safe to run this command again."
             })
     static final class Add extends MembershipChange {
-        @Parameters(paramLabel = "NAME", description = "Node name.")
+        @Parameters(paramLabel = "NODE", description = "Node name.")
         private String name = "";
 
         @Mixin
@@ -128,7 +133,7 @@ public final class NodeCommands {
                 "It is safe to run this command again."
             })
     static final class Remove extends MembershipChange {
-        @Parameters(paramLabel = "NAME", description = "Node name.")
+        @Parameters(paramLabel = "NODE", description = "Node name.")
         private String name = "";
 
         @Option(
@@ -181,6 +186,27 @@ public final class NodeCommands {
                     MembersWatch.Goal.REMOVED,
                     name + " is a voter in every group; " + old + " has been removed.",
                     name + " is a voter in every group; " + old + " is being removed.");
+        }
+    }
+
+    @Command(name = "drain", description = "Move all leadership away from a node, for example before you stop it.")
+    static final class Drain extends AdminCommand {
+        @Parameters(paramLabel = "NODE", description = "Node name.")
+        private String node = "";
+
+        @Option(names = "--off", description = "Allow the node to accept leadership again.")
+        private boolean off;
+
+        @Override
+        public Integer call() throws CliException {
+            progress("Contacting " + node + "...");
+            try (RequestBody body = new RequestBody().put("draining", !off)) {
+                return done(
+                        client().send(AdminOperation.NODE_DRAIN, body, node),
+                        off
+                                ? node + " accepts leadership again."
+                                : node + " is draining: leadership is moving to other nodes.");
+            }
         }
     }
 }

@@ -23,19 +23,19 @@ import picocli.CommandLine.Parameters;
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  craton-admin node wait n1 --for safe-to-stop",
-            "  craton-admin node wait n1 --for drained",
+            "  craton-admin node wait n1 --state safe-to-stop",
+            "  craton-admin node wait n1 --state drained",
             "  craton-admin node wait n1 --timeout 600"
         })
 final class NodeWaitCommand extends AdminCommand {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    @Parameters(paramLabel = "NAME", description = "Node name.")
+    @Parameters(paramLabel = "NODE", description = "Node name.")
     private String name = "";
 
     @Option(
-            names = "--for",
-            paramLabel = "CONDITION",
+            names = "--state",
+            paramLabel = "STATE",
             description = {
                 "serving (default): it serves applications, has caught up and is not draining.",
                 "drained: it is draining and leads no group.",
@@ -67,6 +67,6 @@ final class NodeWaitCommand extends AdminCommand {
                 return condition;
             }
         }
-        throw new CliException(ExitCode.USAGE, "--for must be serving, drained or safe-to-stop");
+        throw new CliException(ExitCode.USAGE, "--state must be serving, drained or safe-to-stop");
     }
 }

@@ -26,7 +26,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Option;
 
 /** The {@code support-bundle} command. */
 @Command(
@@ -38,14 +38,13 @@ import picocli.CommandLine.Parameters;
             "The file contains host names, addresses and the names of operators, applications and tokens. Review it"
                     + " before you share it.",
             "",
-            "Example: craton-admin support-bundle outage.zip"
+            "Example: craton-admin support-bundle --out outage.zip"
         })
 public final class SupportBundleCommand extends AdminCommand {
     /** Several nodes are asked at once, so that the timeouts of nodes that are down do not add up. */
     private static final int CONCURRENT_NODES = 4;
 
-    @Parameters(
-            arity = "0..1",
+    @Option(names = "--out",
             paramLabel = "FILE",
             description = "File to create (default: craton-support-TIME.zip in the current directory).")
     private @Nullable Path file;

@@ -34,14 +34,14 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  craton-admin unseal",
             "  craton-admin unseal --recipients",
-            "  craton-admin unseal --file share-2.txt",
+            "  craton-admin unseal --unseal-file share-2.txt",
             "  " + UnsealCommand.FROM_CEREMONY
         })
 public final class UnsealCommand extends AdminCommand {
     static final String FROM_CEREMONY =
-            "craton-admin ceremony open NAME.share --key NAME.key | craton-admin unseal --file -";
+            "craton-admin ceremony open NAME.share --key-file NAME.key | craton-admin unseal --unseal-file -";
 
-    @Option(names = "--file", paramLabel = "FILE", description = "Read the passphrase or share" + SecretSource.HELP)
+    @Option(names = "--unseal-file", paramLabel = "FILE", description = "Read the passphrase or share" + SecretSource.HELP)
     private @Nullable String file;
 
     @Option(names = "--recipients", description = "Only show which nodes can receive the secret.")
@@ -105,7 +105,7 @@ public final class UnsealCommand extends AdminCommand {
     }
 
     private int submit(AdminClient client) throws CliException {
-        char[] secret = SecretSource.read(file, "Passphrase or share", "--file");
+        char[] secret = SecretSource.read(file, "Passphrase or share", "--unseal-file");
         try (RequestBody body = new RequestBody().secret("secret", secret)) {
             if (ShareEnvelope.beginsWith(secret)) {
                 throw new CliException(

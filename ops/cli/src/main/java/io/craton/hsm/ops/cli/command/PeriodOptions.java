@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.cli.command;
 
+import java.util.Optional;
+import io.craton.hsm.ops.api.PeriodText;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.time.DateTimeException;
@@ -16,7 +18,6 @@ import picocli.CommandLine.Option;
 
 /** The options that select a period. Dates and months are in UTC, like the times in the audit log. */
 public final class PeriodOptions {
-    private static final Pattern AGO = Pattern.compile("(\\d{1,5})([mhd])");
 
     /** A null bound is open. */
     public record Period(@Nullable Instant since, @Nullable Instant until) {}
@@ -62,16 +63,8 @@ public final class PeriodOptions {
         if (text == null) {
             return null;
         }
-        Matcher ago = AGO.matcher(text);
-        if (ago.matches()) {
-            long amount = Long.parseLong(ago.group(1));
-            return now.minus(
-                    switch (ago.group(2)) {
-                        case "m" -> Duration.ofMinutes(amount);
-                        case "h" -> Duration.ofHours(amount);
-                        default -> Duration.ofDays(amount);
-                    });
-        }
+Optional<Duration> ago = PeriodText.parse(text);
+if (ago.isPresent()) { return now.minus(ago.get()); }
         try {
             return text.contains("T") ? OffsetDateTime.parse(text).toInstant() : start(LocalDate.parse(text));
         } catch (DateTimeException e) {

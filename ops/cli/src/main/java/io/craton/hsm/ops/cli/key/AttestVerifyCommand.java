@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
             "Verify a statement of a cluster, and show what it says. Contacts no node, and checks no revocation lists.",
             "A statement is the assertion of the cluster's software, not a guarantee of hardware.",
             "",
-            "Example: craton-admin attest verify --trusted-ca ca.pem --nonce 5f0c27d1 --key signing.csr --require generated,non-extractable statement.pem"
+            "Example: craton-admin attest verify --trusted-ca ca.pem --nonce 5f0c27d1 --public-key signing.csr --require generated,non-extractable statement.pem"
         })
 final class AttestVerifyCommand extends AdminCommand {
     @Parameters(paramLabel = "STATEMENT", description = "PEM file with the statement and its chain.")
@@ -40,7 +40,7 @@ final class AttestVerifyCommand extends AdminCommand {
     private @Nullable String nonce;
 
     @Option(
-            names = "--key",
+            names = "--public-key",
             paramLabel = "FILE",
             description = "The expected key: a public key, certificate request or certificate in PEM.")
     private @Nullable Path key;

@@ -81,7 +81,7 @@ public final class KeyCommands {
         @Option(names = "--search", paramLabel = "TEXT", description = "Part of the label, or a whole ID.")
         private @Nullable String search;
 
-        @Option(names = "--label", paramLabel = "TEXT", description = "The whole label. Fast in a token of any size.")
+        @Option(names = "--label", paramLabel = "LABEL", description = "The whole label. Fast in a token of any size.")
         private @Nullable String label;
 
         @Option(

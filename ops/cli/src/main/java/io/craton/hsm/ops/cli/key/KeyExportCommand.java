@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
             "Export a key and its certificate chain to a file that a password protects.",
             "The key must be active, extractable and not sensitive, and must not have usage limits.",
             "",
-            "Example: craton-admin key export --token payments signing --format pkcs12 --file signing.p12"
+            "Example: craton-admin key export --token payments signing --format pkcs12 --out signing.p12"
         })
 final class KeyExportCommand extends SelectedKeyCommand.WithPin {
     enum Format {
@@ -36,7 +36,7 @@ final class KeyExportCommand extends SelectedKeyCommand.WithPin {
         jks
     }
 
-    @Option(names = "--file", required = true, paramLabel = "FILE", description = "File to create. It must not exist.")
+    @Option(names = "--out", required = true, paramLabel = "FILE", description = "File to create. It must not exist.")
     private Path file = Path.of("");
 
     @Option(
@@ -65,7 +65,7 @@ final class KeyExportCommand extends SelectedKeyCommand.WithPin {
         // An approval is used up when the node has answered.
         Path directory = file.toAbsolutePath().getParent();
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) || directory == null || !Files.isWritable(directory)) {
-            throw new CliException(ExitCode.USAGE, "--file must be a new file in a directory that you may write to");
+            throw new CliException(ExitCode.USAGE, "--out must be a new file in a directory that you may write to");
         }
     }
 

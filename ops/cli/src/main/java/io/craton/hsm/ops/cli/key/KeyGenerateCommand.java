@@ -38,7 +38,7 @@ final class KeyGenerateCommand extends AdminCommand {
             description = "A type from the list below, optionally with its size, as in rsa-4096.")
     private String type = "";
 
-    @Option(names = "--label", required = true, paramLabel = "NAME", description = "Name of the key in its token.")
+    @Option(names = "--label", required = true, paramLabel = "LABEL", description = "Name of the key in its token.")
     private String label = "";
 
     @Option(names = "--id", paramLabel = "HEX", description = "ID of the key (CKA_ID; default: random).")
@@ -56,7 +56,7 @@ final class KeyGenerateCommand extends AdminCommand {
             description = "Parameter set of a post-quantum key. For HSS and XMSS, it fixes how often the key can sign.")
     private @Nullable String parameters;
 
-    @Option(names = "--usage", paramLabel = "LIST", description = KeyCommands.USAGE_HELP)
+    @Option(names = "--usage", paramLabel = "USAGE", description = KeyCommands.USAGE_HELP)
     private @Nullable String usage;
 
     @Option(names = "--extractable", description = "Allow the key to be wrapped and transferred to other tokens.")

@@ -57,13 +57,13 @@ final class KeyImportCommand extends AdminCommand {
     @Mixin
     private TokenMigration migration = new TokenMigration();
 
-    @Option(names = "--label", paramLabel = "TEXT", description = "Label. Required for a new key without an alias.")
+    @Option(names = "--label", paramLabel = "LABEL", description = "Label. Required for a new key without an alias.")
     private @Nullable String label;
 
     @Option(names = "--id", paramLabel = "HEX", description = "Object ID (CKA_ID; default: random for a new key).")
     private @Nullable String id;
 
-    @Option(names = "--usage", paramLabel = "LIST", description = KeyCommands.USAGE_HELP)
+    @Option(names = "--usage", paramLabel = "USAGE", description = KeyCommands.USAGE_HELP)
     private @Nullable String usage;
 
     @Option(names = "--alias", paramLabel = "NAME", description = "Import only this entry of a keystore.")

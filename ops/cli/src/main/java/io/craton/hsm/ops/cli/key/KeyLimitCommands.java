@@ -110,7 +110,7 @@ final class KeyLimitCommands {
         @Option(names = "--operation", required = true, paramLabel = "NAME", description = OPERATION_HELP)
         private String operation = "";
 
-        @Option(names = "--period", paramLabel = "PERIOD", description = "total or day (default: both).")
+        @Option(names = "--period", paramLabel = "total|day", description = "total or day (default: both).")
         private @Nullable String period;
 
         @Override

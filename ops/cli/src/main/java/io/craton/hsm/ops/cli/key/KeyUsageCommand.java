@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  craton-admin key usage release --month last",
             "  craton-admin key usage release --since 7d --token payments",
-            "  craton-admin key usage release --month 2026-11 --verify --keys keys"
+            "  craton-admin key usage release --month 2026-11 --verify --audit-keys keys"
         })
 final class KeyUsageCommand extends AdminCommand {
     private static final Duration DEFAULT_PERIOD = Duration.ofDays(30);
@@ -65,7 +65,7 @@ final class KeyUsageCommand extends AdminCommand {
     private boolean verify;
 
     @Option(
-            names = "--keys",
+            names = "--audit-keys",
             paramLabel = "FILE",
             description = "With --verify: the nodes' public keys, as printed by 'audit keys' when the cluster was"
                     + " created. By default, the cluster is asked for them.")
@@ -80,7 +80,7 @@ final class KeyUsageCommand extends AdminCommand {
     @Override
     public Integer call() throws CliException {
         if (!verify && (keyFile != null || copy != null)) {
-            throw new CliException(ExitCode.USAGE, "--keys and --copy need --verify");
+            throw new CliException(ExitCode.USAGE, "--audit-keys and --copy need --verify");
         }
         KeyQuery query = query();
         VerifiedKeyUsage.Result result = verify
@@ -91,7 +91,7 @@ final class KeyUsageCommand extends AdminCommand {
         show(result.report(), it -> KeyUsageText.of(it, verification));
         KeyUsageText.warnings(report, verification).forEach(this::note);
         if (verify && keyFile == null) {
-            note("The public keys came from the cluster itself. To use the keys that you stored, specify --keys.");
+            note("The public keys came from the cluster itself. To use the keys that you stored, specify --audit-keys.");
         }
         if (verification != null && !verification.verified()) {
             return ExitCode.FAILED;

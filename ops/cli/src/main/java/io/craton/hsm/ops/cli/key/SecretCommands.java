@@ -80,10 +80,10 @@ public final class SecretCommands {
                 "Write the value of a secret to standard output or a file. This counts as an export of a key.",
                 "",
                 "Example: craton-admin secret get --token payments db-password",
-                "Example: craton-admin secret get --token payments db-password.v1 --file previous.txt"
+                "Example: craton-admin secret get --token payments db-password.v1 --out previous.txt"
             })
     static final class Get extends SelectedKeyCommand.WithPin {
-        @Option(names = "--file", paramLabel = "FILE", description = "File to create. It must not exist.")
+        @Option(names = "--out", paramLabel = "FILE", description = "File to create. It must not exist.")
         private @Nullable Path file;
 
         @Override

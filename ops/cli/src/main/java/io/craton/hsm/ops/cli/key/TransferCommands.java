@@ -71,7 +71,7 @@ public final class TransferCommands {
         @Mixin
         private TokenLogin login = new TokenLogin();
 
-        @Option(names = "--label", paramLabel = "TEXT", description = "Label of the key (default: ${DEFAULT-VALUE}).")
+        @Option(names = "--label", paramLabel = "LABEL", description = "Label of the key (default: ${DEFAULT-VALUE}).")
         private String label = DEFAULT_LABEL;
 
         @Override
@@ -103,7 +103,7 @@ public final class TransferCommands {
                 description = "The output of 'transfer prepare', or of 'key attest' for that key.")
         private Path file = Path.of("");
 
-        @Option(names = "--label", required = true, paramLabel = "TEXT", description = "Your name for the target.")
+        @Option(names = "--label", required = true, paramLabel = "LABEL", description = "Your name for the target.")
         private String label = "";
 
         @Option(

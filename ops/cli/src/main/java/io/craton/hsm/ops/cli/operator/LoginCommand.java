@@ -51,7 +51,7 @@ public final class LoginCommand extends AdminCommand {
 
     @Option(
             names = "--provider",
-            paramLabel = "NAME",
+            paramLabel = "PROVIDER",
             description = "Identity provider (default: the first one that supports the sign-in method).")
     private @Nullable String provider;
 

@@ -87,18 +87,18 @@ final class OperatorCertificateCommands {
             name = "create",
             description = {
                 "Generate a key and a certificate on this machine, and enrol the certificate in the cluster. The key is never sent.",
-                "For another person, let them run 'operator certificate request', and use --from.",
+                "For another person, let them run 'operator certificate request', and use --request.",
                 "A certificate with permissions that you lack, or for a security officer, needs an approval.",
                 "",
                 "Examples:",
                 "  craton-admin operator certificate create monitor --group viewers",
-                "  craton-admin operator certificate create alice --from alice.pem"
+                "  craton-admin operator certificate create alice --request alice.pem"
             })
     static final class Create extends AdminCommand {
         @Parameters(paramLabel = "NAME", description = "The operator.")
         private String name = "";
 
-        @Option(names = "--from", paramLabel = "FILE", description = "Enrol this self-signed certificate (PEM).")
+        @Option(names = "--request", paramLabel = "FILE", description = "Enrol this self-signed certificate (PEM).")
         private @Nullable Path from;
 
         @Mixin
@@ -110,7 +110,7 @@ final class OperatorCertificateCommands {
             if (from != null) {
                 if (fresh.isGiven()) {
                     throw new CliException(
-                            ExitCode.USAGE, "--from cannot be combined with options for a new certificate");
+                            ExitCode.USAGE, "--request cannot be combined with options for a new certificate");
                 }
                 return enrol(client, from, "");
             }
@@ -184,8 +184,8 @@ final class OperatorCertificateCommands {
 
         @Option(
                 names = "--serial",
-                paramLabel = "HEX",
-                description = "Revoke only the certificate with this serial number.")
+                paramLabel = "SERIAL",
+                description = "Revoke only the certificate with this serial number, in hexadecimal.")
         private @Nullable String serial;
 
         @Mixin

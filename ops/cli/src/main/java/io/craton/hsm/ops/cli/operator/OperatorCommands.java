@@ -29,13 +29,11 @@ import picocli.CommandLine.Parameters;
             OperatorCommands.EndSessions.class,
             RoleCommands.Roles.class,
             RoleCommands.Grant.class,
-            RoleCommands.Revoke.class,
+            RoleCommands.Ungrant.class,
             RoleCommands.Policy.class,
-            OperatorCommands.Providers.class,
             ProviderCommands.class,
             OperatorCertificateCommands.class,
-            BreakGlassCommands.class,
-            OperatorCommands.Test.class
+            BreakGlassCommands.class
         })
 public final class OperatorCommands {
     private OperatorCommands() {}
@@ -162,57 +160,6 @@ public final class OperatorCommands {
         @Override
         public Integer call() throws CliException {
             return act(AdminOperation.OPERATOR_END_SESSIONS);
-        }
-    }
-
-    @Command(name = "providers")
-    static final class Providers extends OperationCommand {
-        Providers() {
-            super(AdminOperation.PROVIDER_LIST);
-        }
-
-        @Override
-        public Integer call() throws CliException {
-            JsonNode found = request();
-            print(found, () -> table(found));
-            return ExitCode.OK;
-        }
-
-        private static String table(JsonNode found) {
-            TextTable table = new TextTable("PROVIDER", "KIND", "GROUP", "ROLES");
-            for (JsonNode provider : found.path("providers")) {
-                if (provider.path("groups").isEmpty()) {
-                    table.row(
-                            provider.path("name").asText(),
-                            provider.path("kind").asText(),
-                            "",
-                            "");
-                }
-                for (JsonNode group : provider.path("groups")) {
-                    table.row(
-                            provider.path("name").asText(),
-                            provider.path("kind").asText(),
-                            group.path("group").asText(),
-                            ClusterText.joined(group.path("roles")));
-                }
-            }
-            return table.toString();
-        }
-    }
-
-    @Command(
-            name = "test",
-            description = "Test whether an identity provider is working. Exits with code 1 if it is not.")
-    static final class Test extends AdminCommand {
-        @Parameters(paramLabel = "PROVIDER", description = "Provider name, as shown by 'operator providers'.")
-        private String provider = "";
-
-        @Override
-        public Integer call() throws CliException {
-            progress("Testing " + provider + "...");
-            JsonNode found = client().call(AdminOperation.PROVIDER_TEST, provider);
-            done(found, provider + ": " + found.path("words").asText());
-            return found.path("ok").asBoolean() ? ExitCode.OK : ExitCode.FAILED;
         }
     }
 }

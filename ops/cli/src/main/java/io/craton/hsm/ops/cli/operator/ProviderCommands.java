@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.cli.operator;
 
+import io.craton.hsm.ops.cli.command.Paging;
+import io.craton.hsm.ops.cli.command.ClusterText;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.tls.CertificatesPem;
@@ -29,11 +31,13 @@ import picocli.CommandLine.Parameters;
 /** The {@code operator provider} commands: add, change and remove LDAP directories and OpenID providers. */
 @Command(
         name = "provider",
-        description = "Add, change and remove LDAP directories and OpenID providers.",
+        description = "List, add, change, test and remove LDAP directories and OpenID providers.",
         subcommands = {
-            ProviderCommands.Ldap.class,
+            ProviderCommands.ListAll.class,
+ProviderCommands.Ldap.class,
             ProviderCommands.Oidc.class,
             ProviderCommands.Show.class,
+ProviderCommands.Test.class,
             ProviderCommands.Remove.class
         })
 final class ProviderCommands {
@@ -61,7 +65,7 @@ final class ProviderCommands {
         private String name = "";
 
         @Option(
-                names = "--authorities",
+                names = "--trusted-ca",
                 paramLabel = "FILE",
                 description = "PEM file with the CAs of the provider's servers.")
         private @Nullable Path authorities;
@@ -73,8 +77,8 @@ final class ProviderCommands {
                         "Read the password of the service account or the client secret from FILE, - (standard input) or fd:N. For a new provider, you are prompted if it is omitted.")
         private @Nullable String secretFile;
 
-        @Option(names = "--test-only", description = "Test the connection with these settings, and do not save them.")
-        private boolean testOnly;
+        @Option(names = "--dry-run", description = "Test the connection with these settings, and do not save them.")
+        private boolean dryRun;
 
         @Option(names = "--no-test", description = "Save without testing the connection.")
         private boolean noTest;
@@ -86,8 +90,8 @@ final class ProviderCommands {
 
         @Override
         public final Integer call() throws CliException {
-            if (testOnly && noTest) {
-                throw new CliException(ExitCode.USAGE, "--test-only and --no-test exclude each other");
+            if (dryRun && noTest) {
+                throw new CliException(ExitCode.USAGE, "--dry-run and --no-test exclude each other");
             }
             if (authorities != null) {
                 fields.put("authorities", certificates(authorities));
@@ -100,7 +104,7 @@ final class ProviderCommands {
                 if (!noTest) {
                     JsonNode check = send(client, AdminOperation.PROVIDER_TEST_SETTINGS, secret);
                     boolean works = check.path("ok").asBoolean();
-                    if (testOnly || !works) {
+                    if (dryRun || !works) {
                         done(check, name + ": " + check.path("words").asText() + " Nothing was saved.");
                         return works ? ExitCode.OK : ExitCode.FAILED;
                     }
@@ -146,7 +150,7 @@ final class ProviderCommands {
             footerHeading = "%nExample:%n",
             footer = {
                 "  craton-admin operator provider ldap corp --servers ldap.example.com:636 \\",
-                "    --authorities ldap-ca.pem --account-dn cn=hsm,dc=example \\",
+                "    --trusted-ca ldap-ca.pem --account-dn cn=hsm,dc=example \\",
                 "    --people-base ou=people,dc=example --groups-base ou=groups,dc=example"
             })
     static final class Ldap extends Save {
@@ -293,7 +297,7 @@ final class ProviderCommands {
 
     @Command(name = "show", description = "Show the settings of a provider, without its secret.")
     static final class Show extends AdminCommand {
-        @Parameters(paramLabel = "NAME", description = "Provider name, as shown by 'operator providers'.")
+        @Parameters(paramLabel = "NAME", description = "Provider name, as shown by 'operator provider list'.")
         private String name = "";
 
         @Override
@@ -323,7 +327,7 @@ final class ProviderCommands {
 
     @Command(name = "remove")
     static final class Remove extends OperationCommand {
-        @Parameters(paramLabel = "NAME", description = "Provider name, as shown by 'operator providers'.")
+        @Parameters(paramLabel = "NAME", description = "Provider name, as shown by 'operator provider list'.")
         private String name = "";
 
         @Mixin
@@ -341,6 +345,57 @@ final class ProviderCommands {
                 JsonNode done = send(body);
                 return done(done, done.path("words").asText());
             }
+        }
+    }
+
+    @Command(name = "list")
+    static final class ListAll extends OperationCommand {
+        ListAll() {
+            super(AdminOperation.PROVIDER_LIST);
+        }
+
+        @Override
+        public Integer call() throws CliException {
+            JsonNode found = request();
+            print(found, () -> table(found));
+            return ExitCode.OK;
+        }
+
+        private static String table(JsonNode found) {
+            TextTable table = new TextTable("PROVIDER", "KIND", "GROUP", "ROLES");
+            for (JsonNode provider : found.path("providers")) {
+                if (provider.path("groups").isEmpty()) {
+                    table.row(
+                            provider.path("name").asText(),
+                            provider.path("kind").asText(),
+                            "",
+                            "");
+                }
+                for (JsonNode group : provider.path("groups")) {
+                    table.row(
+                            provider.path("name").asText(),
+                            provider.path("kind").asText(),
+                            group.path("group").asText(),
+                            ClusterText.joined(group.path("roles")));
+                }
+            }
+            return table.toString();
+        }
+    }
+
+    @Command(
+            name = "test",
+            description = "Test whether an identity provider is working. Exits with code 1 if it is not.")
+    static final class Test extends AdminCommand {
+        @Parameters(paramLabel = "NAME", description = "Provider name, as shown by 'operator provider list'.")
+        private String provider = "";
+
+        @Override
+        public Integer call() throws CliException {
+            progress("Testing " + provider + "...");
+            JsonNode found = client().call(AdminOperation.PROVIDER_TEST, provider);
+            done(found, provider + ": " + found.path("words").asText());
+            return found.path("ok").asBoolean() ? ExitCode.OK : ExitCode.FAILED;
         }
     }
 }

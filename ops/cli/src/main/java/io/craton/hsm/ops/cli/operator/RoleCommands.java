@@ -118,11 +118,11 @@ final class RoleCommands {
     }
 
     @Command(
-            name = "revoke",
+            name = "ungrant",
             footerHeading = "%nExample:%n",
-            footer = "  craton-admin operator revoke approver --name alice")
-    static final class Revoke extends Assign {
-        Revoke() {
+            footer = "  craton-admin operator ungrant approver --name alice")
+    static final class Ungrant extends Assign {
+        Ungrant() {
             super(AdminOperation.ROLE_REVOKE);
         }
     }

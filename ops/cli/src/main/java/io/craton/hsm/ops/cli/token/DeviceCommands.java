@@ -134,27 +134,27 @@ public final class DeviceCommands {
                 "",
                 "Examples:",
                 "  craton-admin device adopt --token signing --label root-ca",
-                "  craton-admin device adopt --token signing --id 0a01 --name root-ca --usage sign"
+                "  craton-admin device adopt --token signing --id 0a01 --new-label root-ca --usage sign"
             })
     static final class Adopt extends AdminCommand {
         @Mixin
         private TokenLogin login = new TokenLogin();
 
-        @Option(names = "--label", paramLabel = "TEXT", description = "The key's label in the device.")
+        @Option(names = "--label", paramLabel = "LABEL", description = "The key's label in the device.")
         private @Nullable String label;
 
         @Option(names = "--id", paramLabel = "HEX", description = "The key's ID in the device.")
         private @Nullable String id;
 
         @Option(
-                names = "--name",
-                paramLabel = "TEXT",
+                names = "--new-label",
+                paramLabel = "LABEL",
                 description = "Its label in the token (default: as in the device).")
         private @Nullable String name;
 
         @Option(
                 names = "--usage",
-                paramLabel = "LIST",
+                paramLabel = "USAGE",
                 description = "Keep only these of its purposes: sign, encrypt, wrap, derive.")
         private @Nullable String usage;
 

@@ -98,13 +98,13 @@ public final class PinCommands {
             description = {
                 "Set the minimum length of new PINs of a token. The current PINs stay valid.",
                 "",
-                "Example: craton-admin pin policy --token payments --min-length 12"
+                "Example: craton-admin pin policy --token payments --min-pin-length 12"
             })
     static final class Policy extends AdminCommand {
         @Mixin
         private TokenOption token = new TokenOption();
 
-        @Option(names = "--min-length", required = true, paramLabel = "BYTES", description = "Minimum length, 6 to 64.")
+        @Option(names = "--min-pin-length", required = true, paramLabel = "BYTES", description = "Minimum length, 6 to 64.")
         private int minLength;
 
         @Override
@@ -143,7 +143,7 @@ public final class PinCommands {
             name = "set",
             footer = {"", "Example: craton-admin pin set --token payments --application web"})
     static final class SetOwn extends OfApplication {
-        @Option(names = "--user-pin-file", paramLabel = "FILE", description = "Read the user PIN" + SecretSource.HELP)
+        @Option(names = "--pin-file", paramLabel = "FILE", description = "Read the user PIN" + SecretSource.HELP)
         private @Nullable String userPinFile;
 
         @Option(
@@ -158,7 +158,7 @@ public final class PinCommands {
 
         @Override
         Response<UnattendedApi.Changed> change(String name, int slot) throws CliException {
-            try (Pin userPin = new Pin(SecretSource.read(userPinFile, "User PIN", "--user-pin-file"));
+            try (Pin userPin = new Pin(SecretSource.read(userPinFile, "User PIN", "--pin-file"));
                     Pin newPin =
                             new Pin(SecretSource.readNew(newPinFile, "New PIN of the application", "--new-pin-file"))) {
                 return client().call(

@@ -74,7 +74,7 @@ final class TokenBackupCommands {
         @Option(names = "--so-pin-file", paramLabel = "FILE", description = "Read the SO PIN" + SecretSource.HELP)
         private @Nullable String soPinFile;
 
-        @Option(names = "--user-pin-file", paramLabel = "FILE", description = "Read the user PIN" + SecretSource.HELP)
+        @Option(names = "--pin-file", paramLabel = "FILE", description = "Read the user PIN" + SecretSource.HELP)
         private @Nullable String userPinFile;
 
         @Option(
@@ -100,7 +100,7 @@ final class TokenBackupCommands {
             ObjectNode made;
             try (RequestBody body = new RequestBody()) {
                 body.take("soPin", SecretSource.read(soPinFile, "SO PIN", "--so-pin-file"));
-                body.take("userPin", SecretSource.read(userPinFile, "User PIN", "--user-pin-file"));
+                body.take("userPin", SecretSource.read(userPinFile, "User PIN", "--pin-file"));
                 if (shares == 0) {
                     body.take("passphrase", SecretSource.readNew(passphraseFile, "Passphrase", "--passphrase-file"));
                 } else {
@@ -177,7 +177,7 @@ final class TokenBackupCommands {
         @Option(names = "--slot", paramLabel = "N", description = "An empty slot (default: the first one).")
         private @Nullable Integer slot;
 
-        @Option(names = "--label", paramLabel = "TEXT", description = "Unique label (default: the one in the backup).")
+        @Option(names = "--label", paramLabel = "LABEL", description = "Unique label (default: the one in the backup).")
         private @Nullable String label;
 
         @Option(

@@ -50,7 +50,7 @@ public final class TokenCommands {
         private @Nullable String soPinFile;
 
         @Option(
-                names = "--user-pin-file",
+                names = "--pin-file",
                 paramLabel = "FILE",
                 description = "Read the new user PIN" + SecretSource.HELP)
         private @Nullable String userPinFile;
@@ -60,7 +60,7 @@ public final class TokenCommands {
         }
 
         Pin userPin() throws CliException {
-            return new Pin(SecretSource.readNew(userPinFile, "New user PIN", "--user-pin-file"));
+            return new Pin(SecretSource.readNew(userPinFile, "New user PIN", "--pin-file"));
         }
     }
 
@@ -129,7 +129,7 @@ public final class TokenCommands {
                 "Example: craton-admin token rename --token payments --label billing"
             })
     static final class Rename extends OfToken {
-        @Option(names = "--label", required = true, paramLabel = "TEXT", description = "New label, at most 32 bytes.")
+        @Option(names = "--label", required = true, paramLabel = "LABEL", description = "New label, at most 32 bytes.")
         private String label = "";
 
         @Override

@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
             "  craton-admin token create --label payments --replace"
         })
 final class TokenCreateCommand extends AdminCommand {
-    @Option(names = "--label", required = true, paramLabel = "TEXT", description = "Unique label, at most 32 bytes.")
+    @Option(names = "--label", required = true, paramLabel = "LABEL", description = "Unique label, at most 32 bytes.")
     private String label = "";
 
     @Option(
@@ -74,7 +74,7 @@ final class TokenCreateCommand extends AdminCommand {
     @Option(names = "--so-pin-file", paramLabel = "FILE", description = "Read the SO PIN" + SecretSource.HELP)
     private @Nullable String soPinFile;
 
-    @Option(names = "--user-pin-file", paramLabel = "FILE", description = "Read the new user PIN" + SecretSource.HELP)
+    @Option(names = "--pin-file", paramLabel = "FILE", description = "Read the new user PIN" + SecretSource.HELP)
     private @Nullable String userPinFile;
 
     @Mixin
@@ -91,7 +91,7 @@ final class TokenCreateCommand extends AdminCommand {
                         replaced.isPresent()
                                 ? SecretSource.read(soPinFile, "SO PIN", "--so-pin-file")
                                 : SecretSource.readNew(soPinFile, "New SO PIN", "--so-pin-file"));
-                Pin userPin = new Pin(SecretSource.readNew(userPinFile, "New user PIN", "--user-pin-file"))) {
+                Pin userPin = new Pin(SecretSource.readNew(userPinFile, "New user PIN", "--pin-file"))) {
             progress("Creating the token...");
             Response<TokenChanged> created = replaced.isPresent()
                     ? replace(client, replaced.getAsInt(), soPin, userPin)

@@ -33,7 +33,7 @@ final class UnattendedCommand extends AdminCommand {
     @Mixin
     private TokenOption token = new TokenOption();
 
-    @Option(names = "--user-pin-file", paramLabel = "FILE", description = "Read the user PIN" + SecretSource.HELP)
+    @Option(names = "--pin-file", paramLabel = "FILE", description = "Read the user PIN" + SecretSource.HELP)
     private @Nullable String userPinFile;
 
     @Mixin
@@ -53,7 +53,7 @@ final class UnattendedCommand extends AdminCommand {
                         + (isOn
                                 ? " From now on, the cluster key with a disk or a backup opens its keys without a PIN."
                                 : " This removes the PINs of all applications, also revoked ones, and ends their logins."));
-        try (Pin userPin = new Pin(SecretSource.read(userPinFile, "User PIN", "--user-pin-file"))) {
+        try (Pin userPin = new Pin(SecretSource.read(userPinFile, "User PIN", "--pin-file"))) {
             var request = new UnattendedApi.ModeRequest(isOn, userPin);
             return report(client.call(UnattendedApi.SET_MODE, request, slot), UnattendedApi.Changed::words);
         }

@@ -47,6 +47,11 @@ class GuidanceTest {
     }
 
     @Test
+    void aPeriodNeedsAUnit() {
+        assertThat(run(ExitCode.USAGE, "backup", "schedule", "--every", "3600")).contains("unit d, h, m or s");
+    }
+
+    @Test
     void doesNotSuggestTheOppositeOfWhatWasTyped() {
         assertThat(run(ExitCode.USAGE, "key", "reactivate")).contains("did you mean 'activate'?");
         assertThat(run(ExitCode.USAGE, "key", "deactivat")).contains("did you mean 'deactivate'?");
@@ -59,7 +64,7 @@ class GuidanceTest {
         Path settings = Files.writeString(directory.resolve("admin.conf"), "endpoint = https://127.0.0.1:1\n");
         Path authority = directory.resolve(TrainingCertificates.AUTHORITY);
 
-        assertThat(run(ExitCode.USAGE, "unseal", "--config=" + settings, "--ca=" + authority, "--file=" + share))
+        assertThat(run(ExitCode.USAGE, "unseal", "--config=" + settings, "--ca=" + authority, "--unseal-file=" + share))
                 .contains("encrypted to its custodian", "ceremony open");
     }
 

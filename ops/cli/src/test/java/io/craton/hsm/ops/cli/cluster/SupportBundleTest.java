@@ -47,8 +47,7 @@ class SupportBundleTest {
                 .setOut(new PrintWriter(output))
                 .setErr(new PrintWriter(output))
                 .execute(
-                        "support-bundle",
-                        bundle.toString(),
+                        "support-bundle", "--out=" + bundle,
                         "--config=" + directory.resolve("admin.conf"),
                         "--endpoint=" + endpoints,
                         "--ca=" + authority,

@@ -203,7 +203,7 @@ public final class KeyForms implements Area {
                                     + Map.of("pkcs8", "p8", "pkcs12", "p12").getOrDefault(format, format);
                     String command =
                             KeyReader.of(api, request, path).command(isSecret ? "secret get" : "key export", path)
-                                    + (isSecret ? "" : " --format " + format) + " --file " + name;
+                                    + (isSecret ? "" : " --format " + format) + " --out " + name;
                     return new FormResult.Shown(writer.page(
                             "key-exported.jte",
                             writer.frame(request, Frame.Section.OBJECTS, "Export", command),

@@ -141,22 +141,17 @@ public final class CertificateCommands {
                 "Without --removed, the node's latest certificate stays valid. Install it first."
             })
     static final class Revoke extends FilesCommand {
-        @Parameters(paramLabel = "NAME", description = "The node.")
+        @Parameters(paramLabel = "NODE", description = "The node.")
         private String name = "";
 
         @Option(names = "--removed", description = "The node has left the cluster: revoke its latest certificate too.")
         private boolean removed;
 
-        @Option(names = "--operator", description = "Revoke the certificates of the operator NAME instead of a node.")
-        private boolean operator;
-
         @Override
         void run() {
-            checkName(name, operator ? "an operator" : "a node");
+            checkName(name, "a node");
             try (Cluster cluster = open()) {
-                if (operator) {
-                    print(OperatorCertificateCommand.revoke(cluster, name));
-                } else if (removed || !cluster.layout().nodes().contains(name)) {
+                if (removed || !cluster.layout().nodes().contains(name)) {
                     new NodeCertificates(cluster).revokeAll(name);
                     print("Revoked all certificates of " + name + ".");
                 } else {

@@ -50,7 +50,7 @@ public final class OperatorCertificateCommand extends FilesCommand {
 
     @Option(
             names = "--group",
-            paramLabel = "NAME",
+            paramLabel = "GROUP",
             description =
                     "A group of your own, to which 'craton-admin operator grant' gives roles as ou=NAME. Can be repeated.")
     private List<String> groups = new ArrayList<>();
@@ -78,7 +78,8 @@ public final class OperatorCertificateCommand extends FilesCommand {
         char[] password = pkcs12 ? password() : new char[0];
         try (Cluster cluster = open()) {
             if (revoke) {
-                print(revoke(cluster, name));
+                new Operators(cluster).revoke(name);
+print("Revoked all certificates of the operator " + name + ".");
                 printDelivery(cluster);
             } else {
                 issue(cluster, lifetime, password);
@@ -111,11 +112,6 @@ public final class OperatorCertificateCommand extends FilesCommand {
             throw usage("the password must have at least " + MIN_PASSWORD_LENGTH + " characters");
         }
         return password;
-    }
-
-    static String revoke(Cluster cluster, String name) {
-        new Operators(cluster).revoke(name);
-        return "Revoked all certificates of the operator " + name + ".";
     }
 
     private void issue(Cluster cluster, Duration lifetime, char[] password) {

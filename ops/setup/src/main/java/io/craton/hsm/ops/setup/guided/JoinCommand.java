@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "%nExamples:",
             "  sudo craton-hsm join 192.0.2.11                     asks for the token",
-            "  sudo craton-hsm join 192.0.2.11 --token-file FILE",
+            "  sudo craton-hsm join 192.0.2.11 --join-token-file FILE",
             "%nExit codes: 0 done; 1 failed; 2 usage error; 4 start the node, then repeat."
         })
 public final class JoinCommand extends GuidedCommand {
@@ -53,7 +53,7 @@ public final class JoinCommand extends GuidedCommand {
                     + " arguments, and sudo logs them.")
     private @Nullable String token;
 
-    @Option(names = "--token-file", paramLabel = "FILE", description = "Read the token from this file.")
+    @Option(names = "--join-token-file", paramLabel = "FILE", description = "Read the token from this file.")
     private @Nullable Path tokenFile;
 
     @Mixin
@@ -66,7 +66,7 @@ public final class JoinCommand extends GuidedCommand {
             throw usage("the first argument must be the IPv4 address or DNS name of the first node");
         }
         if (token != null && tokenFile != null) {
-            throw usage("specify TOKEN or --token-file, not both");
+            throw usage("specify TOKEN or --join-token-file, not both");
         }
     }
 

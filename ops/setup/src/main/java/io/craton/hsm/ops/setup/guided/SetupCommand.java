@@ -60,7 +60,7 @@ public final class SetupCommand extends GuidedCommand {
     @Option(names = "--cluster", paramLabel = "NAME", description = "The cluster's name (default: a random one).")
     private @Nullable String cluster;
 
-    @Option(names = "--token-label", paramLabel = "LABEL", description = "The label of the token (default: first).")
+    @Option(names = "--token", paramLabel = "LABEL", description = "The label of the token (default: first).")
     private @Nullable String label;
 
     @Option(names = "--no-join-token", description = "Do not create a join token.")
@@ -74,7 +74,7 @@ public final class SetupCommand extends GuidedCommand {
             throw usage("--cluster must have 1 to 32 lower-case letters, digits and hyphens");
         }
         if (label != null && (label.isBlank() || label.getBytes(UTF_8).length > TokenLimits.MAX_LABEL_BYTES)) {
-            throw usage("--token-label must have 1 to " + TokenLimits.MAX_LABEL_BYTES + " bytes");
+            throw usage("--token must have 1 to " + TokenLimits.MAX_LABEL_BYTES + " bytes");
         }
     }
 
