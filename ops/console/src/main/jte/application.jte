@@ -1,13 +1,16 @@
 @import com.fasterxml.jackson.databind.JsonNode
-@import io.craton.hsm.core.access.Right
 @import io.craton.hsm.core.admin.AdminOperation
 @import io.craton.hsm.core.application.ClientProfile
 @import io.craton.hsm.core.application.Credential
 @import io.craton.hsm.core.application.SecretKind
+@import io.craton.hsm.formats.certificate.ApplicationCertificate
 @import io.craton.hsm.ops.console.ApplicationLinks
+@import io.craton.hsm.ops.console.GrantChoices
 @import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.page.Listing
+@import java.net.URLEncoder
+@import java.nio.charset.StandardCharsets
 @import java.util.List
 @import java.util.Map
 @import java.util.function.BinaryOperator
@@ -18,7 +21,7 @@
 @param JsonNode application
 @param Listing<JsonNode> grants
 @param List<String> issuers
-@param List<String> tokens
+@param GrantChoices choices
 !{String name = application.path("name").asText();}
 !{String path = ApplicationLinks.page(name);}
 !{ClientProfile profile = ClientProfile.parse(application.path("profile").asText("none"));}
@@ -31,34 +34,9 @@
 !{UnaryOperator<String> value = limit -> application.path("limits").path(limit).asInt() == 0 ? "" : application.path("limits").path(limit).asText();}
 !{BinaryOperator<String> shown = (limit, unit) -> !value.apply(limit).isEmpty() ? Format.count(application.path("limits").path(limit).asLong()) + unit : limit.endsWith("Second") ? "No limit" : "Default of the node";}
 @template.layout(frame = frame, lead = application.path("description").asText(), actions = @`
-@if(editable && !tokens.isEmpty() && frame.may(AdminOperation.APPLICATION_GRANT))
+@if(editable && !choices.tokens().isEmpty() && frame.may(AdminOperation.APPLICATION_GRANT))
   @template.ui.dialog(frame = frame, label = "Grant access", title = "Grant access to " + name, submit = "Grant", style = "primary", action = path + "/grant", cli = ApplicationLinks.command("grant", name) + " --token TOKEN --key LABEL", content = @`
-    <div class="fields">
-      @template.ui.select(label = "Token", name = "slot", options = tokens)
-      @template.ui.select(label = "Keys", name = "keys", options = List.of("label", "With a label", "id", "With an ID", "attribute", "With an attribute", "owner", "With a KMIP owner", "all", "All keys of the token"))
-    </div>
-    <div data-when="keys=label">@template.ui.field(label = "Label", name = "label", hint = "End it with * for all labels that start like this.")</div>
-    <div data-when="keys=id">@template.ui.field(label = "ID", name = "id", hint = "Hexadecimal, such as 0a1b.")</div>
-    <div data-when="keys=owner">@template.ui.field(label = "Owner", name = "owner", value = name)</div>
-    <div data-when="keys=attribute" class="fields">
-      @template.ui.field(label = "Attribute", name = "attribute", placeholder = "key-type")
-      @template.ui.field(label = "Value", name = "value", placeholder = "ec")
-    </div>
-    <fieldset>
-      <legend>Operations</legend>
-      @template.ui.check(label = "Use", name = "allow[]", value = "use", checked = true, hint = "sign, decrypt and whatever else the key allows, except export")
-      <details>
-        <summary>Limit the use to some operations</summary>
-        @for(Right right : Right.USE)
-          @template.ui.check(label = ApplicationLinks.capitalised(right.text()), name = "only[]", value = right.text())
-        @endfor
-      </details>
-      @template.ui.check(label = "Export", name = "allow[]", value = "export", hint = "read or wrap extractable keys, read data objects")
-      @template.ui.check(label = "Create", name = "allow[]", value = "create", hint = "generate and import such keys")
-      @template.ui.check(label = "Destroy", name = "allow[]", value = "destroy")
-      @template.ui.check(label = "Lifecycle", name = "allow[]", value = "lifecycle", hint = "rotate, change state, dates and limits")
-      <div data-when="keys=all">@template.ui.check(label = "Act as security officer", name = "allow[]", value = "so", hint = "initialise the token, set its PINs")</div>
-    </fieldset>
+    @template.grant-fields(choices = choices, owner = name)
   `)
 @endif
 @if(editable && frame.may(AdminOperation.APPLICATION_SET))
@@ -108,6 +86,19 @@
       </tbody>
     </table>
     @template.ui.pager(list = grants)
+    !{JsonNode keys = application.path("keys");}
+    <h3 id="matching">Matching keys</h3>
+    <p class="row" role="group" aria-labelledby="matching">
+      @for(JsonNode key : keys.path("found"))
+        !{String label = key.path("label").asText();}
+        <span>@if(frame.may(Frame.Section.OBJECTS) && !label.isEmpty())<a href="/slots/${key.path("slot").asInt()}/keys?label=${URLEncoder.encode(label, StandardCharsets.UTF_8)}">${label}</a>@else${label.isEmpty() ? "(no label)" : label}@endif <span class="muted small">in ${key.path("token").asText()}</span></span>
+      @endfor
+      @if(!keys.path("complete").asBoolean())
+        <span class="muted">There may be more: this list is limited, and omits keys that need a PIN.</span>
+      @elseif(keys.path("found").isEmpty())
+        <span class="muted">No key matches these grants yet.</span>
+      @endif
+    </p>
     <p class="muted small">Through PKCS#11, private keys also need a PIN.@if(application.path("imported").asBoolean() || wildcard) If a certificate names slots, it gives access only to those.@endif</p>
   @endif
 </section>
@@ -141,7 +132,15 @@
     <p class="muted small">There are more credentials. The command at the top of the page lists all of them.</p>
   @endif
   @if(editable && !wildcard && frame.may(AdminOperation.APPLICATION_SET))
-    <div class="row">@template.ui.dialog(frame = frame, label = "Add credential", submit = "Add", action = path + "/credentials", cli = ApplicationLinks.command("set", name) + " --add-credential KIND:NAME", content = @`@template.credentialFields(issuers = issuers)`)</div>
+    <div class="row">@template.ui.dialog(frame = frame, label = "Add credential", submit = "Add", action = path + "/credentials", cli = ApplicationLinks.command("set", name) + " --add-credential KIND:NAME", content = @`@template.credentialFields(issuers = issuers)`)
+      @template.ui.dialog(frame = frame, label = credentials.stream().anyMatch(it -> it.path("text").asText().matches("(certificate|cn|subject):.*")) ? "Renew certificate" : "Issue certificate", submit = "Issue", action = path + "/certificates", cli = ApplicationLinks.command("certificate", name, "--out", name), content = @`
+        <p>The new certificate has all grants of ${name}. Earlier certificates stay valid.</p>
+        @template.ui.field(label = "Days until expiry", name = "days", type = "number", value = String.valueOf(ApplicationCertificate.DEFAULT_DAYS), required = true)
+        @if(ApplicationCertificate.needsPassword(profile))
+          @template.ui.field(label = "Password of the PKCS#12 file", name = "password", type = "password")
+        @endif
+        @template.certificate-request-field()
+      `)</div>
   @endif
 </section>
 @if(!revoked)

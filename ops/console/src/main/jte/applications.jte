@@ -1,6 +1,7 @@
 @import com.fasterxml.jackson.databind.JsonNode
 @import io.craton.hsm.core.admin.AdminOperation
 @import io.craton.hsm.ops.console.ApplicationLinks
+@import io.craton.hsm.ops.console.GrantChoices
 @import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.page.Listing
 @import java.util.List
@@ -8,15 +9,12 @@
 @param Frame frame
 @param Listing<JsonNode> list
 @param List<String> issuers
+@param GrantChoices choices
 @param boolean replicated
 !{boolean filtered = !list.value("name").isEmpty() || !list.value("key").isEmpty();}
 @template.layout(frame = frame, lead = replicated ? "Who may use which keys. Changes take effect on all nodes at once." : "These are the entries of this node's configuration file. To change applications here, upgrade the cluster.", actions = @`
 @if(replicated && frame.may(AdminOperation.APPLICATION_CREATE))
-  @template.ui.dialog(frame = frame, label = "Register application", submit = "Register", style = "primary", action = "/applications", cli = "craton-admin application create NAME", content = @`
-    @template.ui.field(label = "Name", name = "name", required = true, hint = "Letters, digits, dots, hyphens and underscores.")
-    @template.ui.field(label = "Description", name = "description")
-    @template.credentialFields(issuers = issuers, isNew = true)
-  `)
+  @template.onboarding(frame = frame, issuers = issuers, choices = choices)
 @endif
 `, content = @`
 @template.application-tabs(current = "/applications")
@@ -25,7 +23,7 @@
   @template.ui.field(label = "May access the key", name = "key", type = "search", value = list.value("key"), placeholder = "Label of a key")
 `)
 @if(list.rows().isEmpty())
-  @template.ui.empty(title = filtered ? "No application matches" : "No application is registered", text = filtered ? "" : "Register an application, and grant it the keys that it needs.")
+  @template.ui.empty(title = filtered ? "No application matches" : "No application is registered", text = filtered ? "" : "Onboard an application to give it keys, a credential and its settings.")
 @else
   <table class="stack" aria-label="Applications">
     <thead><tr>@template.ui.th(list = list, column = "name", label = "Application")<th scope="col">State</th><th scope="col" class="wide-only">Identified by</th><th scope="col">Access</th>@template.ui.th(list = list, column = "changed", label = "Changed", style = "wide-only")</tr></thead>

@@ -15,6 +15,6 @@
   <strong>Copy the ${kind.noun()} now. It cannot be shown again.</strong>
   <p>It has the ID ${id} and expires on @template.ui.time(frame = frame, at = created.path("expiresAt").asText()). ${created.path("words").asText()}</p>
 </div>
-@template.ui.text(value = kind.file(id, secret), what = "the " + kind.noun(), file = name + "." + kind.command())
-@template.client-settings(settings = settings, containing = kind.placeholder(), filled = text -> text.replace(kind.idPlaceholder(), id).replace(kind.placeholder(), secret))
+@template.ui.text(value = kind.file(id, secret), what = "the " + kind.noun(), file = kind.fileName())
+@template.client-settings(settings = settings, containing = kind.fileName())
 `)

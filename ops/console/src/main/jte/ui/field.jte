@@ -1,5 +1,6 @@
-<%-- A labelled input. The types "textarea" and "pem" have several lines; "pem" can also be loaded from a file. --%>
+<%-- A labelled input. The types "textarea" and "pem" have several lines; "pem" can also be loaded from a file. "suggestions" alternates values and their texts. --%>
 @import io.craton.hsm.ops.console.page.ElementIds
+@import java.util.List
 @param String label
 @param String name
 @param String value = ""
@@ -8,6 +9,7 @@
 @param String placeholder = null
 @param String pattern = null
 @param boolean required = false
+@param List<String> suggestions = java.util.List.of()
 !{String id = ElementIds.next();}
 !{String described = hint.isEmpty() ? null : id + "-hint";}
 <div class="field">
@@ -18,7 +20,10 @@
       <input type="file" data-load="${id}" aria-label="Load from a file">
     @endif
   @else
-    <input id="${id}" name="${name}" type="${type}" value="${value}" required="${required}" placeholder="${placeholder}" pattern="${pattern}" aria-describedby="${described}" autocomplete="${type.equals("password") ? "one-time-code" : "off"}" autocapitalize="off" spellcheck="false">
+    <input id="${id}" name="${name}" type="${type}" value="${value}" required="${required}" placeholder="${placeholder}" pattern="${pattern}" aria-describedby="${described}" autocomplete="${type.equals("password") ? "one-time-code" : "off"}" autocapitalize="off" spellcheck="false" list="${suggestions.isEmpty() ? null : id + "-list"}">
+    @if(!suggestions.isEmpty())
+      <datalist id="${id}-list">@for(int i = 0; i + 1 < suggestions.size(); i += 2)<option value="${suggestions.get(i)}" label="${suggestions.get(i + 1)}"></option>@endfor</datalist>
+    @endif
   @endif
   @if(!hint.isEmpty())
     <small id="${described}" class="muted">${hint}</small>

@@ -98,7 +98,8 @@ public final class ApplicationMachine {
         };
     }
 
-    static void requireName(String name) {
+    /** @throws IllegalArgumentException with a message for the operator */
+    public static void requireName(String name) {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
                     "a name has 1 to 64 letters, digits, dots, hyphens and underscores, and starts with a letter or digit");

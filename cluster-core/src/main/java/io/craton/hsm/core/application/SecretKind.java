@@ -3,6 +3,8 @@ package io.craton.hsm.core.application;
 import io.craton.hsm.core.admin.AdminOperation;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The kinds of {@linkplain Credential.Generated generated credentials}, and their names in each interface. */
@@ -54,13 +56,18 @@ public enum SecretKind {
         return creation;
     }
 
-    /** Stands for the secret in the settings of clients. */
-    public String placeholder() {
-        return "<" + noun + ">";
+    /** The name of the file that the application gets. The settings of clients refer to it. */
+    public String fileName() {
+        return command().replace('-', '.');
     }
 
-    public String idPlaceholder() {
-        return "<" + noun + " ID>";
+    /** The text of the credential whose {@link #file} this is. */
+    public Optional<String> credentialIn(String file) {
+        return Pattern.compile("(?<=[_=])" + idPattern + "(?=[_\n])")
+                .matcher(file)
+                .results()
+                .findFirst()
+                .map(id -> prefix + id.group());
     }
 
     /** The content of the file that the application gets. */

@@ -3,7 +3,7 @@ package io.craton.hsm.core.tls;
 import java.util.Base64;
 import java.util.Optional;
 
-/** Reads and writes PEM (RFC 7468). The text cannot be wiped, so a node must not use this for private keys. */
+/** Reads and writes PEM (RFC 7468). The text cannot be wiped, so a node must not use this for keys that it keeps. */
 public final class PemText {
     private static final Base64.Encoder LINES = Base64.getMimeEncoder(64, new byte[] {'\n'});
 

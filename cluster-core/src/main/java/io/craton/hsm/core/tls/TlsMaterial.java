@@ -38,6 +38,7 @@ public final class TlsMaterial {
     private static final AtomicLong COUNT = new AtomicLong();
 
     private final List<X509Certificate> chain;
+    private final List<X509Certificate> authorities;
     private final PrivateKey key;
     private final NodeProfile profile;
     private final X509ExtendedTrustManager trust;
@@ -52,6 +53,7 @@ public final class TlsMaterial {
             NodeProfile profile,
             UnaryOperator<X509ExtendedTrustManager> extend) {
         this.chain = chain;
+        this.authorities = List.copyOf(authorities);
         this.key = key;
         this.profile = profile;
         try {
@@ -164,6 +166,11 @@ public final class TlsMaterial {
     /** The context for incoming and outgoing connections. Its sessions cannot be resumed with other material. */
     public SSLContext context() {
         return context;
+    }
+
+    /** The CAs that it trusts. */
+    public List<X509Certificate> authorities() {
+        return authorities;
     }
 
     /** The certificate that is presented to peers. */

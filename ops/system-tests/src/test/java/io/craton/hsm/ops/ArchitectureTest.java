@@ -363,6 +363,9 @@ class ArchitectureTest {
                 .and()
                 .doNotHaveFullyQualifiedName(ROOT + "ops.cli.cluster.NewShares")
                 .and()
+                // Generates a PIN on the operator's machine, as the setup program does.
+                .doNotHaveFullyQualifiedName(ROOT + "ops.cli.application.OnboardCommand")
+                .and()
                 // Presents the generator of the validated module as a SecureRandom.
                 .doNotHaveFullyQualifiedName(ROOT + "crypto.libcrypto.LibcryptoBackend")
                 .should()

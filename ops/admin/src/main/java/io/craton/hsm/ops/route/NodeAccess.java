@@ -42,6 +42,11 @@ public interface NodeAccess {
     /** The approval service. */
     Optional<ApprovalService> approvals();
 
+    /** The CA certificates of the nodes in PEM, which clients must trust. */
+    default String authorities() {
+        return "";
+    }
+
     /** The registry of applications. */
     default Optional<ApplicationService> applications() {
         return Optional.empty();

@@ -1,11 +1,9 @@
 package io.craton.hsm.ops.route;
 
-import io.craton.hsm.ops.api.PeriodText;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.PeriodText;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** Periods and times in requests and responses. */
 public final class Periods {

@@ -34,11 +34,7 @@ final class AcvpRun extends AcvpCommand {
     @Parameters(paramLabel = "VECTORS", description = "A file of vector sets, optionally compressed with gzip.")
     private Path vectors = Path.of("");
 
-    @Option(
-            names = "--out",
-            required = true,
-            paramLabel = "FILE",
-            description = "Output file for the responses.")
+    @Option(names = "--out", required = true, paramLabel = "FILE", description = "Output file for the responses.")
     private Path output = Path.of("");
 
     @Option(names = "--partial", description = "Exit with 0 even if tests were skipped.")

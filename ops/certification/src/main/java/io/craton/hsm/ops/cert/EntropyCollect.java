@@ -33,11 +33,7 @@ final class EntropyCollect extends CertCommand {
                     + " samples each time. The machine is not rebooted.")
     private boolean restarts;
 
-    @Option(
-            names = "--out",
-            required = true,
-            paramLabel = "FILE",
-            description = "Output file for the samples.")
+    @Option(names = "--out", required = true, paramLabel = "FILE", description = "Output file for the samples.")
     private Path output = Path.of("");
 
     @Override

@@ -14,10 +14,7 @@ abstract class ReportCommand extends CertCommand {
     @Mixin
     private CertificateOption certificate = new CertificateOption();
 
-    @Option(
-            names = "--out",
-            paramLabel = "FILE",
-            description = "Output file for the report; default: standard output.")
+    @Option(names = "--out", paramLabel = "FILE", description = "Output file for the report; default: standard output.")
     private @Nullable Path output;
 
     final Validation validation() {

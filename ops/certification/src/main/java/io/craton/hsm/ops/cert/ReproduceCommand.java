@@ -37,10 +37,7 @@ final class ReproduceCommand extends CertCommand {
     @Option(names = "--keep", description = "Keep both build directories.")
     private boolean keep;
 
-    @Option(
-            names = "--out",
-            paramLabel = "FILE",
-            description = "Also write a JSON report to this file.")
+    @Option(names = "--out", paramLabel = "FILE", description = "Also write a JSON report to this file.")
     private @Nullable Path output;
 
     @Override

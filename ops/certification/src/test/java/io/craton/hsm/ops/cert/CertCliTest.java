@@ -41,7 +41,13 @@ class CertCliTest {
         assertThat(CertCli.execute("acvp", "compare", responses, responses)).isEqualTo(ExitCode.OK);
         assertThat(CertCli.execute("acvp", "compare", responses, vectors)).isEqualTo(ExitCode.FAILED);
         assertThat(CertCli.execute(
-                        "acvp", "run", "--backend", "jdk", "--out", responses, file("odd.json", VECTORS.formatted("ODD"))))
+                        "acvp",
+                        "run",
+                        "--backend",
+                        "jdk",
+                        "--out",
+                        responses,
+                        file("odd.json", VECTORS.formatted("ODD"))))
                 .isEqualTo(ExitCode.FAILED);
         assertThat(CertCli.execute("acvp", "run", "--out", responses, file("later.json", "{\"vsId\":1,\"retry\":30}")))
                 .isEqualTo(ExitCode.NOT_READY);

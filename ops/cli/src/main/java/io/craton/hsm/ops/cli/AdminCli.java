@@ -1,9 +1,5 @@
 package io.craton.hsm.ops.cli;
 
-import java.util.Collections;
-import io.craton.hsm.ops.cli.operator.ProfileCommands;
-import io.craton.hsm.ops.cli.client.Profiles;
-import io.craton.hsm.ops.cli.client.Profile;
 import io.craton.hsm.ops.cli.application.ApplicationCommands;
 import io.craton.hsm.ops.cli.application.SessionCommands;
 import io.craton.hsm.ops.cli.audit.AuditCommands;
@@ -11,6 +7,8 @@ import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.ConnectionSettings;
 import io.craton.hsm.ops.cli.client.ConnectionSettings.Key;
 import io.craton.hsm.ops.cli.client.PlainText;
+import io.craton.hsm.ops.cli.client.Profile;
+import io.craton.hsm.ops.cli.client.Profiles;
 import io.craton.hsm.ops.cli.cluster.AlertsCommand;
 import io.craton.hsm.ops.cli.cluster.BackupCommands;
 import io.craton.hsm.ops.cli.cluster.CeremonyCommands;
@@ -32,6 +30,7 @@ import io.craton.hsm.ops.cli.operator.ApprovalCommands;
 import io.craton.hsm.ops.cli.operator.LoginCommand;
 import io.craton.hsm.ops.cli.operator.LogoutCommand;
 import io.craton.hsm.ops.cli.operator.OperatorCommands;
+import io.craton.hsm.ops.cli.operator.ProfileCommands;
 import io.craton.hsm.ops.cli.token.DeviceCommands;
 import io.craton.hsm.ops.cli.token.PinCommands;
 import io.craton.hsm.ops.cli.token.TokenCommands;
@@ -42,6 +41,7 @@ import io.craton.hsm.ops.program.UnknownCommand;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,7 +76,8 @@ public final class AdminCli implements GlobalOptions {
             names = "--profile",
             scope = ScopeType.INHERIT,
             paramLabel = "NAME",
-            description = "Saved cluster and operator to use (default: " + PROFILE_VARIABLE + ", or the current profile).")
+            description =
+                    "Saved cluster and operator to use (default: " + PROFILE_VARIABLE + ", or the current profile).")
     private @Nullable String profile;
 
     @Option(
@@ -256,11 +257,15 @@ public final class AdminCli implements GlobalOptions {
             List<Profile> others = profiles().list().stream()
                     .filter(other -> other.settings()
                             .filter(saved -> !Collections.disjoint(saved.endpoints(), settings.endpoints()))
-                            .filter(saved -> saved.key().isEmpty() ? !other.equals(own) : !saved.key().equals(settings.key()))
+                            .filter(saved -> saved.key().isEmpty()
+                                    ? !other.equals(own)
+                                    : !saved.key().equals(settings.key()))
                             .isPresent())
                     .toList();
             return PlainText.of(" You used " + used + ". To act as another operator, add --profile NAME ("
-                    + (others.isEmpty() ? "see 'craton-admin login --help'" : "for this cluster: " + Profiles.names(others))
+                    + (others.isEmpty()
+                            ? "see 'craton-admin login --help'"
+                            : "for this cluster: " + Profiles.names(others))
                     + ").");
         } catch (CliException e) {
             // The settings file has changed since the request.

@@ -44,7 +44,8 @@ class ProfilesTest {
         profiles = new Profiles(directory.resolve("craton/admin.conf"));
         staging = server("staging");
         prod = server("prod");
-        String files = " --ca " + authority + " --certificate " + key.certificate() + " --private-key " + key.privateKey();
+        String files =
+                " --ca " + authority + " --certificate " + key.certificate() + " --private-key " + key.privateKey();
         run(ExitCode.OK, "login --endpoint " + staging.endpoint() + files);
         assertThat(run(ExitCode.OK, "login --profile prod --endpoint " + prod.endpoint() + files))
                 .contains("craton-admin profile use prod");
@@ -131,7 +132,8 @@ class ProfilesTest {
         for (String name : List.of("", "../admin", "x".repeat(65))) {
             assertThat(refused(ExitCode.USAGE, "node list --profile=" + name)).contains("invalid profile name");
         }
-        assertThat(refused(ExitCode.USAGE, "node list --profile=" + "x".repeat(64))).contains("no profile");
+        assertThat(refused(ExitCode.USAGE, "node list --profile=" + "x".repeat(64)))
+                .contains("no profile");
     }
 
     @Test
@@ -146,7 +148,8 @@ class ProfilesTest {
         Path other = Files.createDirectory(directory.resolve("other"));
         TrainingCertificates.write(other);
         Files.writeString(
-                authority, Files.readString(authority) + Files.readString(other.resolve(TrainingCertificates.AUTHORITY)));
+                authority,
+                Files.readString(authority) + Files.readString(other.resolve(TrainingCertificates.AUTHORITY)));
         assertReaches("prod", "node list --profile prod");
     }
 

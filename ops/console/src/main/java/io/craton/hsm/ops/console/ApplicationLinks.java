@@ -1,8 +1,10 @@
 package io.craton.hsm.ops.console;
 
+import io.craton.hsm.ops.api.application.ClientKind;
 import io.craton.hsm.ops.console.page.CommandLines;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Predicate;
 
 /** The URL, commands and texts of an application. An imported name may contain any character. */
 public final class ApplicationLinks {
@@ -16,6 +18,11 @@ public final class ApplicationLinks {
     /** The words of a credential, to stand alone. */
     public static String capitalised(String words) {
         return Character.toUpperCase(words.charAt(0)) + words.substring(1);
+    }
+
+    /** The value of {@code data-when} for a part of the onboarding form. */
+    public static String forClients(Predicate<ClientKind> wanted) {
+        return "client=" + String.join(",", ClientKind.texts(wanted));
     }
 
     public static String command(String verb, String name) {

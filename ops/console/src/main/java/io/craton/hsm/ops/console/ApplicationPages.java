@@ -3,8 +3,11 @@ package io.craton.hsm.ops.console;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.access.KeyCondition;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.SecretKind;
+import io.craton.hsm.ops.api.application.ClientKind;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
@@ -30,8 +33,8 @@ import java.util.stream.Stream;
 
 /** The list of the registered applications, and the page of each. Thread-safe. */
 final class ApplicationPages implements Area {
-    private static final String LIST = "/applications";
-    private static final String ONE = "/applications/{name}";
+    static final String LIST = "/applications";
+    static final String ONE = "/applications/{name}";
 
     /** The rows have several lines. */
     private static final int ROWS = 10;
@@ -51,11 +54,11 @@ final class ApplicationPages implements Area {
     public void addTo(Routes routes) {
         routes.page(LIST, this::list);
         routes.page(ONE, this::show);
-        routes.form(LIST, (request, _) -> create(request));
+        new OnboardingForms(api, writer).addTo(routes);
         routes.change(Change.of(ONE + "/settings", AdminOperation.APPLICATION_SET, ONE, "Settings saved.")
                 .withBody(ApplicationPages::settings));
         routes.change(Change.of(ONE + "/credentials", AdminOperation.APPLICATION_SET, ONE, "Credential added.")
-                .withBody(form -> Map.of("addCredentials", List.of(credential(form, "")))));
+                .withBody(form -> Map.of("addCredentials", List.of(credential(form)))));
         routes.change(Change.of(ONE + "/credentials/remove", AdminOperation.APPLICATION_SET, ONE, "Credential removed.")
                 .withBody(form -> Map.of("removeCredentials", List.of(form.text("credential")))));
         for (SecretKind kind : SecretKind.values()) {
@@ -109,6 +112,8 @@ final class ApplicationPages implements Area {
                                     list,
                                     "issuers",
                                     issuers(request),
+                                    "choices",
+                                    GrantChoices.read(api, request.caller(), frame),
                                     "replicated",
                                     found.path("replicated").asBoolean()));
                 });
@@ -119,7 +124,11 @@ final class ApplicationPages implements Area {
         Frame frame = writer.frame(
                 request, Section.APPLICATIONS, "Application " + name, ApplicationLinks.command("show", name));
         return writer.answered(
-                api.get(request.caller(), AdminOperation.APPLICATION_SHOW, Map.of("name", name), Map.of()),
+                api.get(
+                        request.caller(),
+                        AdminOperation.APPLICATION_SHOW,
+                        Map.of("name", name),
+                        Map.of("keys", "true")),
                 frame,
                 application -> writer.page(
                         "application.jte",
@@ -137,23 +146,8 @@ final class ApplicationPages implements Area {
                                         ROWS / 2),
                                 "issuers",
                                 issuers(request),
-                                "tokens",
-                                tokens(request))));
-    }
-
-    /** Slot numbers and their texts. Empty if the tokens do not answer, which must not prevent a revocation. */
-    private List<String> tokens(SignedInRequest request) {
-        List<String> options = new ArrayList<>();
-        if (api.get(request.caller(), AdminOperation.TOKEN_LIST, Map.of(), Map.of())
-                instanceof Reply.Answered(JsonNode slots)) {
-            for (JsonNode slot : slots.path("slots")) {
-                String label = slot.path("token").path("label").asText("");
-                options.add(slot.path("slot").asText());
-                options.add((label.isEmpty() ? "No token yet" : label) + " (slot "
-                        + slot.path("slot").asText() + ")");
-            }
-        }
-        return options;
+                                "choices",
+                                GrantChoices.read(api, request.caller(), frame))));
     }
 
     /** The JWT issuers as the options of a field. */
@@ -188,48 +182,48 @@ final class ApplicationPages implements Area {
                 Map.of("kind", kind, "name", name, "created", created, "settings", settings)));
     }
 
-    private FormResult create(SignedInRequest request) {
-        String name = request.form().text("name").strip();
-        Change change = Change.of(LIST, AdminOperation.APPLICATION_CREATE, LIST, "")
-                .withBody(form -> Map.of(
-                        "name",
-                        name,
-                        "description",
-                        form.text("description"),
-                        "credentials",
-                        List.of(credential(form, name))));
-        Reply reply = change.ask(api, request, Map.of());
-        return FormResult.of(
-                reply,
-                "Application registered. It has no access until you grant it.",
-                reply instanceof Reply.Answered ? ApplicationLinks.page(name) : LIST);
-    }
-
-    /** @param commonName used if the form has none */
-    static String credential(Form form, String commonName) {
+    static String credential(Form form) {
         String kind = form.text("kind");
         String value = form.text(kind).strip();
         return switch (kind) {
-            case "none" -> kind;
             case "jwt" ->
                 Stream.concat(Stream.of("jwt:" + value), form.text("claims").lines())
                         .map(String::strip)
                         .filter(line -> !line.isEmpty())
                         .collect(Collectors.joining(","));
-            default -> kind + ":" + (value.isEmpty() && kind.equals("cn") ? commonName : value);
+            default -> kind + ":" + value;
         };
     }
 
     /** The text of a grant. Values are quoted, so that they cannot add fields. */
     static String grant(Form form) {
-        String keys = switch (form.text("keys")) {
+        return grant(form, keys(form), operations(form));
+    }
+
+    /** As {@link #grant(Form)}, with what a KMIP product needs. */
+    static String grant(Form form, ClientKind client, String application) {
+        List<KeyCondition> own = client.ownKeys(application);
+        boolean isOwn = !own.isEmpty()
+                && form.text("keys").equals("label")
+                && form.text("label").isEmpty();
+        return grant(
+                form,
+                isOwn ? field(own.getFirst().name(), own.getFirst().text()) : keys(form),
+                client.isKmip() ? client.rights().stream().map(Right::text).toList() : operations(form));
+    }
+
+    private static String grant(Form form, String keys, List<String> operations) {
+        return field("slot", form.text("slot")) + " " + keys + " " + field("allow", String.join(",", operations));
+    }
+
+    private static String keys(Form form) {
+        return switch (form.text("keys")) {
             case "all" -> "keys=all";
             case "owner" -> field("owner", form.text("owner"));
             case "id" -> field("id", form.text("id"));
             case "attribute" -> field(form.text("attribute").replaceAll("[^a-z0-9-]", ""), form.text("value"));
             default -> field("label", form.text("label"));
         };
-        return field("slot", form.text("slot")) + " " + keys + " " + field("allow", String.join(",", operations(form)));
     }
 
     /** Single operations replace "use", which is selected by default. */

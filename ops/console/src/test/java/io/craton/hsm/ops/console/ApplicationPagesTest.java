@@ -34,7 +34,7 @@ class ApplicationPagesTest {
         byte[] fields =
                 "kind=jwt&jwt=ci&claims=sub%3Drepo:shop*%0D%0A%0D%0A+ref%3Dmain+".getBytes(StandardCharsets.UTF_8);
         try (Form form = Form.read(fields).orElseThrow()) {
-            assertThat(Credential.parse(ApplicationPages.credential(form, "")))
+            assertThat(Credential.parse(ApplicationPages.credential(form)))
                     .isEqualTo(new Credential.Jwt("ci", Map.of("sub", "repo:shop*", "ref", "main")));
         }
     }

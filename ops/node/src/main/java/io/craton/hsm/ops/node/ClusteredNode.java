@@ -14,6 +14,7 @@ import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeEvent;
 import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.crypto.ApprovedProcess;
@@ -355,6 +356,12 @@ public final class ClusteredNode implements NodeAssembly.Running {
 
     private NodeAccess access() {
         return new NodeAccess() {
+
+            @Override
+            public String authorities() {
+                return CertificatesPem.write(
+                        foundation.certificates().node().current().authorities());
+            }
 
             @Override
             public Optional<AdminService> admin() {

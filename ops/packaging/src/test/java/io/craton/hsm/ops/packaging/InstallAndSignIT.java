@@ -31,18 +31,13 @@ class InstallAndSignIT {
                     .succeeds();
             assertThat(service.log()).contains("integrity=OK");
 
-            String files = node.run("craton-hsm", "client-certificate", "web")
-                    .succeeds()
-                    .out()
-                    .replaceFirst("(?s).*Copy these files from (\\S+) .*", "$1");
             node.shell("""
                     cd /etc/craton-hsm/ca/operators
                     officer='--certificate security-officer.pem --private-key security-officer.key'
-                    craton-admin application create web $officer &&
-                    craton-admin application grant web --slot 0 --all-keys --allow use,create $officer
+                    craton-admin application onboard web --for pkcs11 --out /root/web --slot 0 --all-keys --allow use,create $officer
                     """).succeeds();
             application.install(Packages.deb("client-deb"));
-            node.copy(files + "/.", application, "/etc/craton-hsm");
+            node.copy("/root/web/.", application, "/etc/craton-hsm");
             assertThat(application.file("/etc/craton-hsm/client.conf"))
                     .content()
                     .contains("tls://127.0.0.1:7106");

@@ -162,7 +162,7 @@ class RollingUpgradeIT {
         }
         for (String command : List.of(
                 "token create --label first --so-pin-file /root/so-pin --pin-file /root/pin",
-                "application create load",
+                "application onboard load --for pkcs11 --credential cn:load",
                 "application grant load --token first --all-keys --allow use,create")) {
             runAs("security-officer", command).succeeds();
         }

@@ -178,7 +178,7 @@ final class AlertTriggers {
     }
 
     private Repair createApiTokenForOneDay() {
-        admin.done("application create short-lived --credential none");
+        admin.done("application onboard short-lived --for native --credential none");
         admin.done("application api-token create short-lived --days 1");
         return () -> admin.done("application revoke short-lived --yes");
     }

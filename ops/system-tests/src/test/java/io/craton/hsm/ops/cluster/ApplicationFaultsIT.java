@@ -57,11 +57,13 @@ class ApplicationFaultsIT {
                 .filter(line -> line.startsWith("craton-admin "))
                 .toList();
         assertThat(commands).isNotEmpty();
-        commands.forEach(it -> admin.done(it.replace("craton-admin ", "").replace("payments", cluster.token())));
+        commands.forEach(it -> admin.done(it.replace("craton-admin ", "")
+                .replace("payments", cluster.token())
+                .replace("--out ", "--out " + cluster.home() + "/")));
     }
 
     private static void register(AdminProgram admin) {
-        admin.done("application create me --credential user:" + ME);
+        admin.done("application onboard me --for pkcs11-local --credential user:" + ME);
         admin.done("application grant me --slot 0 --key mine");
     }
 

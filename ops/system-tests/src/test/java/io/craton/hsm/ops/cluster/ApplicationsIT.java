@@ -32,7 +32,7 @@ class ApplicationsIT {
         cluster.craton("client-certificate", "shop");
         List<Path> nodes = oneNodeEach(cluster.home().resolve("applications/shop/client.conf"));
 
-        admin.done("application create shop");
+        admin.done("application onboard shop --for pkcs11 --credential cn:shop");
         admin.done("application grant shop --token " + cluster.token() + " --key shop-key");
         List<LoopClient> clients = nodes.stream()
                 .map(node -> cluster.loop(node, "sign", "shop-key", 120))

@@ -94,8 +94,6 @@ record AzureGuides(TestCluster cluster, KmsGuides guides) {
     Request ekm() throws IOException {
         String name = "azure-ekm";
         ProgramHost host = guides.host(name);
-        cluster.craton("client-certificate", name);
-        host.run("cp " + cluster.home().resolve("applications").resolve(name) + "/* .");
         Guide guide = Guide.read(host, "azure-ekm.md");
         host.grants().register(guide);
         host.granted(guide);

@@ -52,7 +52,7 @@ class ClientCertificatesIT {
     @Test
     void anApplicationSignsWithACertificateThatNoCaHasIssued() throws IOException {
         CLUSTER.craton("client-certificate", "shop");
-        admin("demo", "application", "create", "shop");
+        admin("demo", "application", "onboard", "shop", "--for=pkcs11", "--credential=cn:shop");
         admin("demo", "application", "grant", "shop", "--grant", "slot=all keys=all allow=use,create");
         Path enrolled = HOME.resolve("enrolled");
 

@@ -48,9 +48,7 @@ class CommandLineIT {
     /** Runs a shell as the page assumes: with the environment from {@code bin/craton env}. */
     private static String shell(String command) {
         return cluster.run(
-                Map.of(
-                        "CRATON_HOME",
-                        cluster.home().toString()),
+                Map.of("CRATON_HOME", cluster.home().toString()),
                 DEADLINE,
                 "bash",
                 "-c",

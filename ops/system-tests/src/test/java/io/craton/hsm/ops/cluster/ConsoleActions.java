@@ -69,7 +69,7 @@ final class ConsoleActions {
             entry("/slots/*/keys/*(/certificates/*)?/destroy", AdminOperation.OBJECT_DESTROY),
             entry("/applications", AdminOperation.APPLICATION_CREATE),
             entry(
-                    "/applications/*/(settings|credentials|credentials/remove|api-tokens/revoke|access-keys/revoke)",
+                    "/applications/*/(settings|certificates|credentials|credentials/remove|api-tokens/revoke|access-keys/revoke)",
                     AdminOperation.APPLICATION_SET),
             entry("/applications/*/api-tokens", AdminOperation.API_TOKEN_CREATE),
             entry("/applications/*/access-keys", AdminOperation.ACCESS_KEY_CREATE),

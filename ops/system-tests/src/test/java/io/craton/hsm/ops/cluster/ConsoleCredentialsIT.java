@@ -12,6 +12,7 @@ import io.craton.hsm.auth.Role;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import org.awaitility.Awaitility;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The credentials for the KMS listener in the console. It has its own cluster, because it adds an approval rule. */
 @Tag("own-cluster")
@@ -31,6 +33,10 @@ class ConsoleCredentialsIT {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final PageChecks checks = new PageChecks(false);
+
+    @TempDir
+    Path downloads;
+
     private TestCluster cluster;
     private ConsoleBrowser browser;
 
@@ -73,13 +79,14 @@ class ConsoleCredentialsIT {
     }
 
     @Test
-    void theShownSettingsWorkUntilRevocationAndTheKeyNamesItsUser() throws IOException, InterruptedException {
+    void theShownSettingsWorkUntilRevocationAndTheKeyNamesItsUser() throws Exception {
         var _ = KmsApplication.create(cluster, "shop");
         Page page = signIn("demo");
         follow(page, "shop");
         button(page, "Create API token").click();
         submit(page);
         String id = page.getByLabel("the API token").textContent().split("_", -1)[2];
+        download(page, "the API token", "ca.pem");
         String listKeys = page.getByLabel("the settings for REST").textContent();
         String encrypt = page.getByLabel("the settings for Vault").textContent() + """
                 curl --cacert "$VAULT_CACERT" -H "X-Vault-Token: $VAULT_TOKEN" "$VAULT_ADDR/v1/transit/encrypt/orders" \\
@@ -93,6 +100,82 @@ class ConsoleCredentialsIT {
         submit(page);
         assertThat(run(encrypt)).contains("errors").doesNotContain("vault:v1:");
         thePageOfTheKeyNamesTheApplication(page);
+        onboardAnApplicationForThatKey(page);
+        onboardAPkcs11Application(page);
+        continueAfterEachApproval(page);
+        assertThat(checks.problems()).isEmpty();
+    }
+
+    private static void fillInTheOnboarding(Page page, String name, String client, String key) {
+        follow(page, "Applications");
+        button(page, "Onboard application").click();
+        field(page, "Name").fill(name);
+        field(page, "Client").selectOption(client);
+        field(page, "Label").fill(key);
+    }
+
+    private void onboardAnApplicationForThatKey(Page page) throws IOException, InterruptedException {
+        fillInTheOnboarding(page, "reports", "native", "orders");
+        assertThat(page.locator("dialog[open] datalist option[value=orders]").count())
+                .isOne();
+        assertThat(submit(page)).startsWith("Download the files now.");
+        download(page, "api.token", "ca.pem");
+        assertThat(run(page.getByLabel("the settings").textContent())).contains("orders");
+        checks.check(page, "onboarded", Set.of(Role.values()));
+
+        follow(page, "Go to reports");
+        seen(page.locator("[aria-labelledby=matching]").getByText("orders"));
+        assertThat(page.content()).doesNotContain("craton_api_");
+        checks.check(page, "/applications/#", Set.of(Role.values()));
+        follow(page, "Applications");
+        checks.check(page, "/applications", Set.of(Role.values()));
+    }
+
+    private void onboardAPkcs11Application(Page page) throws IOException, InterruptedException {
+        String list =
+                "CRATON_HSM_CONFIG=$PWD/client.conf pkcs11-tool -O --pin its-own-pin --module " + cluster.module();
+        fillInTheOnboarding(page, "web", "pkcs11", "orders");
+        field(page, "Give it its own PIN").check();
+        field(page, "User PIN").fill(Files.readString(cluster.pinFile()).strip());
+        field(page, "PIN of the application").fill("its-own-pin");
+        submit(page);
+        download(page, "client.pem", "client.key", "client.conf");
+        assertThat(run(list)).contains("orders");
+        String first = Files.readString(downloads.resolve("client.pem"));
+
+        follow(page, "Go to web");
+        button(page, "Renew certificate").click();
+        submit(page);
+        download(page, "client.pem", "client.key");
+        assertThat(downloads.resolve("client.pem")).content().isNotEqualTo(first);
+        assertThat(run(list)).contains("orders");
+    }
+
+    private void continueAfterEachApproval(Page page) throws Exception {
+        AdminProgram admin = AdminProgram.demo(cluster, downloads);
+        admin.doneApproved(cluster, "approval require application.grant 1");
+        fillInTheOnboarding(page, "vcenter", "vsphere", "");
+        page.locator("dialog[open] [type=submit]").click();
+        assertThat(admin.approve(cluster, page.locator(".problem").innerText()).exitCode())
+                .isZero();
+
+        String pending = submit(page);
+        download(page, "client.pem", "client.key");
+        assertThat(admin.json("application show vcenter").path("credentials")).isEmpty();
+        assertThat(admin.approve(cluster, pending).exitCode()).isZero();
+
+        assertThat(admin.done("application show vcenter")).contains("owner=vcenter allow=export,create");
+        assertThat(KmipApplication.of(cluster, "n1", downloads.resolve("client"))
+                        .locate("orders"))
+                .isEmpty();
+    }
+
+    private void download(Page page, String... files) {
+        for (String file : files) {
+            var download =
+                    page.waitForDownload(() -> button(page, "Download " + file).click());
+            download.saveAs(downloads.resolve(download.suggestedFilename()));
+        }
     }
 
     private void thePageOfTheKeyNamesTheApplication(Page page) throws IOException {
@@ -112,10 +195,11 @@ class ConsoleCredentialsIT {
                 });
     }
 
-    /** Runs a script in the directory of the cluster's {@code ca.pem}. */
+    /** Runs a script with the downloaded files. */
     private String run(String script) throws IOException, InterruptedException {
-        Process shell = new ProcessBuilder("bash", "-c", script)
-                .directory(cluster.caFile().resolveSibling(".").toFile())
+        Process shell = new ProcessBuilder(
+                        "bash", "-c", script.replaceAll("<directory>|/etc/craton-hsm/applications/\\w+", "."))
+                .directory(downloads.toFile())
                 .redirectErrorStream(true)
                 .start();
         try {
@@ -157,9 +241,13 @@ class ConsoleCredentialsIT {
 
     private static void registerAnApplicationWithoutACertificate(Page page) {
         follow(page, "Applications");
-        button(page, "Register application").click();
+        button(page, "Onboard application").click();
         field(page, "Name").fill("shop");
-        field(page, "Identified by").selectOption("none");
+        field(page, "Client").selectOption("vault");
+        field(page, "Token").selectOption("");
+        submit(page);
+        follow(page, "Go to shop");
+        button(page, "Revoke API token").click();
         submit(page);
         seen(page.getByText("No certificate, JWT or Unix user identifies this application."));
     }
@@ -176,7 +264,9 @@ class ConsoleCredentialsIT {
                 .hasContent(token);
         page.locator("summary:text-is('Vault')").click();
         assertThat(page.getByLabel("the settings for Vault").innerText())
-                .contains("VAULT_ADDR='" + cluster.kmsUrl("n1") + "'\n", "VAULT_TOKEN='" + token + "'\n");
+                .contains(
+                        "VAULT_ADDR='" + cluster.kmsUrl("n1") + "'\n",
+                        "VAULT_TOKEN=\"$(cat '<directory>/api.token')\"\n");
         checks.check(page, "new API token", OFFICER);
 
         page.reload();
@@ -245,8 +335,7 @@ class ConsoleCredentialsIT {
         String[] words = page.getByLabel("the access key").textContent().split("[=\n]", -1);
         String id = words[1];
         String secret = words[3];
-        assertThat(page.getByLabel("the settings for AWS KMS").textContent())
-                .contains("AWS_ACCESS_KEY_ID='" + id + "'", "AWS_SECRET_ACCESS_KEY='" + secret + "'");
+        assertThat(page.getByLabel("the settings for AWS KMS").textContent()).contains(". '<directory>/access.key'\n");
         checks.check(page, "new access key", OFFICER);
 
         follow(page, "Back to shop");

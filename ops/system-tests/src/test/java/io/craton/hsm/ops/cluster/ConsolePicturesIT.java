@@ -154,15 +154,20 @@ class ConsolePicturesIT {
     private void addApplications(Page page) {
         for (String service : SERVICES) {
             for (String stage : List.of("", "-canary", "-test")) {
-                post(
-                        page,
-                        "/applications",
-                        "name",
-                        service + stage,
-                        "kind",
-                        "cn",
-                        "description",
-                        stage.isEmpty() ? "Production" : "");
+                assertThat(send(
+                                page,
+                                "/applications",
+                                "client",
+                                "pkcs11",
+                                "application",
+                                service + stage,
+                                "kind",
+                                "cn",
+                                "cn",
+                                service + stage,
+                                "description",
+                                stage.isEmpty() ? "Production" : ""))
+                        .contains("Settings for PKCS#11");
                 post(
                         page,
                         "/applications/" + service + stage + "/grant",

@@ -126,11 +126,14 @@ class ConsoleTasksIT {
 
     private static void grantTheKeyToANewApplication(Page page) {
         follow(page, "Applications");
-        button(page, "Register application").click();
+        button(page, "Onboard application").click();
         field(page, "Name").fill("billing");
+        field(page, "Client").selectOption("pkcs11-local");
+        field(page, "Token").selectOption("");
         field(page, "Identified by").selectOption("user");
         field(page, "User").fill(System.getProperty("user.name"));
         submit(page);
+        follow(page, "Go to billing");
         seen(page.getByText("It sees no token until it is granted keys."));
 
         button(page, "Grant access").click();

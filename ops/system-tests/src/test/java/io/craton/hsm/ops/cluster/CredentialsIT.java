@@ -127,9 +127,9 @@ class CredentialsIT {
         assertOnAllNodes(200, next, nextSignIn, pod, podSignIn);
         assertOnAllNodes(
                 401,
-                Client.withToken(Files.readString(directory.resolve("shop.token"))),
+                Client.withToken(Files.readString(directory.resolve("shop/api.token"))),
                 Client.withToken(jwt(key, "system:serviceaccount:shop:other")));
-        assertThat(Files.getPosixFilePermissions(directory.resolve("shop.token")))
+        assertThat(Files.getPosixFilePermissions(directory.resolve("shop/api.token")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
 
         revoke("application jwt-issuer remove k8s --yes");
@@ -252,7 +252,7 @@ class CredentialsIT {
                     .replaceAll("--(out|jwks-file) ", "$0" + directory + "/");
             admin.done(
                     local.endsWith(" ID")
-                            ? local.replace(" ID", " " + idOf(Files.readString(directory.resolve("shop.token"))))
+                            ? local.replace(" ID", " " + idOf(Files.readString(directory.resolve("shop/api.token"))))
                             : local);
         }
     }

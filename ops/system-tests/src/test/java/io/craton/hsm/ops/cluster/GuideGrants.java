@@ -19,8 +19,11 @@ final class GuideGrants {
         this.application = application;
     }
 
+    /** Files that the reader would copy from the directory {@code www} are written to the host. */
     void register(Guide preparations) {
-        commands(preparations, "Register the application").forEach(admin::doneWhenAvailable);
+        commands(preparations, "Register the application")
+                .forEach(command -> admin.doneWhenAvailable(command.replace(
+                        "--out www", "--out " + preparations.host().root())));
     }
 
     void add(String command) {

@@ -55,8 +55,8 @@ class KeyCeremonyIT {
 
     private void unseal(TestCluster cluster, AdminProgram admin, String... custodians) throws IOException {
         for (String name : custodians) {
-            String share = admin.done("ceremony open " + directory.resolve("ceremony/" + name + ".share") + " --key-file "
-                    + directory.resolve(name + ".key"));
+            String share = admin.done("ceremony open " + directory.resolve("ceremony/" + name + ".share")
+                    + " --key-file " + directory.resolve(name + ".key"));
             admin.done("unseal --unseal-file " + Files.writeString(directory.resolve("opened"), share));
         }
         cluster.awaitService();

@@ -22,7 +22,7 @@ record KmsApplication(TestCluster cluster, String name, String apiToken) {
             admin.doneWhenAvailable(
                     "token unattended on --yes --token " + cluster.token() + " --pin-file " + cluster.pinFile());
         }
-        admin.done("application create " + name);
+        admin.done("application onboard " + name + " --for pkcs11 --credential cn:" + name);
         admin.doneWhenAvailable(
                 "application grant " + name + " --token " + cluster.token() + " --all-keys --allow " + rights);
         return new KmsApplication(

@@ -198,7 +198,7 @@ final class KmsGuides {
             host.install(program);
         }
         Guide preparations = addressed(Guide.read(host, page));
-        host.grants().register(preparations.with("--out ", "--out " + host.root() + "/"));
+        host.grants().register(preparations);
         host.run("cp ../haproxy/kms-ca.pem .");
         preparations.follow(setUp);
         return host;

@@ -92,7 +92,7 @@ class KmsListenerIT {
     void explainsAnAttendedTokenAndServesItAfterTheStepsOfThePage(@TempDir Path directory) throws IOException {
         TestCluster attended = cluster.withOwnToken("kms-page");
         AdminProgram admin = AdminProgram.demo(attended, directory);
-        admin.done("application create kms-early");
+        admin.done("application onboard kms-early --for pkcs11 --credential cn:kms-early");
         admin.doneWhenAvailable("application grant kms-early --all-keys --token " + attended.token());
         String apiToken = admin.done("application api-token create kms-early").strip();
         String path = "/v1/" + attended.token() + "/encrypt/orders";

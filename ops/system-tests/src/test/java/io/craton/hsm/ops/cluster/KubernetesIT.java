@@ -67,8 +67,7 @@ class KubernetesIT {
                 exec %s --kubeconfig=/dev/null --cache-dir=cache --server=https://127.0.0.1:%d \\
                   --certificate-authority=certs/apiserver.crt --token=admin "$@"
                 """.formatted(kubectl, port));
-        host.run("chmod +x bin/kubectl; echo admin,admin,1,system:masters >users.csv; cp " + cluster.caFile()
-                + " ca.pem");
+        host.run("chmod +x bin/kubectl; echo admin,admin,1,system:masters >users.csv");
         host.start(
                 CondaProgram.ETCD.path().toString(),
                 "--listen-client-urls=" + etcd,
@@ -155,7 +154,7 @@ class KubernetesIT {
                 .collect(Collectors.joining(","));
         guide = Guide.read(host, "kubernetes.md")
                 .with("hsm1:7110,hsm2:7110,hsm3:7110", nodes)
-                .with("--out ", "--out " + root + "/")
+                .with("--out kubernetes", "--out " + root)
                 .with("-g craton-kubernetes ", "")
                 .with("unix://", "unix://" + root)
                 .with(

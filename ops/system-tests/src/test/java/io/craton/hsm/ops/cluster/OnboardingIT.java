@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyStore;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,12 +23,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command that connects KMIP products, and their keys as operators see them. It needs the cluster alone for an approval rule. */
+/** The command that onboards applications, and the keys of KMIP products as operators see them. It needs the cluster alone for an approval rule. */
 @Tag("faults")
 @Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OnboardingIT {
     private static final String PREFIX = "onboarded-";
+    private static final String ENCRYPT = """
+            . ./vault.env; cd /
+            curl -sS --cacert "$VAULT_CACERT" -H "X-Vault-Token: $VAULT_TOKEN" -d '{"plaintext":"YQ=="}' \
+            $VAULT_ADDR/v1/transit/encrypt/""";
 
     private final TestCluster cluster = TestCluster.shared().withOwnToken("onboarding");
     private Path directory;
@@ -54,12 +60,99 @@ class OnboardingIT {
     }
 
     private String onboard(String name, String profile) {
-        return "application onboard " + PREFIX + name + " --for " + profile + " --token " + cluster.token()
-                + " --out " + directory.resolve(name);
+        return "application onboard " + PREFIX + name + " --for " + profile + " --token " + cluster.token() + " --out "
+                + directory.resolve(name);
     }
 
     private KmipApplication client(String name) {
         return KmipApplication.of(cluster, "n2", directory.resolve(name).resolve("client"));
+    }
+
+    private String shell(String name, String script) {
+        return cluster.run(Map.of(), Signer.DEADLINE, "bash", "-ec", "cd " + directory.resolve(name) + "\n" + script);
+    }
+
+    @Test
+    void theWrittenSettingsWorkAndARepetitionKeepsTheSecret() throws Exception {
+        for (String client : List.of("native", "vault", "aws", "aws-xks", "azure", "azure-ekm", "kubernetes")) {
+            String command = onboard(client, client) + " --key shop --allow use,create";
+            assertThat(admin.done(command) + admin.json(command))
+                    .contains("127.0.0.1:" + cluster.kmsPort("n1"))
+                    .doesNotContain("craton_api_", "SECRET_ACCESS_KEY=", "<");
+            assertThat(admin.json("application show " + PREFIX + client).path("credentials"))
+                    .hasSize(1);
+            assertThat(shell(client, "find . -perm /077")).isEmpty();
+        }
+
+        assertThat(shell("vault", ENCRYPT + "shop")).contains("vault:v1:");
+        assertThat(shell("vault", ENCRYPT + "another")).contains("errors");
+        assertThat(shell("aws", """
+                . ./aws.env
+                curl -sS --cacert "$AWS_CA_BUNDLE" --aws-sigv4 "aws:amz:$AWS_REGION:kms" -d {} \
+                -u "$AWS_ACCESS_KEY_ID:$AWS_SECRET_ACCESS_KEY" -H 'X-Amz-Target: TrentService.ListKeys' \
+                -H 'Content-Type: application/x-amz-json-1.1' "$AWS_ENDPOINT_URL_KMS/"
+                """)).contains("key/shop");
+        assertThat(shell("azure", """
+                . ./azure.env
+                curl -sS --cacert "$SSL_CERT_FILE" --oauth2-bearer "$IDENTITY_HEADER" "$AZURE_KEYVAULT_URL/keys?api-version=7.6"
+                """)).contains("keys/shop");
+        assertThat(admin.done("application show " + PREFIX + "aws")).containsPattern("Keys: +shop ");
+    }
+
+    @Test
+    void aPkcs11ApplicationGetsItsOwnPinWhichARepetitionDoesNotRestore() {
+        String command =
+                onboard("web", "pkcs11") + " --key tls --allow use,create --own-pin --pin-file " + cluster.pinFile();
+        String tool = "CRATON_HSM_CONFIG=$PWD/client.conf PIN=$(cat user.pin) pkcs11-tool --pin env:PIN --module "
+                + cluster.module();
+
+        admin.doneWhenAvailable(command);
+        assertThat(shell("web", tool + " --keypairgen --key-type EC:prime256v1 --label tls"))
+                .contains("Private Key Object");
+
+        admin.done("pin revoke --token " + cluster.token() + " --application " + PREFIX + "web");
+        assertThat(admin.run(command).err()).contains("kept (revoked)");
+        assertThat(shell("web", tool + " -O 2>&1 || true")).contains("CKR_PIN_LOCKED");
+    }
+
+    @Test
+    void givesNoCredentialToAnApplicationThatHasAnother() {
+        String command = onboard("taken", "vault") + " --key taken";
+        admin.done("application onboard " + PREFIX + "taken --for vault --credential none");
+        admin.done(command);
+
+        String elsewhere = command.replace("/taken", "/elsewhere");
+        assertThat(admin.run(elsewhere).err()).contains("already has another credential");
+        assertThat(admin.run(elsewhere.replace("vault", "pkcs11")).err()).contains("already has another credential");
+        assertThat(admin.run(command.replace(PREFIX, PREFIX + "not-")).err()).contains("api.token does not belong");
+        assertThat(admin.json("application show " + PREFIX + "taken").path("credentials"))
+                .hasSize(1);
+    }
+
+    @Test
+    void refusesInvalidOptionsBeforeItChangesAnything() throws Exception {
+        Files.writeString(Files.createDirectory(directory.resolve("invalid")).resolve("ca.pem"), "another CA");
+        Map.of(
+                        "valt",
+                        "the client is one of pkcs11,",
+                        "vault",
+                        "specify either --all-keys",
+                        "vault --key a",
+                        "ca.pem exists",
+                        "vault --key a --own-pin",
+                        "only a PKCS#11 application",
+                        "vault --key a --readable-by no-such-group",
+                        "no such group",
+                        "aws --key a --credential cn:a",
+                        "needs an access key",
+                        "pkcs11-local --key a",
+                        "--credential user:")
+                .forEach((options, message) -> {
+                    AdminProgram.Ended ended = admin.run(onboard("invalid", options));
+                    assertThat(ended.err()).contains(message);
+                    assertThat(ended.exitCode()).isEqualTo(ExitCode.USAGE);
+                });
+        assertThat(admin.done("application list")).doesNotContain(PREFIX + "invalid");
     }
 
     @Test
@@ -72,7 +165,7 @@ class OnboardingIT {
     void writesTheFilesOfEveryProfileForTheirOwnerOnly() throws Exception {
         String password = "a long password";
         Path passwordFile = Files.writeString(directory.resolve("password"), password);
-        for (ClientProfile profile : ClientProfile.values()) {
+        for (ClientProfile profile : EnumSet.complementOf(EnumSet.of(ClientProfile.NONE))) {
             assertThat(admin.done(
                             onboard(profile.text(), profile.text()) + " --key seal --password-file " + passwordFile))
                     .contains(
@@ -157,11 +250,12 @@ class OnboardingIT {
         admin.done(
                 "application ungrant " + name + " --token " + cluster.token() + " --owner " + name + " --allow export");
 
-        JsonNode repeated = admin.json(command);
+        assertThat(admin.run(command).err()).contains("The existing grant was kept");
+        JsonNode repeated = admin.json("application show " + name);
 
         assertThat(repeated.path("credentials")).hasSize(1);
         assertThat(repeated.path("grants").toString()).contains("create").doesNotContain("export");
-        assertThat(admin.run(onboard("narrowed", "kmip")).err()).contains("another profile");
+        assertThat(admin.run(onboard("narrowed", "kmip")).err()).contains("another product");
         assertThat(admin.run(command.replace(name, PREFIX + "other")).err()).contains("use another --out");
         admin.done("application set " + name + " --remove-credential "
                 + repeated.at("/credentials/0/text").asText());
@@ -185,6 +279,16 @@ class OnboardingIT {
                 assertThat(admin.approve(cluster, waiting.err()).exitCode()).isZero();
             }
             admin.done(command);
+
+            // The API token is a third request.
+            String vault = onboard("approved-vault", "vault") + " --key approved --allow use,create";
+            for (int requests = 0; requests < 3; requests++) {
+                assertThat(admin.approve(cluster, admin.run(vault).err()).exitCode())
+                        .isZero();
+                assertThat(directory.resolve("approved-vault")).isEmptyDirectory();
+            }
+            admin.done(vault);
+            assertThat(shell("approved-vault", ENCRYPT + "approved")).contains("vault:v1:");
         } finally {
             for (String operation : ruled) {
                 admin.doneApproved(cluster, "approval require " + operation + " 0");

@@ -69,13 +69,11 @@ final class ProgramHost {
     /** Creates a host with the module and its files installed as {@code docs/integrate} expects. */
     static ProgramHost prepared(TestCluster cluster, Path root, String application) throws IOException {
         ProgramHost host = empty(cluster, root, application);
-        cluster.craton("client-certificate", application);
-        Path client = cluster.home().resolve("applications").resolve(application);
-        host.run("cp " + client + "/* " + cluster.pinFile() + " .");
+        host.run("cp " + cluster.pinFile() + " .");
         host.installClientPackage();
         Guide preparations = Guide.read(host, "README.md");
-        preparations.follow("Before you begin");
         host.grants.register(preparations);
+        preparations.follow("Before you begin");
         return host;
     }
 

@@ -24,9 +24,9 @@ class RestoredRevocationsIT {
             String token = " --slot 0 --pin-file " + cluster.pinFile();
             admin.doneWhenAvailable("key generate --type ec --label leaked" + token);
             admin.done("key generate --type aes --label destroyed" + token);
-            admin.done("application create stolen");
-            admin.done("application create renewed");
-            admin.done("application create rotated --credential none");
+            admin.done("application onboard stolen --for pkcs11 --credential cn:stolen");
+            admin.done("application onboard renewed --for pkcs11 --credential cn:renewed");
+            admin.done("application onboard rotated --for native --credential none");
             String leaked = admin.json("application api-token create rotated")
                     .path("id")
                     .asText();

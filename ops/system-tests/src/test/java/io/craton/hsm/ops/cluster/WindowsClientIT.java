@@ -52,7 +52,7 @@ class WindowsClientIT {
         cluster = TestCluster.shared().withOwnToken(APPLICATION);
         admin = AdminProgram.demo(cluster, directory);
         cluster.craton("client-certificate", APPLICATION);
-        admin.done("application create " + APPLICATION);
+        admin.done("application onboard " + APPLICATION + " --for pkcs11 --credential cn:" + APPLICATION);
         admin.done("application grant %s --token %s --all-keys --allow use,create,destroy"
                 .formatted(APPLICATION, cluster.token()));
         NativeProgram.compileForWindows("cng", directory, "-municode");
@@ -212,7 +212,7 @@ class WindowsClientIT {
     @Test
     void anOverwriteWithoutTheRightToDestroyChangesNothing() throws IOException {
         cluster.craton("client-certificate", "windows-creator");
-        admin.done("application create windows-creator");
+        admin.done("application onboard windows-creator --for pkcs11 --credential cn:windows-creator");
         admin.done("application grant windows-creator --token %s --all-keys --allow use,create"
                 .formatted(cluster.token()));
         copyFilesOf("windows-creator");

@@ -50,9 +50,8 @@ class CommandPagesTest {
         return lines.stream()
                 .flatMap(line -> line.replaceFirst("^Example: ", "Example:\n  ").lines())
                 .filter(line -> !line.isBlank())
-                .map(line -> line.startsWith("  ")
-                        ? "\n```\n" + line.substring(2) + "\n```\n"
-                        : "\n" + escaped(line) + "\n")
+                .map(line ->
+                        line.startsWith("  ") ? "\n```\n" + line.substring(2) + "\n```\n" : "\n" + escaped(line) + "\n")
                 .collect(Collectors.joining())
                 .replace("```\n\n```\n", "");
     }

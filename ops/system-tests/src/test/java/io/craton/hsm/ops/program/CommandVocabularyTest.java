@@ -84,7 +84,9 @@ class CommandVocabularyTest {
             --(to-|source-)?token|--key|.*-label ; LABEL
             """)
     void theNameTellsTheKindOfValue(String names, String label) {
-        assertThat(options(option -> option.longestName().matches(names))).isNotEmpty().allMatch(it -> it.endsWith(" " + label));
+        assertThat(options(option -> option.longestName().matches(names)))
+                .isNotEmpty()
+                .allMatch(it -> it.endsWith(" " + label));
     }
 
     @Test

@@ -12,17 +12,17 @@ import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.ops.api.Digested;
-import io.craton.hsm.ops.api.NotCached;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.OnRecord;
-import io.craton.hsm.ops.api.ResultOnRecord;
-import io.craton.hsm.ops.api.Unrecorded;
+import io.craton.hsm.ops.api.application.ApplicationApi;
+import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChanged;
+import io.craton.hsm.ops.api.application.ApplicationApi.NewCredential;
+import io.craton.hsm.ops.api.application.ApplicationApi.SecretLifetime;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.application.RegistryResource.ApplicationChanged;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -36,24 +36,6 @@ public final class CredentialResource {
     static final int MAX_DAYS = 3_650;
 
     private static final String NAME = "name";
-
-    /** @param days how long it is valid; 90 by default */
-    record SecretLifetime(@Nullable Integer days) implements OnRecord {}
-
-    /** @param secret the API token or the secret access key, which no other response has */
-    record NewCredential(
-            @Unrecorded String secret,
-            String id,
-            String expiresAt,
-
-            @Unrecorded List<String> unconfirmedNodes,
-            @Unrecorded String words)
-            implements NotCached, ResultOnRecord {
-        @Override
-        public String toString() {
-            return "(secret)";
-        }
-    }
 
     /**
      * Without {@code jwksUrl} and {@code jwks}, the keys are found by OpenID Connect Discovery.
@@ -106,7 +88,7 @@ public final class CredentialResource {
     }
 
     private Route<?, ?> creation(SecretKind kind) {
-        return new Route<>(kind.creation(), SecretLifetime.class, NewCredential.class, call -> create(kind, call))
+        return Route.of(ApplicationApi.creation(kind), call -> create(kind, call))
                 .describedBy(call -> describe(kind, call));
     }
 

@@ -94,7 +94,7 @@ final class GrantHint {
     }
 
     /** The other parts of a version that is not current are listed with their class only. */
-    private static Stream<Attributes> objects(Key key) {
+    static Stream<Attributes> objects(Key key) {
         return key.versions().stream()
                 .flatMap(version -> version.parts().stream()
                         .map(part -> version.stage() == Key.Stage.CURRENT

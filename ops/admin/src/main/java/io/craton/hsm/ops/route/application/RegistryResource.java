@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.route.application;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Grant;
@@ -19,7 +18,13 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.application.ApplicationApi;
+import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChange;
+import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChanged;
+import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationQuery;
+import io.craton.hsm.ops.api.application.ApplicationApi.GrantRequest;
+import io.craton.hsm.ops.api.application.ApplicationApi.NewApplication;
+import io.craton.hsm.ops.api.application.ApplicationEntry;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.applications.ApplicationService.Result;
 import io.craton.hsm.ops.route.ApiCall;
@@ -57,50 +62,6 @@ public final class RegistryResource {
     /** @param replicated false while the cluster reads applications from the configuration files */
     public record RegisteredApplications(boolean replicated, List<ApplicationEntry> applications) {}
 
-    /** @param credentials by default, the certificate whose common name is {@code name}; or only {@code none} */
-    record NewApplication(
-            String name,
-            @Nullable String description,
-            @Nullable List<String> credentials,
-            @Nullable Integer signaturesPerSecond,
-            @Nullable Integer operationsPerSecond,
-            @Nullable Integer connections,
-            @Nullable Integer sessions,
-            @Nullable Integer requestMegabytes,
-            @Nullable String profile)
-            implements OnRecord {}
-
-    /** An absent field stays as it is. A limit of 0 removes the limit. */
-    public record ApplicationChange(
-            @Nullable String description,
-            @Nullable List<String> addCredentials,
-            @Nullable List<String> removeCredentials,
-            @Nullable Integer signaturesPerSecond,
-            @Nullable Integer operationsPerSecond,
-            @Nullable Integer connections,
-            @Nullable Integer sessions,
-            @Nullable Integer requestMegabytes,
-            @Nullable String profile)
-            implements OnRecord {}
-
-    /** @param grant for example {@code slot=0 label=web allow=use} */
-    record GrantRequest(String grant) implements OnRecord {}
-
-    /**
-     * A committed change.
-     *
-     * @param application absent if it was deleted, and after a change of a JWT issuer
-     * @param unconfirmedNodes the nodes that have not confirmed that the change is in effect
-     * @param sessionsClosed only for a revocation: whether every token has confirmed the end of the sessions
-     * @param words what is in effect, in sentences, with a hint if a new grant matches no key
-     */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record ApplicationChanged(
-            @Nullable ApplicationEntry application,
-            List<String> unconfirmedNodes,
-            @Nullable Boolean sessionsClosed,
-            String words) {}
-
     interface Step<R> {
         R with(ApplicationService service) throws UnavailableException;
     }
@@ -120,11 +81,7 @@ public final class RegistryResource {
                         KeyFilter.class,
                         RegisteredApplications.class,
                         call -> list(call.request())),
-                new Route<>(
-                        AdminOperation.APPLICATION_SHOW,
-                        Nothing.class,
-                        ApplicationEntry.class,
-                        call -> show(call.parameter(NAME))),
+                Route.of(ApplicationApi.SHOW, this::show),
                 change(AdminOperation.APPLICATION_CREATE, NewApplication.class, call -> create(call.request())),
                 change(
                         AdminOperation.APPLICATION_SET,
@@ -166,7 +123,7 @@ public final class RegistryResource {
                         .filter(grant -> mayCover(grant, filter.slot(), key))
                         .toList();
                 if (!grants.isEmpty() || filter.equals(new KeyFilter(null, null, null))) {
-                    entries.add(ApplicationEntry.of(application, grants, tokens, null));
+                    entries.add(ApplicationEntries.of(application, grants, tokens, null, null));
                 }
             }
             entries.sort(Comparator.comparing(ApplicationEntry::name));
@@ -197,15 +154,21 @@ public final class RegistryResource {
                         .allMatch(condition -> key.get(condition.type()).isEmpty() || condition.matches(key));
     }
 
-    private ApplicationEntry show(String name) {
+    private ApplicationEntry show(ApiCall<ApplicationQuery> call) {
         return serve(service -> service.read()
-                .find(name)
-                .map(it -> ApplicationEntry.of(it, access, it.revoked() ? null : ClientSettings.read(access, it)))
+                .find(call.parameter(NAME))
+                .map(it -> ApplicationEntries.of(
+                        it,
+                        access,
+                        it.revoked() ? null : ClientSettingsReader.read(access, it),
+                        Boolean.TRUE.equals(call.request().keys())
+                                ? GrantedKeySearch.of(access, call, it.policy())
+                                : null))
                 .orElseThrow(() -> Parameters.noSuch("application")));
     }
 
     private static ApplicationCommand create(NewApplication request) {
-        boolean hasNone = List.of("none").equals(request.credentials());
+        boolean hasNone = ApplicationApi.NO_CREDENTIAL.equals(request.credentials());
         List<Credential> credentials = hasNone ? List.of() : credentials(request.credentials());
         return new ApplicationCommand.Create(
                 request.name(),
@@ -295,7 +258,7 @@ public final class RegistryResource {
                         .orElse(null);
                 yield new ApplicationChanged(
                         application
-                                .map(it -> ApplicationEntry.of(it, access, null))
+                                .map(it -> ApplicationEntries.of(it, access, null, null))
                                 .orElse(null),
                         unconfirmed,
                         sessionsClosed,

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.route.key;
 
-import io.craton.hsm.ops.api.PeriodText;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
@@ -15,6 +14,7 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.PeriodText;
 import io.craton.hsm.ops.api.key.Deletion;
 import io.craton.hsm.ops.api.key.GenerateRequest;
 import io.craton.hsm.ops.api.key.Generated;

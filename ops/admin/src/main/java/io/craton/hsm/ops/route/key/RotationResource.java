@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.route.key;
 
-import io.craton.hsm.ops.api.PeriodText;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
@@ -14,6 +13,7 @@ import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.RotationGrants;
 import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.PeriodText;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.Rotations;
 import io.craton.hsm.ops.api.key.VersionList;

@@ -8,11 +8,11 @@ import io.craton.hsm.auth.settings.SignInPolicy;
 import io.craton.hsm.auth.signin.OperatorRegister;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChange;
 import io.craton.hsm.ops.api.key.KeyFiles;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OptionalServices;
-import io.craton.hsm.ops.route.application.RegistryResource;
 import io.craton.hsm.ops.route.cluster.KeyProtectionResource;
 import java.util.List;
 import java.util.Optional;
@@ -108,12 +108,11 @@ record Proposal(NodeAccess node, CertificateDuties duties, ApiCall<?> call) {
     }
 
     boolean addsCredential() {
-        return call.request() instanceof RegistryResource.ApplicationChange change && hasAny(change.addCredentials());
+        return call.request() instanceof ApplicationChange change && hasAny(change.addCredentials());
     }
 
     boolean removesCredential() {
-        return call.request() instanceof RegistryResource.ApplicationChange change
-                && hasAny(change.removeCredentials());
+        return call.request() instanceof ApplicationChange change && hasAny(change.removeCredentials());
     }
 
     private static boolean hasAny(@Nullable List<String> credentials) {

@@ -6,7 +6,9 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.SecretKind;
-import io.craton.hsm.ops.route.application.ClientSettings.Token;
+import io.craton.hsm.ops.api.application.ClientInterface;
+import io.craton.hsm.ops.api.application.ClientSettings;
+import io.craton.hsm.ops.route.application.ClientSettingsReader.Token;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -17,7 +19,8 @@ class ClientSettingsTest {
     private static final Token PAYMENTS = new Token(1, "payments", true);
 
     private static ClientSettings settings(List<Credential> credentials, Token... tokens) {
-        return ClientSettings.of(
+        return ClientSettingsReader.of(
+                "",
                 credentials,
                 ClientProfile.PYKMIP,
                 List.of(tokens),
@@ -67,8 +70,9 @@ class ClientSettingsTest {
                 .containsExactly("AWS KMS", "AWS XKS");
         assertThat(usableWith(new Credential.Generated(SecretKind.ACCESS_KEY, id, Octets.EMPTY, 1)))
                 .isEmpty();
-        assertThat(usableWith(Credential.parse("user:www"))).containsExactly("PKCS#11");
-        assertThat(ClientSettings.of(List.of(), ClientProfile.VSPHERE, List.of(), List.of(), List.of(), List.of())
+        assertThat(usableWith(Credential.parse("user:www"))).containsExactly("PKCS#11 on a node's machine");
+        assertThat(ClientSettingsReader.of(
+                                "", List.of(), ClientProfile.VSPHERE, List.of(), List.of(), List.of(), List.of())
                         .hints()
                         .toString())
                 .contains("No node has a KMS listener", "No node has a KMIP listener", "No token is granted");
@@ -81,7 +85,8 @@ class ClientSettingsTest {
         String script = Stream.of(
                         ClientInterface.NATIVE, ClientInterface.VAULT, ClientInterface.AWS, ClientInterface.AZURE)
                 .map(it -> text(settings, it))
-                .collect(Collectors.joining("", "curl() { read -r _; }\n", "printf %s \"$mount\""));
+                .collect(Collectors.joining(
+                        "", "curl() { read -r _; }; cat() { :; }; .() { :; }\n", "printf %s \"$mount\""));
 
         Process shell = new ProcessBuilder("bash", "-c", script)
                 .redirectErrorStream(true)

@@ -9,12 +9,15 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.ResourceLimits;
+import io.craton.hsm.ops.api.application.ApplicationEntry.GrantedKey;
+import io.craton.hsm.ops.api.application.ApplicationEntry.GrantedKeys;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.KeyFixture;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -56,6 +59,23 @@ class GrantHintTest {
         assertThat(warning("jwt:ci,sub=web", "slot=0 keys=all")).isEmpty();
     }
 
+    @Test
+    void listsTheGrantedKeysAndSaysWhenThereMayBeMore() {
+        IntStream.range(0, GrantedKeySearch.MAX_KEYS).forEach(i -> keys.generate("aes", "data-" + i));
+        keys.generate("ec", "tls");
+
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            assertThat(granted("slot=all key-type=ec"))
+                    .isEqualTo(new GrantedKeys(List.of(new GrantedKey(0, "demo", "tls")), true));
+            GrantedKeys most = granted("slot=0 label=data-*");
+            assertThat(most.found()).hasSize(GrantedKeySearch.MAX_KEYS);
+            assertThat(most.complete()).isTrue();
+            assertThat(granted("slot=0 keys=all")).isEqualTo(new GrantedKeys(most.found(), false));
+        });
+        keys.logOut();
+        assertThat(granted("slot=0 label=data-*")).isEqualTo(new GrantedKeys(List.of(), false));
+    }
+
     private Optional<String> warning(String credential, String grant) {
         RegisteredApplication web = new RegisteredApplication(
                 "web",
@@ -78,7 +98,16 @@ class GrantHintTest {
     }
 
     private Optional<String> hint(String grant) {
-        ApiCall<String> call = new ApiCall<>(
+        return GrantHint.of(keys.node(), call(grant), Grant.parse(grant));
+    }
+
+    private GrantedKeys granted(String grant) {
+        return GrantedKeySearch.of(
+                keys.node(), call(grant), new AccessPolicy(List.of(Grant.parse(grant)), AccessPolicy.NONE.rates()));
+    }
+
+    private ApiCall<String> call(String grant) {
+        return new ApiCall<>(
                 "1",
                 "192.0.2.1",
                 List.of(),
@@ -86,6 +115,5 @@ class GrantHintTest {
                 Map.of(),
                 grant,
                 System.nanoTime() + PATIENCE.toNanos());
-        return GrantHint.of(keys.node(), call, Grant.parse(grant));
     }
 }

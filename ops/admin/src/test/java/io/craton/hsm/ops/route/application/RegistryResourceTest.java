@@ -35,6 +35,11 @@ import io.craton.hsm.core.object.Template;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChanged;
+import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationQuery;
+import io.craton.hsm.ops.api.application.ApplicationApi.GrantRequest;
+import io.craton.hsm.ops.api.application.ApplicationApi.NewApplication;
+import io.craton.hsm.ops.api.application.ApplicationEntry;
 import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.api.token.TokenApi.BlankRequest;
 import io.craton.hsm.ops.api.token.UnattendedApi;
@@ -47,10 +52,7 @@ import io.craton.hsm.ops.route.KeyFixture;
 import io.craton.hsm.ops.route.OperatorApplication;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteResult;
-import io.craton.hsm.ops.route.application.RegistryResource.ApplicationChanged;
-import io.craton.hsm.ops.route.application.RegistryResource.GrantRequest;
 import io.craton.hsm.ops.route.application.RegistryResource.KeyFilter;
-import io.craton.hsm.ops.route.application.RegistryResource.NewApplication;
 import io.craton.hsm.ops.route.application.RegistryResource.RegisteredApplications;
 import io.craton.hsm.ops.route.token.RecoveryResource;
 import io.craton.hsm.ops.route.token.SlotResource;
@@ -217,7 +219,8 @@ class RegistryResourceTest {
         assertThat(summary(remove).basis()).isEqualTo(removal.basis());
         await().atMost(PATIENCE)
                 .until(() -> Fixture.value(
-                                call(AdminOperation.APPLICATION_SHOW, new Nothing(), "named"), ApplicationEntry.class)
+                                call(AdminOperation.APPLICATION_SHOW, new ApplicationQuery(null), "named"),
+                                ApplicationEntry.class)
                         .grants()
                         .getFirst()
                         .words()
@@ -258,9 +261,7 @@ class RegistryResourceTest {
         Fixture.assertRefused(onToken(AdminOperation.PIN_REMOVE, till), 404, null);
 
         Fixture.value(setPin("till"), UnattendedApi.Changed.class);
-        Fixture.value(
-                call(AdminOperation.APPLICATION_REVOKE, new Nothing(), "till"),
-                RegistryResource.ApplicationChanged.class);
+        Fixture.value(call(AdminOperation.APPLICATION_REVOKE, new Nothing(), "till"), ApplicationChanged.class);
         assertThat(pins()).isEmpty();
         first.change(new ApplicationCommand.Delete("till"), "anne");
     }
@@ -328,7 +329,9 @@ class RegistryResourceTest {
                 .extracting(RegisteredApplication::name)
                 .contains("listed")
                 .doesNotContain("ignored");
-        assertThat(Fixture.value(call(AdminOperation.APPLICATION_SHOW, new Nothing(), "listed"), ApplicationEntry.class)
+        assertThat(Fixture.value(
+                                call(AdminOperation.APPLICATION_SHOW, new ApplicationQuery(null), "listed"),
+                                ApplicationEntry.class)
                         .changedBy())
                 .isEqualTo("configuration file of n1");
     }

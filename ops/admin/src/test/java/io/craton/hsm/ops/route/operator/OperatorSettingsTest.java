@@ -23,6 +23,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChange;
 import io.craton.hsm.ops.api.key.KeyFiles;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.http.RouteCaller.Caller;
@@ -31,7 +32,6 @@ import io.craton.hsm.ops.operators.MemorySettings;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.FakeNode;
 import io.craton.hsm.ops.route.SettingsNode;
-import io.craton.hsm.ops.route.application.RegistryResource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -274,9 +274,8 @@ class OperatorSettingsTest {
 
     @Test
     void aRuleCoversOtherOperationsWithTheSameEffect() {
-        Record credential = new RegistryResource.ApplicationChange(
-                null, List.of("cn:mine"), null, null, null, null, null, null, null);
-        Record limit = new RegistryResource.ApplicationChange(null, null, null, 5, null, null, null, null, null);
+        Record credential = new ApplicationChange(null, List.of("cn:mine"), null, null, null, null, null, null, null);
+        Record limit = new ApplicationChange(null, null, null, 5, null, null, null, null, null);
         assertThat(needed("application.grant", AdminOperation.APPLICATION_SET, credential))
                 .isEqualTo(2);
         assertThat(needed("application.create", AdminOperation.APPLICATION_SET, credential))

@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.application.ClientProfile;
+import io.craton.hsm.ops.api.application.ApplicationApi;
+import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationQuery;
 import io.craton.hsm.ops.cli.certificate.ClientCertificateCommands;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
@@ -14,6 +17,7 @@ import io.craton.hsm.ops.cli.command.TokenOption;
 import io.craton.hsm.ops.program.ExitCode;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -24,18 +28,16 @@ import picocli.CommandLine.Parameters;
 /** The {@code application} commands: who may use which keys. */
 @Command(
         name = "application",
-        description = "Register applications, grant them keys and revoke them.",
+        description = "Onboard applications, grant them keys and revoke them.",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  craton-admin application create web",
-            "  craton-admin application grant web --token payments --key tls",
+            "  craton-admin application onboard web --for pkcs11 --token payments --key tls --out web",
             "  craton-admin application grant ci --token release --key signer --allow sign,verify",
             "  craton-admin application revoke web"
         },
         subcommands = {
             ApplicationCommands.ListAll.class,
             ApplicationCommands.Show.class,
-            ApplicationCommands.Create.class,
             OnboardCommand.class,
             ApplicationCommands.Change.class,
             ClientCertificateCommands.EnrolApplication.class,
@@ -49,7 +51,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class ApplicationCommands {
     private static final String EXAMPLES = "%nExamples:%n";
-    private static final String CREDENTIALS =
+    static final String CREDENTIALS =
             "cn:NAME or subject:SUBJECT of a certificate, user:NAME or group:NAME on a node's machine,"
                     + " jwt:ISSUER,CLAIM=VALUE, any-certificate or any-local-user. Repeatable.";
 
@@ -70,7 +72,15 @@ public final class ApplicationCommands {
         }
     }
 
-    /** The options that {@code create} and {@code set} share. */
+    /** The values for the help text. */
+    static final class Products implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return ClientProfile.texts().iterator();
+        }
+    }
+
+    /** The options of {@code set}, except those for credentials. */
     static final class Settings {
         @Option(names = "--description", paramLabel = "TEXT", description = "What the application is, and who runs it.")
         private @Nullable String description;
@@ -78,7 +88,7 @@ public final class ApplicationCommands {
         @Option(
                 names = "--for",
                 paramLabel = "CLIENT",
-                completionCandidates = OnboardCommand.Profiles.class,
+                completionCandidates = Products.class,
                 description = "The KMIP product: ${COMPLETION-CANDIDATES}. It changes no grant.")
         private @Nullable String profile;
 
@@ -187,42 +197,10 @@ public final class ApplicationCommands {
 
         @Override
         public Integer call() throws CliException {
-            JsonNode application = request(name);
+            JsonNode application = client().call(ApplicationApi.SHOW, new ApplicationQuery(true), name)
+                    .document();
             print(application, () -> ApplicationText.details(application));
             return ExitCode.OK;
-        }
-    }
-
-    @Command(
-            name = "create",
-            footerHeading = EXAMPLES,
-            footer = {
-                "  craton-admin application create web",
-                "  craton-admin application create web --credential user:www-data"
-            })
-    static final class Create extends Named {
-        @Option(
-                names = "--credential",
-                paramLabel = "CREDENTIAL",
-                description = CREDENTIALS
-                        + " Default: cn: and the name of the application. Use none if it gets only API tokens"
-                        + " or access keys.")
-        private List<String> credentials = new ArrayList<>();
-
-        @Mixin
-        private Settings settings = new Settings();
-
-        Create() {
-            super(AdminOperation.APPLICATION_CREATE);
-        }
-
-        @Override
-        public Integer call() throws CliException {
-            JsonNode reply = send(settings.body().put("name", name).put("credentials", credentials));
-            return changed(
-                    reply,
-                    "Application " + name
-                            + " created. It has no access until you run 'craton-admin application grant'.");
         }
     }
 

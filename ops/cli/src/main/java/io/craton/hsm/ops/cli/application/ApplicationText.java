@@ -50,6 +50,7 @@ final class ApplicationText {
             rows(table, "Blocked:", rules(application.path("blockedCredentials")), "");
         }
         rows(table, "Grants:", rules(application.path("grants")), "none");
+        rows(table, "Keys:", keys(application.path("keys")), "none");
         JsonNode limits = application.path("limits");
         table.row("Signatures:", limit(limits.path("signaturesPerSecond"), " per second", "no limit"));
         table.row("Other operations:", limit(limits.path("operationsPerSecond"), " per second", "no limit"));
@@ -81,6 +82,17 @@ final class ApplicationText {
         return lines.stream()
                 .map(line -> PlainText.of(line) + System.lineSeparator())
                 .collect(Collectors.joining());
+    }
+
+    private static List<String> keys(JsonNode keys) {
+        List<String> lines = new ArrayList<>();
+        keys.path("found")
+                .forEach(key -> lines.add(key.path("label").asText() + "  (token "
+                        + key.path("token").asText() + ")"));
+        if (!keys.path("complete").asBoolean()) {
+            lines.add("(the list may be incomplete)");
+        }
+        return lines;
     }
 
     private static List<String> generated(JsonNode entries) {

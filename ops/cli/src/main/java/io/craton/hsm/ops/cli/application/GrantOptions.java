@@ -57,10 +57,24 @@ final class GrantOptions extends TokenOption {
 
     /** @param byDefault the operations if the command line names none; {@code so} counts only for all keys */
     Grant grant(AdminClient client, Set<Right> byDefault) throws CliException {
+        return grant(client, byDefault, List.of());
+    }
+
+    /** Whether the command line has none of these options. */
+    boolean isEmpty() {
+        return text == null && !hasParts();
+    }
+
+    private boolean hasParts() {
+        return isGiven() || allKeys || !keys().isEmpty() || !allow.isEmpty();
+    }
+
+    /** @param defaultKeys the keys if the command line names none; empty if it must */
+    Grant grant(AdminClient client, Set<Right> byDefault, List<KeyCondition> defaultKeys) throws CliException {
         try {
-            List<KeyCondition> keys = keys();
+            List<KeyCondition> keys = allKeys || !keys().isEmpty() ? keys() : defaultKeys;
             if (text != null) {
-                if (isGiven() || allKeys || !keys.isEmpty() || !allow.isEmpty()) {
+                if (hasParts()) {
                     throw new IllegalArgumentException("--grant cannot be combined with other options of the grant");
                 }
                 return Grant.parse(text);

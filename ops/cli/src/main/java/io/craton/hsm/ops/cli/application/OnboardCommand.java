@@ -1,61 +1,86 @@
 package io.craton.hsm.ops.cli.application;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.access.Grant;
-import io.craton.hsm.core.access.KeyCondition;
-import io.craton.hsm.core.access.Right;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.ClientProfile;
-import io.craton.hsm.core.application.ClientProfile.Content;
-import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.id.SlotSet;
+import io.craton.hsm.core.application.SecretKind;
+import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.core.tls.PemFiles;
-import io.craton.hsm.core.tls.PemText;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.application.ApplicationApi;
+import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationQuery;
+import io.craton.hsm.ops.api.application.ApplicationApi.NewCredential;
+import io.craton.hsm.ops.api.application.ApplicationApi.SecretLifetime;
+import io.craton.hsm.ops.api.application.ApplicationEntry;
+import io.craton.hsm.ops.api.application.ClientInterface;
+import io.craton.hsm.ops.api.application.ClientKind;
+import io.craton.hsm.ops.api.application.Onboarding;
+import io.craton.hsm.ops.api.application.Onboarding.Plan;
+import io.craton.hsm.ops.api.application.Onboarding.Registered;
+import io.craton.hsm.ops.api.token.UnattendedApi;
 import io.craton.hsm.ops.cli.certificate.ClientFiles;
 import io.craton.hsm.ops.cli.certificate.NewCertificate;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.FileErrors;
 import io.craton.hsm.ops.cli.client.PlainText;
-import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
-import io.craton.hsm.ops.cli.command.TokenOption;
+import io.craton.hsm.ops.cli.command.SecretSource;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.cert.X509Certificate;
+import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Connects a KMIP product. It makes only the changes that are missing, each as an ordinary operation. */
+/** Runs {@link Onboarding}, and keeps the credential in a directory, from which a repetition continues. */
 @Command(
         name = "onboard",
         description = {
-            "Connect a KMIP product: register it, grant it keys, and write its files.",
-            "It sees only the objects that it creates, unless you use --key. After a failure or an approval, repeat the command."
+            "Register an application, grant it keys, and write its credential and settings.",
+            "Without --allow, it may use the keys, but not export them. A KMIP product gets the operations that it needs, by default on the objects that it creates.",
+            "After a failure or an approval, repeat the command."
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  craton-admin application onboard vcenter --for vsphere --token vms --out vcenter",
-            "  craton-admin application onboard bao --for openbao --token seals --key seal --out bao"
+            "  craton-admin application onboard web --for pkcs11 --token first --key tls --out web",
+            "  craton-admin application onboard dns --for pkcs11-local --credential user:knot",
+            "  craton-admin application onboard shop --for vault --token first --key 'shop-*' --out shop",
+            "  craton-admin application onboard vcenter --for vsphere --token vms --out vcenter"
         })
 final class OnboardCommand extends AdminCommand {
+    private static final String PIN_FILE = "user.pin";
+
+    /** In hexadecimal, they are 32 characters. */
+    private static final int PIN_BYTES = 16;
+
     /** The values for the help text. */
-    static final class Profiles implements Iterable<String> {
+    static final class Clients implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return ClientProfile.texts().iterator();
+            return ClientKind.texts(_ -> true).iterator();
         }
     }
+
+    /** The result as JSON. It contains no secret. */
+    record Onboarded(
+            String name,
+            List<ApplicationEntry.Rule> grants,
+            List<String> files,
+            @Nullable String expiresAt,
+            String settings) {}
 
     @Parameters(paramLabel = "NAME", description = "Name of the application.")
     private String name = "";
@@ -64,154 +89,223 @@ final class OnboardCommand extends AdminCommand {
             names = "--for",
             required = true,
             paramLabel = "CLIENT",
-            completionCandidates = Profiles.class,
-            description = "One of ${COMPLETION-CANDIDATES}. Use kmip for a product that is not listed.")
-    private String product = "";
+            completionCandidates = Clients.class,
+            description = "The interface or KMIP product: ${COMPLETION-CANDIDATES}.")
+    private String clientName = "";
+
+    @Option(names = "--description", paramLabel = "TEXT", description = "What the application is, and who runs it.")
+    private @Nullable String description;
 
     @Mixin
-    private TokenOption token = new TokenOption();
+    private GrantOptions grant = new GrantOptions();
 
     @Option(
-            names = "--key",
-            paramLabel = "LABEL",
-            description = "Grant the keys with this label instead of its own. It may end in * for a prefix.")
-    private @Nullable String label;
+            names = "--credential",
+            paramLabel = "CREDENTIAL",
+            description = "Instead of a new credential: none, " + ApplicationCommands.CREDENTIALS)
+    private List<String> credentials = new ArrayList<>();
+
+    @Option(
+            names = "--own-pin",
+            description =
+                    "Give a PKCS#11 application a random PIN of its own, in user.pin. Needs the user PIN of an unattended token.")
+    private boolean ownPin;
+
+    @Option(names = "--pin-file", paramLabel = "FILE", description = "Read the user PIN" + SecretSource.HELP)
+    private @Nullable String userPinFile;
 
     @Mixin
     private ClientFiles files = new ClientFiles();
 
+    private final List<String> written = new ArrayList<>();
+    private @Nullable String expiresAt;
+
     @Override
     public Integer call() throws CliException, IOException, GeneralSecurityException {
         AdminClient client = client();
-        int slot = token.slot(client);
-        ClientProfile profile;
-        Grant grant;
+        Plan plan;
         try {
-            profile = ClientProfile.parse(product);
-            grant = grant(profile, slot);
+            plan = plan(client);
+            plan = credentials.isEmpty() ? withOwnCredential(plan) : plan;
         } catch (IllegalArgumentException e) {
             throw new CliException(ExitCode.USAGE, PlainText.of(String.valueOf(e.getMessage())));
         }
-        Optional<JsonNode> existing = existing(client);
-        // The key is on disk before the cluster trusts it.
-        NewCertificate.Written written = files.resumeOrWrite(name, profile);
         try {
-            enrol(client, existing, "certificate:" + written.fingerprint());
-            if (existing.filter(it -> isGranted(it, grant, new SlotId(slot))).isEmpty()) {
-                client.send(AdminOperation.APPLICATION_GRANT, new RequestBody().put("grant", grant.text()), name);
+            Registered registered = new Onboarding<>(new ApiCalls(client), plan).register(directory());
+            if (credentials.isEmpty() && plan.credentials().isEmpty()) {
+                createSecret(client, plan.client().api().secret().orElseThrow());
             }
-            return finish(client.call(AdminOperation.APPLICATION_SHOW, name), profile, written);
+            return finish(plan.client(), registered);
         } catch (CliException e) {
             if (!e.isRefusal()) {
-                note("Not finished. Keep " + files.directory() + ", and repeat this command"
+                note("Not finished. Keep any files, and repeat this command"
                         + (e.exitCode() == ExitCode.APPROVAL_PENDING ? " after the approval." : "."));
             }
             throw e;
         }
     }
 
-    private Grant grant(ClientProfile profile, int slot) {
-        if (label == null && !profile.rights().contains(Right.CREATE)) {
-            throw new IllegalArgumentException(profile.title() + " creates no keys; name its key with --key");
-        }
-        return new Grant(
-                SlotSet.of(List.of(slot)),
-                List.of(label == null ? KeyCondition.parse("owner", name) : KeyCondition.parse("label", label)),
-                profile.rights());
+    private Plan plan(AdminClient client) throws CliException {
+        ClientKind kind = ClientKind.parse(clientName);
+        require(
+                kind.api() != ClientInterface.PKCS11_LOCAL || !credentials.isEmpty(),
+                "name the Unix user of the application, such as --credential user:www-data");
+        require(ownPin || userPinFile == null, "--pin-file requires --own-pin");
+        require(!ownPin || files.hasDirectory(), "--own-pin requires --out");
+        require(credentials.isEmpty() || files.days() == null, "--days cannot be combined with --credential");
+        require(
+                !files.hasRequest() || (credentials.isEmpty() && kind.getsCertificate()),
+                "--csr is only for an application that gets a new certificate");
+        // The settings name the directory in shell commands.
+        require(directory().matches("[^'\"\\p{Cntrl}]*"), "--out must not contain quotes or control characters");
+        return new Plan(
+                name,
+                kind,
+                description,
+                credentials,
+                grant.isEmpty() ? null : grant.grant(client, kind.rights(), kind.ownKeys(name)),
+                ownPin);
     }
 
-    /** A mistyped name must not give a product the keys of an unrelated application. */
-    private Optional<JsonNode> existing(AdminClient client) throws CliException {
-        JsonNode application;
-        try {
-            application = client.call(AdminOperation.APPLICATION_SHOW, name);
-        } catch (CliException e) {
-            if (e.hasKind("not-found")) {
-                return Optional.empty();
-            }
-            throw e;
-        }
-        if (application.path("state").asText().equals("revoked")) {
-            throw new CliException(
-                    ExitCode.FAILED, "the application " + name + " is revoked; use another name, or delete it first");
-        }
-        if (!application.path("profile").asText().equals(product)) {
-            throw new CliException(
-                    ExitCode.FAILED,
-                    "the application " + name + " exists with another profile; use another name, or run"
-                            + " 'craton-admin application set " + name + " --for " + product + "'");
-        }
-        return Optional.of(application);
-    }
-
-    private void enrol(AdminClient client, Optional<JsonNode> existing, String credential) throws CliException {
-        if (existing.isEmpty()) {
-            client.send(
-                    AdminOperation.APPLICATION_CREATE,
-                    new RequestBody()
-                            .put("name", name)
-                            .put("profile", product)
-                            .put("credentials", List.of(credential)));
-        } else if (texts(existing.get(), "blockedCredentials").contains(credential)) {
-            throw new CliException(
-                    ExitCode.USAGE, "the certificate in " + files.directory() + " is blocked; use another --out");
-        } else if (!texts(existing.get(), "credentials").contains(credential)) {
-            client.send(
-                    AdminOperation.APPLICATION_SET, new RequestBody().put("addCredentials", List.of(credential)), name);
-            note("The application " + name
-                    + " already existed. The new certificate has the same access as its others.");
+    private static void require(boolean condition, String message) throws CliException {
+        if (!condition) {
+            throw new CliException(ExitCode.USAGE, message);
         }
     }
 
-    /** A repetition must not widen a grant that an operator has narrowed. */
-    private boolean isGranted(JsonNode application, Grant wanted, SlotId slot) {
-        return texts(application, "grants").stream()
-                .map(Grant::parse)
-                .anyMatch(it -> it.covers(slot) && (label == null || it.keys().equals(wanted.keys())));
+    private String directory() throws CliException {
+        return files.hasDirectory() ? files.directory().toString() : ClientProfile.DIRECTORY_PLACEHOLDER;
     }
 
-    private static List<String> texts(JsonNode application, String field) {
-        return application.path(field).findValuesAsText("text");
-    }
-
-    private int finish(JsonNode application, ClientProfile profile, NewCertificate.Written written)
-            throws CliException, IOException, GeneralSecurityException {
-        String settings = application
-                .at("/settings/interfaces")
-                .valueStream()
-                .filter(it -> it.path("title").asText().equals("KMIP"))
-                .map(it -> it.path("text").asText())
-                .collect(Collectors.joining())
-                .replace(ClientProfile.DIRECTORY_PLACEHOLDER, files.directory().toString());
-        Path key = files.directory().resolve("client.key");
-        if (Files.notExists(key)) {
-            settings = settings.replace(key.toString(), "<the key of the certificate request>");
+    /** Adds the credential in the directory. A certificate's key is on disk before the cluster trusts it. */
+    private Plan withOwnCredential(Plan plan) throws CliException, IOException, GeneralSecurityException {
+        Set<String> others = plan.client().files("", "").keySet();
+        if (plan.client().getsCertificate()) {
+            NewCertificate.Written certificate =
+                    files.resumeOrWrite(name, plan.client().profile(), others);
+            certificate.files().stream().map(files.directory()::relativize).forEach(it -> written.add(it.toString()));
+            expiresAt = PemFiles.certificates(certificate.files().getFirst())
+                    .getFirst()
+                    .getNotAfter()
+                    .toInstant()
+                    .toString();
+            return plan.with("certificate:" + certificate.fingerprint());
         }
-        List<Path> all = new ArrayList<>(written.files());
-        all.addAll(files.replace(profile, Content.AUTHORITIES, authorities()));
-        all.addAll(files.replace(profile, Content.SETTINGS, settings));
+        SecretKind kind = plan.client().api().secret().orElseThrow();
+        written.add(kind.fileName());
+        if (!files.hasOwn(kind.fileName())) {
+            files.requireAbsent(others);
+            return plan;
+        }
+        return plan.with(kind.credentialIn(files.read(kind.fileName()))
+                .orElseThrow(() -> new CliException(
+                        ExitCode.USAGE, kind.fileName() + " contains no " + kind.noun() + "; use another --out")));
+    }
 
+    private void createSecret(AdminClient client, SecretKind kind) throws CliException, IOException {
+        NewCredential created = client.call(ApplicationApi.creation(kind), new SecretLifetime(files.days()), name)
+                .value();
+        files.replace(kind.fileName(), kind.file(created.id(), created.secret()).getBytes(StandardCharsets.US_ASCII));
+        expiresAt = created.expiresAt();
+    }
+
+    private int finish(ClientKind kind, Registered registered) throws CliException, IOException {
+        String settings = files.hasRequest()
+                ? registered.settings().replace(directory() + "/client.key", "<the key of the certificate request>")
+                : registered.settings();
         List<String> lines = new ArrayList<>(List.of("Application " + name + " is registered."));
-        application.path("grants").findValuesAsText("words").forEach(it -> lines.add("Granted: " + it + "."));
-        lines.add("Files in " + files.directory() + ": "
-                + all.stream()
-                        .map(it -> files.directory().relativize(it).toString())
-                        .collect(Collectors.joining(", ")));
-        lines.add("The certificate expires at "
-                + PemFiles.certificates(all.getFirst()).getFirst().getNotAfter().toInstant() + ".");
-        lines.addAll(List.of("", "Settings for " + profile.title() + ":"));
+        registered.application().grants().forEach(it -> lines.add("Granted: " + it.words() + "."));
+        if (files.hasDirectory()) {
+            writeSettings(kind, settings);
+            lines.add("Files in " + directory() + ": " + String.join(", ", written));
+        }
+        if (expiresAt != null) {
+            lines.add("The credential expires at " + expiresAt + ".");
+        }
+        lines.addAll(List.of(
+                "",
+                "Settings for " + kind.title()
+                        + kind.settingsFile().map(it -> " (" + it + "):").orElse(":")));
         settings.lines().forEach(line -> lines.add("  " + line));
-        print(application, () -> ApplicationText.plain(lines));
-        application.at("/settings/hints").forEach(hint -> note(hint.asText()));
+        if (kind.api() == ClientInterface.PKCS11) {
+            lines.addAll(List.of("", "Start the program with CRATON_HSM_CONFIG=" + directory() + "/client.conf."));
+        }
+        show(
+                Response.of(new Onboarded(name, registered.application().grants(), written, expiresAt, settings)),
+                _ -> ApplicationText.plain(lines));
+        registered.hints().forEach(this::note);
         return ExitCode.OK;
     }
 
-    /** Only the certificates, whatever else the operator's file contains. */
-    private String authorities() throws CliException, GeneralSecurityException {
-        StringBuilder pem = new StringBuilder();
-        for (X509Certificate each : PemFiles.certificates(options().connection().authorities())) {
-            pem.append(PemText.of("CERTIFICATE", each.getEncoded()));
+    /** The application trusts the CAs with which this command has verified the node. */
+    private void writeSettings(ClientKind kind, String settings) throws CliException, IOException {
+        String authorities = CertificatesPem.write(
+                PemFiles.certificates(options().connection().authorities()));
+        for (Map.Entry<String, String> file : kind.files(authorities, settings).entrySet()) {
+            if (!files.hasOwn(file.getKey()) || !files.read(file.getKey()).equals(file.getValue())) {
+                if (!credentials.isEmpty()) {
+                    // No credential in the directory shows that an earlier run has written the file.
+                    files.requireAbsent(List.of(file.getKey()));
+                }
+                files.replace(file.getKey(), file.getValue().getBytes(StandardCharsets.UTF_8));
+            }
+            written.add(file.getKey());
         }
-        return pem.toString();
+    }
+
+    /** The PIN is on disk before the cluster accepts it, and stays the same until an approval. */
+    private Pin newPin() throws CliException {
+        Path file = files.directory().resolve(PIN_FILE);
+        try {
+            if (!files.hasOwn(PIN_FILE)) {
+                byte[] random = new byte[PIN_BYTES];
+                new SecureRandom().nextBytes(random);
+                files.replace(PIN_FILE, HexFormat.of().formatHex(random).getBytes(StandardCharsets.US_ASCII));
+            }
+        } catch (IOException e) {
+            throw new CliException(ExitCode.FAILED, "cannot write " + file + ": " + FileErrors.reason(e));
+        }
+        written.add(PIN_FILE);
+        return new Pin(SecretSource.read(file.toString(), "The application's PIN", "--out"));
+    }
+
+    private final class ApiCalls implements Onboarding.Calls<CliException> {
+        private final AdminClient client;
+
+        ApiCalls(AdminClient client) {
+            this.client = client;
+        }
+
+        @Override
+        public <Q extends Record, R extends Record> R call(Endpoint<Q, R> endpoint, Q request, Object... path)
+                throws CliException {
+            return AdminClient.whileLimited(() -> client.call(endpoint, request, path))
+                    .value();
+        }
+
+        @Override
+        public Optional<ApplicationEntry> find() throws CliException {
+            try {
+                return Optional.of(call(ApplicationApi.SHOW, new ApplicationQuery(null), name));
+            } catch (CliException e) {
+                if (e.hasKind("not-found")) {
+                    return Optional.empty();
+                }
+                throw e;
+            }
+        }
+
+        @Override
+        public void setPin(int slot) throws CliException {
+            try (Pin user = new Pin(SecretSource.read(userPinFile, "User PIN", "--pin-file"));
+                    Pin own = newPin()) {
+                call(UnattendedApi.SET_PIN, new UnattendedApi.NewPinRequest(name, user, own), slot);
+            }
+        }
+
+        @Override
+        public CliException refusal(String reason) {
+            return new CliException(ExitCode.FAILED, PlainText.of(reason), "conflict");
+        }
     }
 }

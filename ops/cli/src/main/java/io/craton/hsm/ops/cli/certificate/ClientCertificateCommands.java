@@ -5,6 +5,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.tls.EnrolledClients;
 import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.formats.certificate.SelfSigned;
 import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
@@ -91,7 +92,7 @@ public final class ClientCertificateCommands {
                         ExitCode.USAGE, "only certificates with an EC key can be renewed; ask their issuer");
             }
             KeyPair keys = new KeyPair(current.getPublicKey(), PemFiles.privateKey(files.privateKey(), current));
-            byte[] renewed = NewCertificate.selfSigned(
+            byte[] renewed = SelfSigned.certificate(
                     EnrolledClients.ISSUER,
                     current.getSubjectX500Principal(),
                     keys,
@@ -100,7 +101,7 @@ public final class ClientCertificateCommands {
             if (pkcs12 != null) {
                 PrivateFile.replace(pkcs12, NewCertificate.pkcs12(name, keys, renewed, passwordFile));
             }
-            return enrol(client, name, NewCertificate.pem("CERTIFICATE", renewed), files.certificate());
+            return enrol(client, name, SelfSigned.pem("CERTIFICATE", renewed), files.certificate());
         }
 
         /** The present file is replaced only when the cluster trusts its successor. */
@@ -129,8 +130,8 @@ public final class ClientCertificateCommands {
     @Command(
             name = "certificate",
             description = {
-                "Generate a key and a certificate on this machine, and add the certificate to the credentials of an"
-                        + " application. This needs no CA, and the key is never sent. Earlier certificates stay valid.",
+                "Renew the certificate of an application, or give it a further one. The key is generated on this"
+                        + " machine. This needs no CA, and the key is never sent. Earlier certificates stay valid.",
                 "",
                 "Example: craton-admin application certificate web --out web-2027"
             })

@@ -3,46 +3,57 @@ package io.craton.hsm.ops.cli.certificate;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.application.ClientProfile.ClientFile;
-import io.craton.hsm.core.application.ClientProfile.Content;
 import io.craton.hsm.core.tls.EnrolledClients;
 import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.formats.certificate.ApplicationCertificate;
+import io.craton.hsm.formats.certificate.RequestedKey;
 import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.command.SecretSource;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.GroupPrincipal;
+import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.security.GeneralSecurityException;
-import java.security.KeyPair;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import javax.naming.ldap.Rdn;
-import javax.security.auth.x500.X500Principal;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options for an application's certificate, and the files that its profile asks for. Only their owner can read them. */
+/** The directory with the files of an application, and the options for its certificate. Other users cannot read them. */
 public final class ClientFiles {
-    private static final int DEFAULT_DAYS = 365;
+    private static final int MAX_READ_BYTES = 64 * 1024;
 
-    @Option(names = "--days", paramLabel = "N", description = "Lifetime of the certificate (default: 365).")
+    @Option(
+            names = "--days",
+            paramLabel = "N",
+            description = "Lifetime of the credential (default: 365 for a certificate, otherwise 90).")
     private @Nullable Integer days;
 
     @Option(
             names = "--out",
             paramLabel = "DIRECTORY",
-            description = "Where to write the files (default: the current directory).")
-    private Path out = Path.of("");
+            description = "Where to write the files. It is created if it is missing.")
+    private @Nullable Path out;
+
+    @Option(
+            names = "--readable-by",
+            paramLabel = "GROUP",
+            description = "Let this Unix group read the files (default: only you).")
+    private @Nullable String group;
 
     @Option(
             names = "--csr",
@@ -53,76 +64,69 @@ public final class ClientFiles {
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
-            description = "If the profile has a PKCS#12 file, read its password" + SecretSource.HELP)
+            description = "If the product needs a PKCS#12 file, read its password" + SecretSource.HELP)
     private @Nullable String passwordFile;
 
-    public Path directory() {
+    public @Nullable Integer days() {
+        return days;
+    }
+
+    public boolean hasDirectory() {
+        return out != null;
+    }
+
+    public boolean hasRequest() {
+        return request != null;
+    }
+
+    public Path directory() throws CliException {
+        if (out == null) {
+            throw new CliException(ExitCode.USAGE, "specify a directory for the application's files with --out");
+        }
         return out.toAbsolutePath().normalize();
     }
 
     /** Writes a new certificate and the files with its key. Replaces no file. */
     NewCertificate.Written write(String name, ClientProfile profile)
             throws CliException, IOException, GeneralSecurityException {
-        List<ClientFile> files = credentials(profile);
-        requireAbsent(files);
-        // The cluster trusts the fingerprint, so any key can sign the certificate for a request.
-        KeyPair own = LocalIssuer.newKeyPair(profile.key());
-        KeyPair keys = request == null ? own : new KeyPair(RequestedKey.read(request), own.getPrivate());
-        byte[] certificate = NewCertificate.selfSigned(
-                EnrolledClients.APPLICATION_ISSUER, subject(name), keys, NewCertificate.lifetime(days, DEFAULT_DAYS));
-        byte[] pem = NewCertificate.pem("CERTIFICATE", certificate);
-        byte[] key = NewCertificate.pem("PRIVATE KEY", own.getPrivate().getEncoded());
-        Map<Path, byte[]> contents = new LinkedHashMap<>();
-        try {
+        requireAbsent(names(profile));
+        char[] password = request == null && ApplicationCertificate.needsPassword(profile)
+                ? SecretSource.readNew(passwordFile, "Password of the PKCS#12 file", "--password-file")
+                : new char[0];
+        try (ApplicationCertificate issued =
+                ApplicationCertificate.issue(name, profile, requestedKey(), days, password)) {
             // The certificate is written last, and shows that the others are complete.
-            for (ClientFile file : files.reversed()) {
-                contents.put(
-                        path(file),
-                        switch (file.content()) {
-                            case CERTIFICATE -> pem;
-                            case KEY -> key;
-                            case KEY_AND_CERTIFICATE ->
-                                ByteBuffer.allocate(key.length + pem.length)
-                                        .put(key)
-                                        .put(pem)
-                                        .array();
-                            case PKCS12 -> NewCertificate.pkcs12(name, keys, certificate, passwordFile);
-                            case AUTHORITIES, SETTINGS -> throw new IllegalStateException("not a credential");
-                        });
+            for (Map.Entry<String, byte[]> file : issued.files().reversed().entrySet()) {
+                replace(file.getKey(), file.getValue());
             }
-            for (Map.Entry<Path, byte[]> file : contents.entrySet()) {
-                Files.createDirectories(
-                        file.getKey().getParent(),
-                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-                PrivateFile.replace(file.getKey(), file.getValue());
-            }
+            return new NewCertificate.Written(paths(names(profile)), issued.fingerprint());
+        } catch (IllegalArgumentException e) {
+            throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
         } finally {
-            contents.values().forEach(it -> Arrays.fill(it, (byte) 0));
+            Arrays.fill(password, '\0');
         }
-        return new NewCertificate.Written(paths(files), Sha256.hex(certificate));
     }
 
-    /** The certificate that an earlier run with the same options has written, or else a new one. */
-    public NewCertificate.Written resumeOrWrite(String name, ClientProfile profile)
+    /**
+     * The certificate that an earlier run with the same options has written, or else a new one.
+     *
+     * @param others files that must not exist before the first run
+     */
+    public NewCertificate.Written resumeOrWrite(String name, ClientProfile profile, Collection<String> others)
             throws CliException, IOException, GeneralSecurityException {
-        List<Path> files = paths(credentials(profile));
+        List<Path> files = paths(names(profile));
         Path file = files.getFirst();
-        if (!Files.exists(file)) {
-            requireAbsent(profile.files().stream()
-                    .filter(it -> it.content() == Content.AUTHORITIES || it.content() == Content.SETTINGS)
-                    .toList());
+        if (!hasOwn(names(profile).getFirst())) {
+            requireAbsent(others);
             return write(name, profile);
         }
         X509Certificate earlier = PemFiles.certificates(file).getFirst();
         PublicKey key = earlier.getPublicKey();
-        if (!isOwn(file)
-                || !files.stream().allMatch(Files::exists)
+        if (!files.stream().allMatch(Files::exists)
                 || EnrolledClients.applicationFingerprint(earlier).isEmpty()
-                || !earlier.getSubjectX500Principal().equals(subject(name))
+                || !earlier.getSubjectX500Principal().equals(ApplicationCertificate.subject(name))
                 || earlier.getNotAfter().toInstant().isBefore(Instant.now())
-                || !(request == null
-                        ? key.getAlgorithm().equals(profile.key().name())
-                        : key.equals(RequestedKey.read(request)))) {
+                || !(request == null ? key.getAlgorithm().equals(profile.key().name()) : key.equals(requestedKey()))) {
             throw new CliException(
                     ExitCode.USAGE,
                     file
@@ -131,54 +135,96 @@ public final class ClientFiles {
         return new NewCertificate.Written(files, Sha256.hex(earlier.getEncoded()));
     }
 
-    /** Another user could plant a certificate in a shared directory, to have it enrolled. */
-    private boolean isOwn(Path file) throws IOException {
+    /** Whether the file exists. Refuses that of another user, who could plant a credential in a shared directory. */
+    public boolean hasOwn(String name) throws CliException, IOException {
+        Path file = directory().resolve(name);
+        createDirectory(directory());
+        // Also shows that the directory is writable, before a secret depends on it.
         Path own = Files.createTempFile(directory(), "owner-", ".new");
         try {
-            return Files.getOwner(own).equals(Files.getOwner(file, LinkOption.NOFOLLOW_LINKS));
+            share(own, "rw-r-----");
+            boolean exists = Files.exists(file, LinkOption.NOFOLLOW_LINKS);
+            if (exists && !Files.getOwner(own).equals(Files.getOwner(file, LinkOption.NOFOLLOW_LINKS))) {
+                throw new CliException(ExitCode.USAGE, file + " belongs to another user; use another --out");
+            }
+            return exists;
         } finally {
             Files.delete(own);
         }
     }
 
-    /** Replaces the files of the profile that have this content, and returns them. */
-    public List<Path> replace(ClientProfile profile, Content content, String text) throws IOException {
-        List<Path> files = paths(
-                profile.files().stream().filter(it -> it.content() == content).toList());
-        for (Path file : files) {
-            PrivateFile.replace(file, text.getBytes(StandardCharsets.UTF_8));
+    public String read(String name) throws CliException, IOException {
+        return read(directory().resolve(name));
+    }
+
+    /** Writes a file, and wipes {@code content}. */
+    public void replace(String name, byte[] content) throws CliException, IOException {
+        try {
+            Path file = directory().resolve(name);
+            createDirectory(Objects.requireNonNull(file.getParent()));
+            PrivateFile.replace(file, content);
+            share(file, "rw-r-----");
+        } finally {
+            Arrays.fill(content, (byte) 0);
         }
-        return files;
     }
 
-    /** The certificate comes first. */
-    private List<ClientFile> credentials(ClientProfile profile) {
-        return profile.files().stream()
-                .filter(it -> switch (it.content()) {
-                    case CERTIFICATE -> true;
-                    case KEY, KEY_AND_CERTIFICATE, PKCS12 -> request == null;
-                    case AUTHORITIES, SETTINGS -> false;
-                })
-                .toList();
-    }
-
-    private void requireAbsent(List<ClientFile> files) throws CliException {
-        for (Path file : paths(files)) {
+    public void requireAbsent(Collection<String> names) throws CliException {
+        for (Path file : paths(names)) {
             if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
                 throw new CliException(ExitCode.USAGE, file + " exists; use another --out");
             }
         }
     }
 
-    private List<Path> paths(List<ClientFile> files) {
-        return files.stream().map(this::path).toList();
+    private void createDirectory(Path directory) throws CliException, IOException {
+        if (!Files.isDirectory(directory)) {
+            createDirectory(Objects.requireNonNull(directory.getParent()));
+            Files.createDirectory(
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            try {
+                share(directory, "rwxr-x---");
+            } catch (CliException | IOException e) {
+                // The next run would leave an existing directory as it is.
+                Files.delete(directory);
+                throw e;
+            }
+        }
     }
 
-    private Path path(ClientFile file) {
-        return directory().resolve(file.name());
+    private void share(Path path, String permissions) throws CliException, IOException {
+        if (group == null) {
+            return;
+        }
+        try {
+            GroupPrincipal readers =
+                    path.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByGroupName(group);
+            PosixFileAttributeView view =
+                    Files.getFileAttributeView(path, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+            view.setGroup(readers);
+            view.setPermissions(PosixFilePermissions.fromString(permissions));
+        } catch (UserPrincipalNotFoundException e) {
+            throw new CliException(ExitCode.USAGE, "--readable-by: this machine has no such group");
+        }
     }
 
-    private static X500Principal subject(String name) {
-        return new X500Principal("CN=" + Rdn.escapeValue(name));
+    private @Nullable PublicKey requestedKey() throws IOException, GeneralSecurityException {
+        return request == null ? null : RequestedKey.read(read(request));
+    }
+
+    private static String read(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(MAX_READ_BYTES), StandardCharsets.UTF_8);
+        }
+    }
+
+    private List<String> names(ClientProfile profile) {
+        return ApplicationCertificate.layout(profile, request == null).stream()
+                .map(ClientFile::name)
+                .toList();
+    }
+
+    private List<Path> paths(Collection<String> names) throws CliException {
+        return names.stream().map(directory()::resolve).toList();
     }
 }

@@ -2,28 +2,19 @@ package io.craton.hsm.ops.cli.certificate;
 
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.tls.EnrolledClients;
-import io.craton.hsm.core.tls.PemText;
-import io.craton.hsm.core.x509.Extensions;
+import io.craton.hsm.formats.certificate.LocalIssuer;
+import io.craton.hsm.formats.certificate.SelfSigned;
 import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.command.SecretSource;
 import io.craton.hsm.ops.program.ExitCode;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.KeyStore;
-import java.security.MessageDigest;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -36,10 +27,6 @@ import picocli.CommandLine.Option;
 /** The options for a new key and its self-signed certificate, which are generated on this machine. */
 public final class NewCertificate {
     static final int DEFAULT_DAYS = 90;
-    private static final int MAX_DAYS = 824;
-    private static final int MIN_PASSWORD_LENGTH = 12;
-    private static final int SERIAL_BYTES = 16;
-    private static final Duration CLOCK_SKEW = Duration.ofHours(1);
 
     @Option(
             names = "--group",
@@ -87,33 +74,15 @@ public final class NewCertificate {
     public Written write(String name) throws CliException, IOException, GeneralSecurityException {
         List<Path> files = files(name);
         KeyPair keys = LocalIssuer.newKeyPair();
-        byte[] certificate = selfSigned(EnrolledClients.ISSUER, subject(name), keys, lifetime(days, DEFAULT_DAYS));
+        byte[] certificate =
+                SelfSigned.certificate(EnrolledClients.ISSUER, subject(name), keys, lifetime(days, DEFAULT_DAYS));
         if (pkcs12) {
             PrivateFile.replace(files.getLast(), pkcs12(name, keys, certificate, passwordFile));
         }
-        PrivateFile.replace(files.get(1), pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
-        PrivateFile.replace(files.getFirst(), pem("CERTIFICATE", certificate));
+        PrivateFile.replace(
+                files.get(1), SelfSigned.pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
+        PrivateFile.replace(files.getFirst(), SelfSigned.pem("CERTIFICATE", certificate));
         return new Written(files, Sha256.hex(certificate));
-    }
-
-    /** A client certificate that the cluster can enrol. */
-    static byte[] selfSigned(String issuer, X500Principal subject, KeyPair keys, Duration lifetime)
-            throws GeneralSecurityException {
-        Instant now = Instant.now();
-        // A key may be certified several times.
-        MessageDigest unique = Sha256.newDigest();
-        unique.update(now.toString().getBytes(StandardCharsets.US_ASCII));
-        BigInteger serial = new BigInteger(1, unique.digest(keys.getPublic().getEncoded()), 0, SERIAL_BYTES);
-        return new LocalIssuer(serial, new X500Principal(issuer), now.minus(CLOCK_SKEW), now.plus(lifetime))
-                .sign(
-                        subject,
-                        keys.getPublic(),
-                        List.of(Extensions.SIGNS_DATA, Extensions.purposes(false, Extensions.CLIENT_AUTH)),
-                        keys.getPrivate());
-    }
-
-    static byte[] pem(String label, byte[] der) {
-        return PemText.of(label, der).getBytes(StandardCharsets.US_ASCII);
     }
 
     private List<Path> files(String name) throws CliException {
@@ -142,10 +111,11 @@ public final class NewCertificate {
     }
 
     static Duration lifetime(@Nullable Integer days, int otherwise) throws CliException {
-        if (days != null && (days < 1 || days > MAX_DAYS)) {
-            throw new CliException(ExitCode.USAGE, "--days must be between 1 and " + MAX_DAYS);
+        try {
+            return SelfSigned.lifetime(days == null ? otherwise : days);
+        } catch (IllegalArgumentException e) {
+            throw new CliException(ExitCode.USAGE, "--days: " + e.getMessage());
         }
-        return Duration.ofDays(days == null ? otherwise : days);
     }
 
     private X500Principal subject(String name) {
@@ -159,18 +129,9 @@ public final class NewCertificate {
             throws CliException, IOException, GeneralSecurityException {
         char[] password = SecretSource.readNew(passwordFile, "Password of the PKCS#12 file", "--password-file");
         try {
-            if (password.length < MIN_PASSWORD_LENGTH) {
-                throw new CliException(
-                        ExitCode.USAGE, "the password must have at least " + MIN_PASSWORD_LENGTH + " characters");
-            }
-            KeyStore store = KeyStore.getInstance("PKCS12");
-            store.load(null, null);
-            Certificate parsed =
-                    CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(certificate));
-            store.setKeyEntry(name, keys.getPrivate(), password, new Certificate[] {parsed});
-            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            store.store(bytes, password);
-            return bytes.toByteArray();
+            return SelfSigned.pkcs12(name, keys, certificate, password);
+        } catch (IllegalArgumentException e) {
+            throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
         } finally {
             Arrays.fill(password, '\0');
         }

@@ -48,8 +48,7 @@ final class ApiErrors {
 
     private static String advice(String kind) {
         return switch (kind) {
-            case "not-signed-in" ->
-                " Run 'craton-admin login', or specify another --profile.";
+            case "not-signed-in" -> " Run 'craton-admin login', or specify another --profile.";
             case "code-needed" -> " Run 'craton-admin login'.";
             case "pin-locked" ->
                 " A security officer can set a new user PIN with 'craton-admin pin reset', or unlock the"

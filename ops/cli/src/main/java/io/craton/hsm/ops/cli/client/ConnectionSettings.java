@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.cli.client;
 
-import java.util.stream.Collectors;
 import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -146,7 +146,8 @@ public record ConnectionSettings(List<String> endpoints, Path authorities, Optio
         if (value == null || value.isBlank()) {
             throw new CliException(
                     ExitCode.USAGE,
-                    key.option + " is missing: specify the option, set " + key.variable + " (not with --profile or --config), or add '" + key.fileKey
+                    key.option + " is missing: specify the option, set " + key.variable
+                            + " (not with --profile or --config), or add '" + key.fileKey
                             + " = ...' to " + file
                             + ". See 'craton-admin login --help'."
                             + (key == Key.ENDPOINT

@@ -5,7 +5,6 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.cli.client.ConnectionSettings.ClientKey;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +54,9 @@ public final class OperatorClient {
      * @return false if the profile belongs to another operator, and is kept
      */
     public boolean saveAs(Profile profile) throws IOException {
-        if (profile.exists() && !ConnectionSettings.savedCertificate(profile.file()).equals(Optional.of(certificate.toAbsolutePath()))) {
+        if (profile.exists()
+                && !ConnectionSettings.savedCertificate(profile.file())
+                        .equals(Optional.of(certificate.toAbsolutePath()))) {
             return false;
         }
         settings.save(profile.file());

@@ -1,11 +1,9 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import picocli.CommandLine.TypeConversionException;
-import picocli.CommandLine.ITypeConverter;
-import io.craton.hsm.ops.api.PeriodText;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.PeriodText;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.PlainText;
@@ -23,9 +21,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
 
 /** The {@code backup} commands. */
 @Command(
@@ -81,7 +81,8 @@ public final class BackupCommands {
         public Integer convert(String text) {
             return PeriodText.parse(text)
                     .map(period -> Math.clamp(period.toSeconds(), 0, Integer.MAX_VALUE))
-                    .orElseThrow(() -> new TypeConversionException("expected a number with the unit d, h, m or s, such as 6h"));
+                    .orElseThrow(() ->
+                            new TypeConversionException("expected a number with the unit d, h, m or s, such as 6h"));
         }
     }
 
@@ -94,11 +95,17 @@ public final class BackupCommands {
                 "Example: craton-admin backup schedule --every 1h --keep-count 24 --keep-days 14"
             })
     static final class Schedule extends AdminCommand {
-        @Option(names = "--every", paramLabel = "PERIOD", converter = Seconds.class, description = "Time between backups, for example 6h or 1d; 0 for none.")
+        @Option(
+                names = "--every",
+                paramLabel = "PERIOD",
+                converter = Seconds.class,
+                description = "Time between backups, for example 6h or 1d; 0 for none.")
         private @Nullable Integer intervalSeconds;
 
         @Option(
-                names = "--offset", paramLabel = "PERIOD", converter = Seconds.class,
+                names = "--offset",
+                paramLabel = "PERIOD",
+                converter = Seconds.class,
                 description = "Shift the backups from multiples of the interval, in UTC.")
         private @Nullable Integer offsetSeconds;
 

@@ -91,7 +91,10 @@ public final class CeremonyCommands {
                 "Decrypt your share, and print a code that shows that you can. Needs no cluster.",
                 "The code is not secret. Give it to the operator who runs the ceremony."
             },
-            footer = {"", "Example:", "  craton-admin ceremony confirm alice.share --key-file alice.key > alice.confirmation"
+            footer = {
+                "",
+                "Example:",
+                "  craton-admin ceremony confirm alice.share --key-file alice.key > alice.confirmation"
             })
     static final class Confirm extends AdminCommand {
         @Mixin

@@ -13,14 +13,13 @@ import io.craton.hsm.ops.cli.command.OperationCommand;
 import io.craton.hsm.ops.program.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code cluster} commands: Raft groups, leadership, certificates and upgrades. */
 @Command(
         name = "cluster",
-        description = "Show replicas and certificates, transfer leadership, finish upgrades and"
-                + " rotate the cluster key.",
+        description =
+                "Show replicas and certificates, transfer leadership, finish upgrades and" + " rotate the cluster key.",
         subcommands = {
             ClusterCommands.Status.class,
             ClusterCommands.Certificates.class,

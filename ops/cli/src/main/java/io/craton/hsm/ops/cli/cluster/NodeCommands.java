@@ -1,9 +1,5 @@
 package io.craton.hsm.ops.cli.cluster;
 
-import io.craton.hsm.ops.cli.command.OperationCommand;
-import io.craton.hsm.ops.cli.command.ClusterText;
-import io.craton.hsm.ops.cli.certificate.ClientCertificateCommands;
-import io.craton.hsm.ops.cli.certificate.CertificateText;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.cli.client.CliException;
@@ -25,8 +21,8 @@ import picocli.CommandLine.Parameters;
             NodeCommands.Add.class,
             NodeCommands.Remove.class,
             NodeCommands.Replace.class,
-NodeCommands.Drain.class,
-NodeWaitCommand.class
+            NodeCommands.Drain.class,
+            NodeWaitCommand.class
         })
 public final class NodeCommands {
     private NodeCommands() {}

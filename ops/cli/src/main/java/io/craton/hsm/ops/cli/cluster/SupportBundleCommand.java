@@ -44,7 +44,8 @@ public final class SupportBundleCommand extends AdminCommand {
     /** Several nodes are asked at once, so that the timeouts of nodes that are down do not add up. */
     private static final int CONCURRENT_NODES = 4;
 
-    @Option(names = "--out",
+    @Option(
+            names = "--out",
             paramLabel = "FILE",
             description = "File to create (default: craton-support-TIME.zip in the current directory).")
     private @Nullable Path file;

@@ -41,7 +41,10 @@ public final class UnsealCommand extends AdminCommand {
     static final String FROM_CEREMONY =
             "craton-admin ceremony open NAME.share --key-file NAME.key | craton-admin unseal --unseal-file -";
 
-    @Option(names = "--unseal-file", paramLabel = "FILE", description = "Read the passphrase or share" + SecretSource.HELP)
+    @Option(
+            names = "--unseal-file",
+            paramLabel = "FILE",
+            description = "Read the passphrase or share" + SecretSource.HELP)
     private @Nullable String file;
 
     @Option(names = "--recipients", description = "Only show which nodes can receive the secret.")

@@ -59,7 +59,9 @@ public abstract class AdminCommand implements Callable<Integer> {
     /** The saved sign-in. One that was made with a certificate is used only with a certificate, and vice versa. */
     public final Optional<String> signInToken(ConnectionSettings settings) throws CliException {
         return options()
-                .profile().signIn().read(settings)
+                .profile()
+                .signIn()
+                .read(settings)
                 .filter(saved -> saved.withCertificate() == settings.key().isPresent())
                 .map(SavedSignIn.Token::token);
     }
@@ -70,7 +72,7 @@ public abstract class AdminCommand implements Callable<Integer> {
             throw new CliException(
                     ExitCode.DENIED,
                     "not signed in" + (options().profile().signIn().exists() ? " with these endpoints and this CA" : "")
- + ": run 'craton-admin login' with --name NAME, --device or a certificate, or specify another --profile");
+                            + ": run 'craton-admin login' with --name NAME, --device or a certificate, or specify another --profile");
         }
         return new AdminClient(settings, token);
     }

@@ -1,12 +1,10 @@
 package io.craton.hsm.ops.cli.command;
 
-import java.util.List;
-import io.craton.hsm.ops.cli.client.Profiles;
-import io.craton.hsm.ops.cli.client.Profile;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.ConnectionSettings;
-import io.craton.hsm.ops.cli.client.SavedSignIn;
-import java.nio.file.Path;
+import io.craton.hsm.ops.cli.client.Profile;
+import io.craton.hsm.ops.cli.client.Profiles;
+import java.util.List;
 
 /** The options that every command accepts. */
 public interface GlobalOptions {

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.cli.command;
 
-import java.util.Optional;
 import io.craton.hsm.ops.api.PeriodText;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.program.ExitCode;
@@ -11,8 +10,7 @@ import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -63,8 +61,10 @@ public final class PeriodOptions {
         if (text == null) {
             return null;
         }
-Optional<Duration> ago = PeriodText.parse(text);
-if (ago.isPresent()) { return now.minus(ago.get()); }
+        Optional<Duration> ago = PeriodText.parse(text);
+        if (ago.isPresent()) {
+            return now.minus(ago.get());
+        }
         try {
             return text.contains("T") ? OffsetDateTime.parse(text).toInstant() : start(LocalDate.parse(text));
         } catch (DateTimeException e) {

@@ -23,7 +23,10 @@ final class KeySelection {
     @Option(names = "--id", paramLabel = "HEX", description = "Select the key by its ID (CKA_ID).")
     private @Nullable String id;
 
-    @Option(names = "--handle", paramLabel = "HANDLE", description = "Select the key by the handle that 'key list' shows.")
+    @Option(
+            names = "--handle",
+            paramLabel = "HANDLE",
+            description = "Select the key by the handle that 'key list' shows.")
     private @Nullable String handle;
 
     /** Call before asking for a PIN. */

@@ -91,7 +91,8 @@ final class KeyUsageCommand extends AdminCommand {
         show(result.report(), it -> KeyUsageText.of(it, verification));
         KeyUsageText.warnings(report, verification).forEach(this::note);
         if (verify && keyFile == null) {
-            note("The public keys came from the cluster itself. To use the keys that you stored, specify --audit-keys.");
+            note(
+                    "The public keys came from the cluster itself. To use the keys that you stored, specify --audit-keys.");
         }
         if (verification != null && !verification.verified()) {
             return ExitCode.FAILED;

@@ -1,13 +1,13 @@
 package io.craton.hsm.ops.cli.operator;
 
-import io.craton.hsm.ops.cli.client.SavedSignIn;
-import io.craton.hsm.ops.cli.client.Profile;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.ConnectionSettings;
+import io.craton.hsm.ops.cli.client.Profile;
 import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.client.SavedSignIn;
 import io.craton.hsm.ops.cli.client.SavedSignIn.Token;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.ClusterText;
@@ -31,12 +31,12 @@ import picocli.CommandLine.Option;
             "  --device     OpenID Connect: enter the displayed code in a browser.",
             "  neither      Client certificate, plus a one-time code if required.",
             "Use --profile NAME to keep one sign-in for each cluster and role. Without it, the sign-in replaces that of the current profile.",
-"A new profile needs --endpoint and --ca.",
+            "A new profile needs --endpoint and --ca.",
             "For a demo cluster, 'craton-hsm demo env' prints the settings.",
             "",
             "Examples:",
-"  craton-admin login --profile prod --name olga \\",
-"      --endpoint https://192.0.2.11:7103 --ca ca.pem",
+            "  craton-admin login --profile prod --name olga \\",
+            "      --endpoint https://192.0.2.11:7103 --ca ca.pem",
             "  craton-admin login --endpoint https://192.0.2.11:7103 --ca ca.pem \\",
             "      --certificate auditor.pem --private-key auditor.key"
         })
@@ -64,7 +64,7 @@ public final class LoginCommand extends AdminCommand {
     @Override
     public Integer call() throws CliException, IOException {
         Profile profile = options().profile();
-ConnectionSettings settings = options().connection(profile);
+        ConnectionSettings settings = options().connection(profile);
         if (device && name != null) {
             throw new CliException(ExitCode.USAGE, "specify --name or --device, not both");
         }
@@ -85,7 +85,8 @@ ConnectionSettings settings = options().connection(profile);
             }
             return done(
                     cluster,
-                    "Signed in to " + cluster.path("name").asText() + " as " + describe(operator) + ". " + saveSettings(profile, settings));
+                    "Signed in to " + cluster.path("name").asText() + " as " + describe(operator) + ". "
+                            + saveSettings(profile, settings));
         } catch (CliException e) {
             if (!e.hasKind(CODE_NEEDED)) {
                 throw e;
@@ -123,7 +124,8 @@ ConnectionSettings settings = options().connection(profile);
         settings.save(profile.file());
         String advice = profile.equals(options().profiles().current())
                 ? ""
-                : " Add --profile " + profile.name() + " to commands, or run 'craton-admin profile use " + profile.name() + "'.";
+                : " Add --profile " + profile.name() + " to commands, or run 'craton-admin profile use "
+                        + profile.name() + "'.";
         return "Profile " + profile.name() + " saved in " + profile.file() + "." + replaced + advice;
     }
 

@@ -1,9 +1,9 @@
 package io.craton.hsm.ops.cli.operator;
 
-import io.craton.hsm.ops.cli.client.ConnectionSettings;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.ConnectionSettings;
 import io.craton.hsm.ops.cli.client.RequestBody;
 import io.craton.hsm.ops.cli.client.SavedSignIn;
 import io.craton.hsm.ops.cli.command.AdminCommand;
@@ -18,10 +18,11 @@ public final class LogoutCommand extends AdminCommand {
     @Override
     public Integer call() throws CliException, IOException {
         ConnectionSettings settings = options().connection();
-SavedSignIn saved = options().profile().signIn();
+        SavedSignIn saved = options().profile().signIn();
         Optional<String> token = saved.read(settings).map(SavedSignIn.Token::token);
         if (token.isEmpty()) {
-            throw new CliException(ExitCode.FAILED, "not signed in: no session for these endpoints and this CA in " + saved.file());
+            throw new CliException(
+                    ExitCode.FAILED, "not signed in: no session for these endpoints and this CA in " + saved.file());
         }
         try (RequestBody body = new RequestBody().put("token", token.get())) {
             new AdminClient(settings, Optional.empty()).send(AdminOperation.SIGN_IN_END, body);

@@ -1,7 +1,5 @@
 package io.craton.hsm.ops.cli.operator;
 
-import io.craton.hsm.ops.cli.command.Paging;
-import io.craton.hsm.ops.cli.command.ClusterText;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.tls.CertificatesPem;
@@ -11,6 +9,7 @@ import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.RequestBody;
 import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.OperationCommand;
 import io.craton.hsm.ops.cli.command.SecretSource;
@@ -34,10 +33,10 @@ import picocli.CommandLine.Parameters;
         description = "List, add, change, test and remove LDAP directories and OpenID providers.",
         subcommands = {
             ProviderCommands.ListAll.class,
-ProviderCommands.Ldap.class,
+            ProviderCommands.Ldap.class,
             ProviderCommands.Oidc.class,
             ProviderCommands.Show.class,
-ProviderCommands.Test.class,
+            ProviderCommands.Test.class,
             ProviderCommands.Remove.class
         })
 final class ProviderCommands {

@@ -104,7 +104,11 @@ public final class PinCommands {
         @Mixin
         private TokenOption token = new TokenOption();
 
-        @Option(names = "--min-pin-length", required = true, paramLabel = "BYTES", description = "Minimum length, 6 to 64.")
+        @Option(
+                names = "--min-pin-length",
+                required = true,
+                paramLabel = "BYTES",
+                description = "Minimum length, 6 to 64.")
         private int minLength;
 
         @Override

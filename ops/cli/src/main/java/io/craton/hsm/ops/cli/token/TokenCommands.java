@@ -49,10 +49,7 @@ public final class TokenCommands {
         @Option(names = "--so-pin-file", paramLabel = "FILE", description = "Read the new SO PIN" + SecretSource.HELP)
         private @Nullable String soPinFile;
 
-        @Option(
-                names = "--pin-file",
-                paramLabel = "FILE",
-                description = "Read the new user PIN" + SecretSource.HELP)
+        @Option(names = "--pin-file", paramLabel = "FILE", description = "Read the new user PIN" + SecretSource.HELP)
         private @Nullable String userPinFile;
 
         Pin soPin() throws CliException {

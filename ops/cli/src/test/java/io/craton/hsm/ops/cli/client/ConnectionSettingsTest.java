@@ -66,7 +66,10 @@ class ConnectionSettingsTest {
 
     @Test
     void savesASignInInAnOwnerOnlyFile() throws Exception {
-ConnectionSettings settings = new ConnectionSettings(List.of("https://a:1"), Files.writeString(directory.resolve("ca.pem"), "CA"), Optional.of(new ClientKey(Path.of("/o.pem"), Path.of("/o.key"))));
+        ConnectionSettings settings = new ConnectionSettings(
+                List.of("https://a:1"),
+                Files.writeString(directory.resolve("ca.pem"), "CA"),
+                Optional.of(new ClientKey(Path.of("/o.pem"), Path.of("/o.key"))));
         SavedSignIn saved = new SavedSignIn(directory.resolve("new/admin.token"));
         assertThat(saved.read(settings)).isEmpty();
 

@@ -47,7 +47,8 @@ class SupportBundleTest {
                 .setOut(new PrintWriter(output))
                 .setErr(new PrintWriter(output))
                 .execute(
-                        "support-bundle", "--out=" + bundle,
+                        "support-bundle",
+                        "--out=" + bundle,
                         "--config=" + directory.resolve("admin.conf"),
                         "--endpoint=" + endpoints,
                         "--ca=" + authority,

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
             "Issue, renew or revoke the certificate of an application on another machine.",
             "Creates a key, a certificate and a client configuration, and prints how to use them. Running it again"
                     + " replaces the files. The old certificate stays valid until it expires, so use --revoke first if"
-                    + " its key may be known to others. 'craton-admin application' decides what it may use."
+                    + " its key may be known to others. Use it if you need a certificate of the CA; 'craton-admin application onboard' needs none."
         },
         footer = {
             "%nExamples:",
@@ -40,8 +40,7 @@ public final class ClientCertificateCommand extends FilesCommand {
             To keep the files elsewhere, set CRATON_HSM_CONFIG to the path of client.conf.
             The application will connect to: %s
             As a security officer, register it and grant it the keys that it needs:
-              craton-admin application create %1$s
-              craton-admin application grant %1$s --token TOKEN --key LABEL
+              craton-admin application onboard %1$s --for pkcs11 --credential cn:%1$s --token TOKEN --key LABEL
             Under a wildcard or an imported application, the certificate is valid for %s.
             """;
 

@@ -51,10 +51,8 @@ public final class InitCommand extends FilesCommand {
                    --certificate %2$s/operators/security-officer.pem \\
                    --private-key %2$s/operators/security-officer.key
                  craton-admin token create --label first --unattended
-            5. Issue a certificate for each application, register it, and grant it keys:
-                 %s client-certificate --home %2$s NAME
-                 craton-admin application create NAME
-                 craton-admin application grant NAME --token first --key LABEL
+            5. Onboard each application:
+                 craton-admin application onboard NAME --for pkcs11 --token first --key LABEL --out NAME
             6. Keep %2$s on an encrypted disk, away from the nodes and their backups.
                It has the cluster key, without which no backup can be restored, and the keys of the CAs.
             7. Plan the renewals. Operators' certificates expire in %s days ("operator-certificate NAME").
@@ -98,7 +96,6 @@ public final class InitCommand extends FilesCommand {
                 hosts.stream()
                         .map(host -> "https://" + host + ":" + ports.admin())
                         .collect(Collectors.joining(",")),
-                program(),
                 Lifetimes.OPERATOR.toDays(),
                 Lifetimes.NODE.toDays()));
     }

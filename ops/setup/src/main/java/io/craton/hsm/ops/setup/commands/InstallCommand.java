@@ -27,8 +27,8 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "%nExamples:",
-            "  sudo ${ROOT-COMMAND-NAME} install --new-cluster n2    after init",
-            "  sudo ${ROOT-COMMAND-NAME} install n2                  after a renewal"
+            "  sudo ${ROOT-COMMAND-NAME} install --new-cluster n2    # after init",
+            "  sudo ${ROOT-COMMAND-NAME} install n2                  # after a renewal"
         })
 public final class InstallCommand implements Callable<Integer> {
     @Spec

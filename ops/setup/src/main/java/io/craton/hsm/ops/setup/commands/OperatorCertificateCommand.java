@@ -79,7 +79,7 @@ public final class OperatorCertificateCommand extends FilesCommand {
         try (Cluster cluster = open()) {
             if (revoke) {
                 new Operators(cluster).revoke(name);
-print("Revoked all certificates of the operator " + name + ".");
+                print("Revoked all certificates of the operator " + name + ".");
                 printDelivery(cluster);
             } else {
                 issue(cluster, lifetime, password);

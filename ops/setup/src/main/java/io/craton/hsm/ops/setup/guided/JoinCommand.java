@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "%nExamples:",
-            "  sudo craton-hsm join 192.0.2.11                     asks for the token",
+            "  sudo craton-hsm join 192.0.2.11                     # asks for the token",
             "  sudo craton-hsm join 192.0.2.11 --join-token-file FILE",
             "%nExit codes: 0 done; 1 failed; 2 usage error; 4 start the node, then repeat."
         })

@@ -1,12 +1,12 @@
 package io.craton.hsm.ops.setup.guided;
 
-import io.craton.hsm.ops.cli.client.CliException;
-import io.craton.hsm.ops.cli.client.ConnectionSettings;
-import io.craton.hsm.ops.cli.client.Profiles;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.token.TokenLimits;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.ConnectionSettings;
+import io.craton.hsm.ops.cli.client.Profiles;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.setup.cluster.Installation;
 import io.craton.hsm.ops.setup.cluster.Member;
@@ -174,8 +174,10 @@ public final class SetupCommand extends GuidedCommand {
         try {
             if (!api.client().saveAs(profiles.named(name))) {
                 progress("Your profile " + name + " is for another cluster or operator, and was kept." + advice);
-            } else if (name.equals(Profiles.DEFAULT) && !profiles.current().name().equals(name)) {
-                progress("Your current profile was kept. To use this cluster, run \"craton-admin profile use default\".");
+            } else if (name.equals(Profiles.DEFAULT)
+                    && !profiles.current().name().equals(name)) {
+                progress(
+                        "Your current profile was kept. To use this cluster, run \"craton-admin profile use default\".");
             }
         } catch (CliException | IOException | SetupException e) {
             progress("The profile " + name + " could not be saved (" + e + ")." + advice);

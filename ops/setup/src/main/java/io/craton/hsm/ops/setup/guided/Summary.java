@@ -1,7 +1,5 @@
 package io.craton.hsm.ops.setup.guided;
 
-import java.util.stream.Collectors;
-import io.craton.hsm.ops.setup.pki.Subject;
 import io.craton.hsm.ops.setup.cluster.Installation;
 import io.craton.hsm.ops.setup.cluster.Lifetimes;
 import io.craton.hsm.ops.setup.cluster.NodeConf;
@@ -9,8 +7,10 @@ import io.craton.hsm.ops.setup.cluster.NodeFile;
 import io.craton.hsm.ops.setup.cluster.Operators;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.pki.Purpose;
+import io.craton.hsm.ops.setup.pki.Subject;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
 
 /** What {@code setup} and {@code join} print when they are done. */
 final class Summary {
@@ -80,9 +80,9 @@ final class Summary {
                 keptClientConf(installation, conf),
                 conf.kmsUrl().orElse("off"),
                 conf.kmipAddress().orElse("off"),
- conf.consoleUrl().orElse("off"),
- Operators.FIRST.stream().map(Subject::name).collect(Collectors.joining(", ")),
- NodeFile.NODE_CA.in(installation.configuration()));
+                conf.consoleUrl().orElse("off"),
+                Operators.FIRST.stream().map(Subject::name).collect(Collectors.joining(", ")),
+                NodeFile.NODE_CA.in(installation.configuration()));
     }
 
     private static String breakGlassPassword(Installation installation) {

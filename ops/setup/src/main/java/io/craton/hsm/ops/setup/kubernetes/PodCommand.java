@@ -124,7 +124,8 @@ public final class PodCommand {
     @Command(name = "await-safe-to-stop", description = "Wait until stopping this node does not cost the majority.")
     void awaitSafeToStop(
             @Option(
-                            names = "--health-url", paramLabel = "URL",
+                            names = "--health-url",
+                            paramLabel = "URL",
                             required = true,
                             defaultValue = "${env:CRATON_HEALTH_URL}",
                             description = "The node's health port (default: CRATON_HEALTH_URL).")

@@ -1,14 +1,7 @@
-package io.craton.hsm.ops.cli.certificate;
+package io.craton.hsm.formats.certificate;
 
 import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.core.x509.Der;
-import io.craton.hsm.ops.cli.client.CliException;
-import io.craton.hsm.ops.program.ExitCode;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PublicKey;
@@ -17,17 +10,15 @@ import java.security.spec.InvalidKeySpecException;
 import java.security.spec.X509EncodedKeySpec;
 
 /** Reads the public key of a certificate request (RFC 2986). The TLS handshake proves its possession. */
-final class RequestedKey {
-    private static final int MAX_BYTES = 64 * 1024;
-
+public final class RequestedKey {
     private RequestedKey() {}
 
-    static PublicKey read(Path file) throws CliException, IOException, GeneralSecurityException {
-        try (InputStream in = Files.newInputStream(file)) {
-            String text = new String(in.readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1);
+    /** @throws IllegalArgumentException with a message for the operator */
+    public static PublicKey read(String text) throws GeneralSecurityException {
+        try {
             byte[] der = PemText.read("CERTIFICATE REQUEST", text)
                     .or(() -> PemText.read("NEW CERTIFICATE REQUEST", text))
-                    .orElseThrow(() -> invalid(file));
+                    .orElseThrow(RequestedKey::invalid);
             Der.Reader request = new Der.Reader(der).enter(Der.SEQUENCE).enter(Der.SEQUENCE);
             // The version and the subject.
             var _ = request.enter(Der.INTEGER);
@@ -35,11 +26,11 @@ final class RequestedKey {
             PublicKey key =
                     parse(new X509EncodedKeySpec(request.whole(Der.SEQUENCE).toByteArray()));
             if (key instanceof RSAPublicKey rsa && rsa.getModulus().bitLength() < LocalIssuer.RSA_BITS) {
-                throw invalid(file);
+                throw invalid();
             }
             return key;
         } catch (Der.MalformedException | InvalidKeySpecException _) {
-            throw invalid(file);
+            throw invalid();
         }
     }
 
@@ -51,10 +42,9 @@ final class RequestedKey {
         }
     }
 
-    private static CliException invalid(Path file) {
-        return new CliException(
-                ExitCode.USAGE,
-                file + " is not a PEM certificate request for an EC key, or an RSA key of at least "
+    private static IllegalArgumentException invalid() {
+        return new IllegalArgumentException(
+                "the request is not a PEM certificate request for an EC key, or an RSA key of at least "
                         + LocalIssuer.RSA_BITS + " bits");
     }
 }

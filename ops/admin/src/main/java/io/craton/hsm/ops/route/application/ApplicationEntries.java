@@ -1,62 +1,33 @@
 package io.craton.hsm.ops.route.application;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Rates;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.ResourceLimits;
 import io.craton.hsm.core.application.SecretKind;
+import io.craton.hsm.ops.api.application.ApplicationEntry;
+import io.craton.hsm.ops.api.application.ApplicationEntry.GeneratedEntry;
+import io.craton.hsm.ops.api.application.ApplicationEntry.GrantedKeys;
+import io.craton.hsm.ops.api.application.ApplicationEntry.Limits;
+import io.craton.hsm.ops.api.application.ApplicationEntry.Rule;
+import io.craton.hsm.ops.api.application.ClientSettings;
 import io.craton.hsm.ops.route.NodeAccess;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A registered application, as the API shows it.
- *
- * @param profile the KMIP product, or {@code none}
- * @param state {@code active} or {@code revoked}
- * @param imported whether it comes from a configuration file; the slots in its certificates then restrict it too
- * @param wildcard whether it admits callers that no other application names
- * @param blockedCredentials former credentials, which no wildcard admits
- * @param changedAt absent for an entry that has not been imported yet
- * @param settings only if a single, active application is shown
- */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-public record ApplicationEntry(
-        String name,
-        String description,
-        String profile,
-        String state,
-        boolean imported,
-        boolean wildcard,
-        List<Rule> credentials,
-        List<GeneratedEntry> apiTokens,
-        List<GeneratedEntry> accessKeys,
-        List<Rule> blockedCredentials,
-        List<Rule> grants,
-        Limits limits,
-        String changedBy,
-        @Nullable String changedAt,
-        @Nullable ClientSettings settings) {
-    /**
-     * A credential or a grant.
-     *
-     * @param text the form that requests use
-     */
-    public record Rule(String text, String words) {}
+/** Converts registered applications to the records of the API. */
+final class ApplicationEntries {
+    private ApplicationEntries() {}
 
-    /** @param state {@code valid}, {@code expiring} (within two weeks, and without a successor) or {@code expired} */
-    public record GeneratedEntry(String id, String state, String expiresAt) {}
-
-    /** 0 means no limit for the rates, and the node's default for the others. */
-    public record Limits(
-            int signaturesPerSecond, int operationsPerSecond, int connections, int sessions, int requestMegabytes) {}
-
-    static ApplicationEntry of(RegisteredApplication application, NodeAccess node, @Nullable ClientSettings settings) {
+    static ApplicationEntry of(
+            RegisteredApplication application,
+            NodeAccess node,
+            @Nullable ClientSettings settings,
+            @Nullable GrantedKeys keys) {
         List<Grant> grants = application.policy().grants();
-        return of(application, grants, GrantedTokens.read(node, grants), settings);
+        return of(application, grants, GrantedTokens.read(node, grants), settings, keys);
     }
 
     /** Shows only these grants. */
@@ -64,7 +35,8 @@ public record ApplicationEntry(
             RegisteredApplication application,
             List<Grant> grants,
             GrantedTokens tokens,
-            @Nullable ClientSettings settings) {
+            @Nullable ClientSettings settings,
+            @Nullable GrantedKeys keys) {
         Rates rates = application.policy().rates();
         ResourceLimits limits = application.limits();
         long changedMillis = application.changed().atMillis();
@@ -90,7 +62,8 @@ public record ApplicationEntry(
                         limits.requestMegabytes()),
                 application.changed().name(),
                 changedMillis == 0 ? null : Instant.ofEpochMilli(changedMillis).toString(),
-                settings);
+                settings,
+                keys);
     }
 
     private static List<GeneratedEntry> generated(SecretKind kind, RegisteredApplication application) {

@@ -2,7 +2,6 @@ package io.craton.hsm.ops.route.application;
 
 import static java.util.Map.entry;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.admin.NodeDescription;
@@ -12,8 +11,9 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
-import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.core.hsm.TokenView;
+import io.craton.hsm.ops.api.application.ClientInterface;
+import io.craton.hsm.ops.api.application.ClientSettings;
 import io.craton.hsm.ops.route.NodeAccess;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -27,14 +27,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/**
- * What to paste into the clients of an application, with placeholders for secrets.
- *
- * @param hints sentences about what does not work yet
- */
-public record ClientSettings(List<String> hints, List<InterfaceSettings> interfaces) {
+/** Fills the templates of {@link ClientInterface} with the addresses and tokens of this cluster. */
+final class ClientSettingsReader {
     /** A grant can cover all slots. */
     private static final int MAX_TOKENS = 8;
 
@@ -42,10 +37,7 @@ public record ClientSettings(List<String> hints, List<InterfaceSettings> interfa
     private static final Pattern DNS_LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]*[a-z0-9])?");
     private static final String HTTPS = "https://";
 
-    /** @param missing for example "needs an access key"; absent if the application has a suitable credential */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record InterfaceSettings(
-            String title, String text, @Nullable String missing) {}
+    private ClientSettingsReader() {}
 
     record Token(int slot, String label, boolean isUnattended) {}
 
@@ -58,11 +50,12 @@ public record ClientSettings(List<String> hints, List<InterfaceSettings> interfa
             }
         }
         return of(
+                node.authorities(),
                 application.credentials(),
                 application.profile(),
                 GrantedTokens.details(node, application.policy()::sees)
                         .limit(MAX_TOKENS)
-                        .map(ClientSettings::token)
+                        .map(ClientSettingsReader::token)
                         .toList(),
                 nodes.stream().flatMap(it -> it.gateway().stream()).distinct().toList(),
                 nodes.stream().flatMap(it -> it.kmsUrl().stream()).distinct().toList(),
@@ -78,6 +71,7 @@ public record ClientSettings(List<String> hints, List<InterfaceSettings> interfa
     }
 
     static ClientSettings of(
+            String authorities,
             List<Credential> credentials,
             ClientProfile profile,
             List<Token> tokens,
@@ -98,9 +92,11 @@ public record ClientSettings(List<String> hints, List<InterfaceSettings> interfa
                 .toList();
         long nowMillis = System.currentTimeMillis();
         return new ClientSettings(
+                authorities,
                 hints(profile, tokens, urls, kmip),
                 Stream.of(ClientInterface.values())
-                        .map(it -> new InterfaceSettings(
+                        .map(it -> new ClientSettings.InterfaceSettings(
+                                it.text(),
                                 it.title(),
                                 filled(it.template(profile), values),
                                 it.missingAmong(credentials, nowMillis).orElse(null)))
@@ -135,10 +131,7 @@ public record ClientSettings(List<String> hints, List<InterfaceSettings> interfa
                 entry("kmipHost", hosts.getFirst()),
                 entry("kmipHosts", String.join(",", hosts)),
                 entry("kmipPort", port.substring(1)),
-                entry("directory", ClientProfile.DIRECTORY_PLACEHOLDER),
-                entry("apiToken", SecretKind.API_TOKEN.placeholder()),
-                entry("accessKey", SecretKind.ACCESS_KEY.placeholder()),
-                entry("accessKeyId", SecretKind.ACCESS_KEY.idPlaceholder()));
+                entry("directory", ClientProfile.DIRECTORY_PLACEHOLDER));
     }
 
     /** For the first token. A line that differs for further tokens is repeated as a comment. */

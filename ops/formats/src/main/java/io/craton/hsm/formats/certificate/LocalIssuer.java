@@ -1,4 +1,4 @@
-package io.craton.hsm.ops.cli.certificate;
+package io.craton.hsm.formats.certificate;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.application.ClientProfile.ClientKey;

@@ -1,0 +1,70 @@
+package io.craton.hsm.ops.route.application;
+
+import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.TokenSlots;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyPage;
+import io.craton.hsm.ops.api.application.ApplicationEntry.GrantedKey;
+import io.craton.hsm.ops.api.application.ApplicationEntry.GrantedKeys;
+import io.craton.hsm.ops.route.ApiCall;
+import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.OperatorApplication;
+import io.craton.hsm.ops.route.ServingNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds the keys that the grants of an application select. It has no PIN, and sees what the inventory sees. */
+final class GrantedKeySearch {
+    /** Enough to check a grant, and few enough for a page. */
+    static final int MAX_KEYS = 20;
+
+    private static final int PAGE_KEYS = 500;
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    private GrantedKeySearch() {}
+
+    /** Blocks for a few seconds at most. */
+    static GrantedKeys of(NodeAccess node, ApiCall<?> call, AccessPolicy policy) {
+        ApiCall<?> brief = call.withDeadline(System.nanoTime() + TIMEOUT.toNanos());
+        List<GrantedKey> found = new ArrayList<>();
+        boolean complete;
+        try {
+            TokenSlots slots = ServingNode.admin(node).tokenSlots(brief.deadlineNanos());
+            complete = slots.isComplete();
+            for (SlotId slot : slots.all().stream().filter(policy::sees).toList()) {
+                complete &= search(node, brief, slot, policy, found);
+            }
+        } catch (Refusal unanswered) {
+            // Applications must stay manageable while a token is unavailable.
+            complete = false;
+        }
+        return new GrantedKeys(found.stream().limit(MAX_KEYS).toList(), complete && found.size() <= MAX_KEYS);
+    }
+
+    /** Returns whether it has checked every key of the token. */
+    private static boolean search(
+            NodeAccess node, ApiCall<?> call, SlotId slot, AccessPolicy policy, List<GrantedKey> found) {
+        boolean complete = true;
+        ObjectHandle after = new ObjectHandle(0);
+        while (found.size() <= MAX_KEYS && call.deadlineNanos() - System.nanoTime() > 0) {
+            KeyPage page = OperatorApplication.keys(node, call, slot).page("", after, PAGE_KEYS);
+            for (Key key : page.keys()) {
+                if (key.selectedVersion().isLocked()) {
+                    complete = false;
+                } else if (GrantHint.objects(key)
+                        .anyMatch(object -> policy.grants().stream().anyMatch(it -> it.selects(slot, object)))) {
+                    found.add(new GrantedKey(slot.value(), page.token(), key.name()));
+                }
+            }
+            if (page.isLast()) {
+                return complete;
+            }
+            after = page.reached();
+        }
+        return false;
+    }
+}

@@ -1,0 +1,98 @@
+package io.craton.hsm.ops.api.application;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.application.SecretKind;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.NotCached;
+import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.ResultOnRecord;
+import io.craton.hsm.ops.api.Unrecorded;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The operations on one registered application. All but {@link #CREATE} have the path variable {@code name}. */
+public final class ApplicationApi {
+    public static final Endpoint<ApplicationQuery, ApplicationEntry> SHOW =
+            new Endpoint<>(AdminOperation.APPLICATION_SHOW, ApplicationQuery.class, ApplicationEntry.class);
+    public static final Endpoint<NewApplication, ApplicationChanged> CREATE =
+            new Endpoint<>(AdminOperation.APPLICATION_CREATE, NewApplication.class, ApplicationChanged.class);
+    public static final Endpoint<ApplicationChange, ApplicationChanged> SET =
+            new Endpoint<>(AdminOperation.APPLICATION_SET, ApplicationChange.class, ApplicationChanged.class);
+    public static final Endpoint<GrantRequest, ApplicationChanged> GRANT =
+            new Endpoint<>(AdminOperation.APPLICATION_GRANT, GrantRequest.class, ApplicationChanged.class);
+
+    /** In place of the credentials of a new application that has none yet. */
+    public static final List<String> NO_CREDENTIAL = List.of("none");
+
+    /** @param keys whether to search the tokens for the keys that the grants select */
+    public record ApplicationQuery(@Nullable Boolean keys) {}
+
+    /** @param credentials by default, the certificate whose common name is {@code name}; or only {@code none} */
+    public record NewApplication(
+            String name,
+            @Nullable String description,
+            @Nullable List<String> credentials,
+            @Nullable Integer signaturesPerSecond,
+            @Nullable Integer operationsPerSecond,
+            @Nullable Integer connections,
+            @Nullable Integer sessions,
+            @Nullable Integer requestMegabytes,
+            @Nullable String profile)
+            implements OnRecord {}
+
+    /** An absent field stays as it is. A limit of 0 removes the limit. */
+    public record ApplicationChange(
+            @Nullable String description,
+            @Nullable List<String> addCredentials,
+            @Nullable List<String> removeCredentials,
+            @Nullable Integer signaturesPerSecond,
+            @Nullable Integer operationsPerSecond,
+            @Nullable Integer connections,
+            @Nullable Integer sessions,
+            @Nullable Integer requestMegabytes,
+            @Nullable String profile)
+            implements OnRecord {}
+
+    /** @param grant for example {@code slot=0 label=web allow=use} */
+    public record GrantRequest(String grant) implements OnRecord {}
+
+    /**
+     * A committed change.
+     *
+     * @param application absent if it was deleted, and after a change of a JWT issuer
+     * @param unconfirmedNodes the nodes that have not confirmed that the change is in effect
+     * @param sessionsClosed only for a revocation: whether every token has confirmed the end of the sessions
+     * @param words what is in effect, in sentences, with a hint if a new grant matches no key
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record ApplicationChanged(
+            @Nullable ApplicationEntry application,
+            List<String> unconfirmedNodes,
+            @Nullable Boolean sessionsClosed,
+            String words) {}
+
+    /** @param days how long it is valid; 90 by default */
+    public record SecretLifetime(@Nullable Integer days) implements OnRecord {}
+
+    /** @param secret the API token or the secret access key, which no other response has */
+    public record NewCredential(
+            @Unrecorded String secret,
+            String id,
+            String expiresAt,
+
+            @Unrecorded List<String> unconfirmedNodes,
+            @Unrecorded String words)
+            implements NotCached, ResultOnRecord {
+        @Override
+        public String toString() {
+            return "(secret)";
+        }
+    }
+
+    private ApplicationApi() {}
+
+    public static Endpoint<SecretLifetime, NewCredential> creation(SecretKind kind) {
+        return new Endpoint<>(kind.creation(), SecretLifetime.class, NewCredential.class);
+    }
+}

@@ -1,0 +1,30 @@
+package io.craton.hsm.ops.api.application;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.core.application.ClientProfile;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What to paste into the clients of an application. The texts contain no secret: they name its file, in {@link
+ * ClientProfile#DIRECTORY_PLACEHOLDER}.
+ *
+ * @param authorities the CA certificates of the nodes, in PEM
+ * @param hints sentences about what does not work yet
+ */
+public record ClientSettings(String authorities, List<String> hints, List<InterfaceSettings> interfaces) {
+    /** @param missing for example "needs an access key"; absent if the application has a suitable credential */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record InterfaceSettings(
+            String name,
+            String title,
+            String text,
+            @Nullable String missing) {}
+
+    public InterfaceSettings of(ClientInterface wanted) {
+        return interfaces.stream()
+                .filter(it -> it.name().equals(wanted.text()))
+                .findFirst()
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,227 @@
+package io.craton.hsm.ops.api.application;
+
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.application.ApplicationMachine;
+import io.craton.hsm.core.application.ClientProfile;
+import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChange;
+import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationQuery;
+import io.craton.hsm.ops.api.application.ApplicationApi.GrantRequest;
+import io.craton.hsm.ops.api.application.ApplicationApi.NewApplication;
+import io.craton.hsm.ops.api.application.ApplicationEntry.Rule;
+import io.craton.hsm.ops.api.token.SlotView;
+import io.craton.hsm.ops.api.token.TokenApi;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Onboards an application, for the command line and the console. It makes only the changes that are missing, each as
+ * an ordinary operation with its own approvals and audit record, so it can be repeated. Not thread-safe.
+ *
+ * @param <X> how the caller reports a failure
+ */
+public final class Onboarding<X extends Exception> {
+    /** The admin API, as the signed-in operator. */
+    public interface Calls<X extends Exception> {
+        /** @param path the value of the path variable, if there is one */
+        <Q extends Record, R extends Record> R call(Endpoint<Q, R> endpoint, Q request, Object... path) throws X;
+
+        /** The application of the plan; empty if it does not exist. */
+        Optional<ApplicationEntry> find() throws X;
+
+        /** Sets the PIN of the application. Only the caller handles PINs. */
+        void setPin(int slot) throws X;
+
+        X refusal(String reason);
+    }
+
+    /**
+     * @param credentials what already identifies the application, including what an earlier run has created
+     * @param ownPin whether it gets a PIN for the token of the grant
+     */
+    public record Plan(
+            String name,
+            ClientKind client,
+            @Nullable String description,
+            List<String> credentials,
+            @Nullable Grant grant,
+            boolean ownPin) {
+        /** @throws IllegalArgumentException with a message for the operator */
+        public Plan {
+            ApplicationMachine.requireName(name);
+            List<Credential> parsed = credentials.equals(ApplicationApi.NO_CREDENTIAL)
+                    ? List.of()
+                    : credentials.stream().map(Credential::parse).toList();
+            // The text of a secret's credential has no expiry.
+            Optional<String> missing = client.api().missingAmong(parsed, Long.MIN_VALUE);
+            if (missing.isPresent() && (!parsed.isEmpty() || client.api() == ClientInterface.PKCS11_LOCAL)) {
+                throw new IllegalArgumentException(client.title() + " " + missing.get() + " as its credential");
+            }
+            if (ownPin
+                    && (!client.api().isPkcs11()
+                            || grant == null
+                            || grant.slots().numbers().size() != 1)) {
+                throw new IllegalArgumentException("only a PKCS#11 application with a grant on one token gets a PIN");
+            }
+            credentials = parsed.stream().map(Credential::text).toList();
+        }
+
+        public Plan with(String credential) {
+            return new Plan(name, client, description, List.of(credential), grant, ownPin);
+        }
+    }
+
+    /** @param hints sentences about what is left to do */
+    public record Registered(ApplicationEntry application, String authorities, String settings, List<String> hints) {}
+
+    private final Calls<X> api;
+    private final Plan plan;
+    private final List<String> hints = new ArrayList<>();
+
+    public Onboarding(Calls<X> api, Plan plan) {
+        this.api = api;
+        this.plan = plan;
+    }
+
+    /**
+     * Does everything but create a credential that is shown only once. That comes last, so that no failure loses it.
+     *
+     * @param directory where the settings expect the application's files
+     */
+    public Registered register(String directory) throws X {
+        Optional<ApplicationEntry> existing = api.find();
+        if (existing.isPresent()) {
+            resume(existing.get());
+        } else {
+            requireNoSecret();
+            List<String> credentials = plan.credentials().isEmpty() ? ApplicationApi.NO_CREDENTIAL : plan.credentials();
+            api.call(
+                    ApplicationApi.CREATE,
+                    new NewApplication(
+                            plan.name(),
+                            plan.description(),
+                            credentials,
+                            null,
+                            null,
+                            null,
+                            null,
+                            null,
+                            plan.client().isKmip() ? plan.client().text() : null));
+        }
+        Grant grant = plan.grant();
+        if (grant != null) {
+            grant(grant, existing.map(ApplicationEntry::grants).orElse(List.of()));
+            if (plan.ownPin()) {
+                setPin(grant.slots().numbers().getFirst());
+            }
+        }
+        return result(directory);
+    }
+
+    /** Adds credentials, which get all grants of the application. */
+    public static <X extends Exception> void enrol(Calls<X> api, String name, List<String> credentials) throws X {
+        api.call(
+                ApplicationApi.SET,
+                new ApplicationChange(null, credentials, null, null, null, null, null, null, null),
+                name);
+    }
+
+    /** A mistyped name must not give a program the keys of an unrelated application. */
+    private void resume(ApplicationEntry application) throws X {
+        String subject = "the application " + plan.name();
+        List<String> held = texts(application.credentials());
+        if (application.state().equals("revoked")) {
+            throw api.refusal(subject + " is revoked; use another name, or delete it first");
+        }
+        if (!application.profile().equals(plan.client().profile().text())) {
+            throw api.refusal(
+                    subject + " exists for another product; use another name, or run 'craton-admin application set "
+                            + plan.name() + " --for " + plan.client().profile().text() + "'");
+        }
+        if (!Collections.disjoint(texts(application.blockedCredentials()), plan.credentials())) {
+            throw api.refusal("this credential of " + subject + " is blocked; use a new one");
+        }
+        if (held.isEmpty() && !plan.credentials().isEmpty()) {
+            requireNoSecret();
+            enrol(api, plan.name(), plan.credentials());
+        } else if (!held.isEmpty() && (plan.credentials().isEmpty() || !held.containsAll(plan.credentials()))) {
+            throw api.refusal(subject
+                    + " already has another credential; use another name. If that credential is lost, remove it with 'craton-admin application set "
+                    + plan.name() + " --remove-credential " + held.getFirst() + "'");
+        }
+    }
+
+    private void requireNoSecret() throws X {
+        for (String credential : plan.credentials()) {
+            if (Credential.parse(credential) instanceof Credential.Generated secret) {
+                throw api.refusal(secret.kind().fileName() + " does not belong to the application " + plan.name()
+                        + "; use another directory");
+            }
+        }
+    }
+
+    /** A repetition must not widen a grant that an operator has narrowed. */
+    private void grant(Grant wanted, List<Rule> held) throws X {
+        boolean isDefault =
+                !wanted.keys().isEmpty() && wanted.keys().equals(plan.client().ownKeys(plan.name()));
+        List<Grant> earlier = texts(held).stream()
+                .map(Grant::parse)
+                .filter(it -> it.slots().numbers().containsAll(wanted.slots().numbers()))
+                .filter(it -> isDefault || it.keys().equals(wanted.keys()))
+                .toList();
+        if (earlier.isEmpty()) {
+            hints.add(api.call(ApplicationApi.GRANT, new GrantRequest(wanted.text()), plan.name())
+                    .words());
+        } else if (!earlier.contains(wanted)) {
+            hints.add("The existing grant was kept. Change it with 'craton-admin application grant' or 'ungrant'.");
+        }
+    }
+
+    /** A repetition must not unlock a PIN, or undo its revocation. */
+    private void setPin(int slot) throws X {
+        Optional<SlotView.ApplicationPin> earlier = Optional.ofNullable(
+                        api.call(TokenApi.SHOW, new Nothing(), slot).token())
+                .orElseThrow(() -> api.refusal("the token does not answer; try again"))
+                .applicationPins()
+                .stream()
+                .filter(it -> it.application().equals(plan.name()))
+                .findFirst();
+        if (earlier.isEmpty()) {
+            api.setPin(slot);
+        } else {
+            hints.add("The existing PIN of the application was kept ("
+                    + earlier.get().words() + "). Replace it with 'craton-admin pin set'.");
+        }
+    }
+
+    private Registered result(String directory) throws X {
+        ApplicationEntry application = api.call(ApplicationApi.SHOW, new ApplicationQuery(null), plan.name());
+        ClientSettings settings = application.settings();
+        if (settings == null) {
+            throw api.refusal("the application " + plan.name() + " was revoked in the meantime");
+        }
+        ClientInterface used = plan.client().api();
+        if (application.grants().isEmpty()) {
+            hints.add("It has no access until you run 'craton-admin application grant'.");
+        }
+        if (!used.isPkcs11()) {
+            hints.addAll(settings.hints());
+        } else if (!plan.ownPin()) {
+            hints.add("It logs in with the user PIN of the token, unless it has its own ('craton-admin pin set').");
+        }
+        return new Registered(
+                application,
+                settings.authorities(),
+                settings.of(used).text().replace(ClientProfile.DIRECTORY_PLACEHOLDER, directory),
+                List.copyOf(hints));
+    }
+
+    private static List<String> texts(List<Rule> rules) {
+        return rules.stream().map(Rule::text).toList();
+    }
+}

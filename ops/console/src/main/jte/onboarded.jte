@@ -1,0 +1,45 @@
+<%-- The credential and the settings of an application that was just onboarded. --%>
+@import io.craton.hsm.core.application.SecretKind
+@import io.craton.hsm.ops.api.application.ApplicationApi.NewCredential
+@import io.craton.hsm.ops.api.application.ClientInterface
+@import io.craton.hsm.ops.api.application.ClientKind
+@import io.craton.hsm.ops.api.application.Onboarding.Registered
+@import io.craton.hsm.ops.console.ApplicationLinks
+@import io.craton.hsm.ops.console.page.Frame
+@import java.util.Map
+@param Frame frame
+@param String name
+@param Map<String, String> files
+@param String pending = ""
+@param ClientKind client
+@param Registered registered
+@param String directory
+@param boolean isNew
+@param NewCredential secret = null
+@template.layout(frame = frame, lead = files.isEmpty() ? "" : "Put the files into " + directory + " on the application's machine, and let only its user read them.", actions = @`<a class="button quiet" href="${ApplicationLinks.page(name)}">Go to ${name}</a>`, content = @`
+@template.application-files(files = files, isNew = isNew, pending = pending)
+@if(secret != null)
+  !{SecretKind kind = client.api().secret().orElseThrow();}
+  <section aria-labelledby="secret">
+    <h2 id="secret">${kind.title()}</h2>
+    <p>This is the content of <code>${kind.fileName()}</code>. It expires on @template.ui.time(frame = frame, at = secret.expiresAt()).</p>
+    @template.ui.text(value = kind.file(secret.id(), secret.secret()), what = "the " + kind.noun())
+  </section>
+@endif
+<section aria-labelledby="settings">
+  <h2 id="settings">Settings for ${client.title()}</h2>
+  @if(client.api() == ClientInterface.PKCS11)
+    <p>Start the program with @template.ui.code(value = "CRATON_HSM_CONFIG=" + directory + "/client.conf", what = "the variable")</p>
+  @endif
+  @template.ui.text(value = registered.settings(), what = "the settings")
+</section>
+<section aria-labelledby="access">
+  <h2 id="access">Access</h2>
+  @for(var grant : registered.application().grants())
+    <p>${grant.words()}.</p>
+  @endfor
+  @for(String hint : registered.hints())
+    <p class="muted">${hint}</p>
+  @endfor
+</section>
+`)
