@@ -70,8 +70,15 @@ def prepare(app, name, source):
     source[0] = text
 
 
+def add_storage(app, name, template, context, tree):
+    """The theme uses localStorage before it loads html_js_files."""
+    script = context["pathto"]("_static/site-storage.js", 1)
+    context["metatags"] = context.get("metatags", "") + f'<script src="{script}"></script>'
+
+
 def setup(app):
     app.connect("build-finished", drop_imports)
     for language in ("haproxy", "hcl", "hocon", "nft"):  # unknown to Pygments
         app.add_lexer(language, TextLexer)
     app.connect("source-read", prepare)
+    app.connect("html-page-context", add_storage)

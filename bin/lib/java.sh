@@ -53,7 +53,7 @@ admin_program() {
     set_class_path cli
     # shellcheck disable=SC2046 # words on purpose
     exec "$java" "${base_flags[@]}" "${short_command_flags[@]}" "${no_logging[@]}" "@$jvm_arguments/admin.args" \
-        "$backends_flag" $(aot_flags "$admin_aot_cache" "${ADMIN_AOT_CACHE_OUTPUT:-}") "$@"
+        "$backends_flag" "-Dcraton.runbooks=$runbooks" $(aot_flags "$admin_aot_cache" "${ADMIN_AOT_CACHE_OUTPUT:-}") "$@"
 }
 
 # Runs a command that creates keys, certificates or configuration.
@@ -71,5 +71,5 @@ prepare_node() {
     # shellcheck disable=SC2046,SC2206 # words on purpose
     node_command=("$java" "${base_flags[@]}" "${node_flags[@]}" "$@" ${TMPDIR:+"-Djava.io.tmpdir=$TMPDIR"}
         $(aot_flags "$aot_cache" "${AOT_CACHE_OUTPUT:-}") ${CRATON_NODE_JAVA_OPTS:-}
-        "$backends_flag" io.craton.hsm.ops.Main node)
+        "$backends_flag" "-Dcraton.site=$site" io.craton.hsm.ops.Main node)
 }

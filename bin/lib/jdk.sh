@@ -1,4 +1,4 @@
-# Finds a JDK 25. Sourced by bin/craton and bin/test.
+# Finds a JDK 25, and runs Maven with it. Sourced by the scripts in bin.
 
 # Whether $1 is the home of a JDK 25, according to its release file. A JRE is rejected because it has no javac.
 is_jdk_25() {
@@ -20,4 +20,12 @@ find_jdk_25() {
     echo "missing: a JDK 25 (searched JAVA_HOME, PATH, /usr/lib/jvm, /opt, /usr/local, ~/.sdkman, ~/.jdks)." >&2
     echo "Download one from https://adoptium.net/temurin/releases/?version=25 and set JAVA_HOME to it." >&2
     return 1
+}
+
+# Unpacks the files that match $2 from the Maven artifact $1 into the directory $3.
+unpack_artifact() {
+    local jdk
+    jdk=$(find_jdk_25) || return
+    (cd "$repo" && JAVA_HOME=$jdk mvn -q -B -N dependency:unpack "-Dartifact=$1" "-Dmdep.unpack.includes=$2" \
+        "-DoutputDirectory=$3" -Dmdep.overWriteReleases=true >&2)
 }

@@ -11,6 +11,8 @@ admin_aot_cache=$repo/ops/cli/target/admin.aot
 
 jvm_arguments=$repo/ops/packaging/jvm
 backends_directory=$repo/crypto-backend/module/target/backends
+site=$repo/target/site/html
+runbooks=$repo
 module=$repo/pkcs11-gateway/client/target/native/libcraton_hsm.so
 token_tool=$repo/pkcs11-gateway/client/target/native/craton-token
 load_tool=$repo/pkcs11-gateway/client/target/native/craton-load
@@ -60,7 +62,7 @@ lock_build() {
 build_sources() {
     ! is_built || [ -n "$(newer_source)" ] || return 0
     find_java
-    require_packages maven gcc libc6-dev libssl-dev || exit 1
+    require_packages maven gcc make libc6-dev libssl-dev || exit 1
     lock_build
     # Another process may have built it in the meantime.
     if ! is_built || [ -n "$(newer_source)" ]; then

@@ -15,6 +15,7 @@ missing_packages() {
             lintian) command -v lintian >/dev/null || echo "lintian lintian" ;;
             unzip) command -v unzip >/dev/null || echo "unzip unzip" ;;
             gpg) command -v gpg >/dev/null || echo "gpg gpg" ;;
+            apt-utils) command -v apt-ftparchive >/dev/null || echo "apt-utils apt-ftparchive" ;;
             make) command -v make >/dev/null || echo "make make" ;;
             libc6-dev) [ -e /usr/include/stdio.h ] || echo "libc6-dev the C library's headers" ;;
             libssl-dev) ls /usr/lib/*/libssl.a >/dev/null 2>&1 || echo "libssl-dev OpenSSL's archives and headers" ;;

@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2154 # bin/package sets the variables
 # Finds the software in a staged tree, and writes its licence notices and its bill of materials. Sourced by lib.sh.
 #
-# A component is a line: name|version|package URL|licence|authors|file
+# A component is a line: name|version|package URL|licence|authors|its jar, or else where its notices are
 
 list_components() {
     local root=$1 file
@@ -13,7 +13,8 @@ list_components() {
             */runtime/release) runtime_component "$file" ;;
             */libcraton_hsm.so) openssl_component "$file" ;;
             */craton_hsm.dll) openssl_component "$file" && mingw_components ;;
-            */var/lib/dpkg/status.d/*) debian_component "$file" ;;
+            */var/lib/dpkg/status.d/*) debian_component "${file##*/}" ;;
+            */site/_static/mermaid-*.LICENSE) site_components "$file" ;;
         esac
     done < <(find "$root" -type f | sort) | sort -s -u -t '|' -k 1,3
 }
@@ -26,7 +27,7 @@ jar_component() {
         number=${BASH_REMATCH[1]} qualifier="?classifier=${BASH_REMATCH[2]}"
     fi
     if grep -qxF "$name" <<<"$own_artifacts"; then
-        echo "$name|$number|pkg:maven/io.craton.hsm/$name@$number|Apache-2.0|$OWN_AUTHORS|$2"
+        echo "$name|$version|pkg:maven/io.craton.hsm/$name@$version|Apache-2.0|$OWN_AUTHORS|$2"
         return
     fi
     while IFS='|' read -r pattern group licence authors; do
@@ -55,43 +56,39 @@ runtime_component() {
     find_java
     number=$(sed -n 's/^JAVA_VERSION="\(.*\)"$/\1/p' "$1")
     vendor=$(sed -n 's/^IMPLEMENTOR="\(.*\)"$/\1/p' "$JAVA_HOME/release")
-    echo "openjdk|$number|pkg:generic/openjdk@$number|GPL-2.0-only WITH Classpath-exception-2.0|Oracle and others; built by $vendor|"
+    echo "openjdk|$number|pkg:generic/openjdk@$number|GPL-2.0-only WITH Classpath-exception-2.0|Oracle and others; built by $vendor|${1%/*}/legal"
 }
 
 openssl_component() {
     local number
     number=$(grep -a -o -m 1 'linked with OpenSSL [0-9][0-9a-z.]*' "$1") || die "$1 does not contain an OpenSSL version string"
-    echo "openssl|${number##* }|pkg:generic/openssl@${number##* }|Apache-2.0|The OpenSSL Project Authors|"
+    echo "openssl|${number##* }|pkg:generic/openssl@${number##* }|Apache-2.0|The OpenSSL Project Authors|/usr/share/doc/libssl-dev/copyright"
 }
 
 # The files for Windows contain parts of both.
 mingw_components() {
     local number
     number=$(dpkg-query --show --showformat '${source:Upstream-Version}' mingw-w64-x86-64-dev)
-    echo "mingw-w64|$number|pkg:generic/mingw-w64@$number|ZPL-2.1|The mingw-w64 project|"
+    echo "mingw-w64|$number|pkg:generic/mingw-w64@$number|ZPL-2.1|The mingw-w64 project|/usr/share/doc/mingw-w64-common/copyright"
     number=$(dpkg-query --show --showformat '${Version}' gcc-mingw-w64-x86-64-win32)
-    echo "libgcc|${number%%-*}|pkg:generic/gcc@${number%%-*}|GPL-3.0-or-later WITH GCC-exception-3.1|Free Software Foundation, Inc.|"
+    echo "libgcc|${number%%-*}|pkg:generic/gcc@${number%%-*}|GPL-3.0-or-later WITH GCC-exception-3.1|Free Software Foundation, Inc.|/usr/share/doc/gcc-mingw-w64-base/copyright"
 }
 
+# Files of this machine's package $1.
 debian_component() {
-    local name number
-    name=$(basename "$1")
-    number=$(sed -n 's/^Version: //p' "$1")
-    echo "$name|$number|pkg:deb/debian/$name@${number//+/%2B}||Debian; see /usr/share/doc/$name/copyright|"
+    local number
+    number=$(dpkg-query --show --showformat '${Version}\n' "$1" | sed -n 1p)
+    echo "$1|$number|pkg:deb/debian/$1@${number//+/%2B}||see its copyright file from Debian|/usr/share/doc/$1/copyright"
 }
 
-# Writes the notices for the components $1 to standard output.
-print_notices() {
-    cat <<EOF
-Third-party software in Craton HSM $version
-
-The jars are unmodified. Where a jar has licence and notice files, they are in its META-INF
-directory; those of the Java runtime are in runtime/legal. The text of each licence is at
-https://spdx.org/licenses/. Maven Central has the source code of the jars, and the Java runtime's
-vendor has its source code.
-EOF
-    awk -F '|' -v own="$OWN_AUTHORS" '
-        $5 != own { printf "\n%s %s\n  Authors: %s\n", $1, $2, $5; if ($4 != "") printf "  Licence: %s\n", $4 }' <<<"$1"
+# The scripts and styles of the documentation. $1 is Mermaid's licence, whose name has the version.
+site_components() {
+    local name number
+    for name in furo libjs-jquery libjs-sphinxdoc libjs-underscore python3-pygments python3-sphinx-copybutton; do
+        debian_component "$name"
+    done
+    number=$(basename "${1##*-}" .LICENSE)
+    echo "mermaid|$number|pkg:npm/mermaid@$number|MIT AND ISC AND BSD-3-Clause AND Apache-2.0|Knut Sveidqvist; includes D3, DOMPurify and others|$1"
 }
 
 # Writes a CycloneDX document for the file named $1 with the components $2 to standard output.
@@ -113,7 +110,7 @@ EOF
         printf '%b    {"type": "library", "bom-ref": "%s", "name": "%s", "version": "%s", "purl": "%s", "publisher": "%s"' \
             "$separator" "$url" "$name" "$number" "$url" "$authors"
         [ -z "$licence" ] || printf ', "licenses": [{"expression": "%s"}]' "$licence"
-        [ -z "$file" ] || printf ', "hashes": [{"alg": "SHA-256", "content": "%s"}]' "$(sha256sum <"$file" | cut -c 1-64)"
+        [[ $file != *.jar ]] || printf ', "hashes": [{"alg": "SHA-256", "content": "%s"}]' "$(sha256sum <"$file" | cut -c 1-64)"
         printf '}'
         separator=',\n'
     done <<<"$2"

@@ -4,9 +4,11 @@
 #   repo, packaging   the source tree, and this directory
 #   output            where finished files go
 #   work              an empty directory of the current part, deleted afterwards
+#   scratch           a directory that all parts of this run share
 #   cache             a directory that is kept between runs
 #   version           such as 1.2.0 or 1.3.0-SNAPSHOT; for the names of tarballs and images
-#   debian_version    the same in a form that dpkg orders correctly
+#   source_version    the version in pom.xml
+#   debian_version    "version" in a form that dpkg orders correctly
 #   fast              not empty if the files are for a test, and need no compression
 #   published         a file with the names of the finished files, for SHA256SUMS
 #   SOURCE_DATE_EPOCH the time of every file in a package
@@ -16,6 +18,8 @@ readonly OWN_AUTHORS="The Craton HSM authors"
 
 # shellcheck source=ops/packaging/components.sh
 . "$repo/ops/packaging/components.sh"
+# shellcheck source=ops/packaging/notices.sh
+. "$repo/ops/packaging/notices.sh"
 
 progress() {
     echo "$*" >&2
@@ -82,13 +86,28 @@ staged_class_path() {
     class_path "$1" "$repo" | tr : '\n' | awk -F / -v directory="$2" '!seen[$NF]++ { print directory "/" $NF }' | paste -sd :
 }
 
+# Copies jars to the directory $1. The programs report the version in the manifests of this project's jars.
+stage_jars() (
+    local jar manifest=META-INF/MANIFEST.MF
+    install -D -m 644 -t "$1" "${@:2}"
+    [ "$version" != "$source_version" ] || return 0
+    require_packages zip unzip || exit 1
+    cd "$(mktemp -d "$work/manifest.XXXX")"
+    for jar in "$1"/*-"$source_version".jar; do
+        unzip -qo "$jar" $manifest
+        grep -q '^Implementation-Title: Craton HSM' $manifest || continue
+        sed -i "s/^Implementation-Version: .*/Implementation-Version: $version\r/" $manifest
+        normalise_tree .
+        zip -q -X "$jar" $manifest
+    done
+)
+
 # Copies the jars of the program $1 to $2/lib, and writes its class path, relative to $2, to $2/$1.classpath.
 # Several programs can share one directory.
 stage_program() {
     local jars
     mapfile -t jars < <(class_path "$1" "$repo" | tr : '\n' | sort -u)
-    mkdir -p "$2/lib"
-    install -m 644 -t "$2/lib" "${jars[@]}"
+    stage_jars "$2/lib" "${jars[@]}"
     staged_class_path "$1" lib >"$2/$1.classpath"
 }
 
@@ -98,17 +117,60 @@ stage_jvm_arguments() {
 }
 
 # Creates what a node needs to run in directory $1: runtime/, lib/, backends/, jvm/ and node.classpath, the same for the
-# setup program, and the integrity files.
+# setup program, site/ and the integrity files.
 stage_node_programs() {
     local backend
     stage_runtime "$1/runtime" "$packaging/node/runtime.modules"
     stage_program node "$1"
     stage_program setup "$1"
     stage_jvm_arguments "$1"
+    stage_site "$1"
     for backend in "$repo"/crypto-backend/module/target/backends/*/; do
         install -D -m 644 -t "$1/backends/$(basename "$backend")" "$backend/provider.jar"
     done
     write_integrity_files "$1"/lib/*.jar "$1"/backends/*/provider.jar
+}
+
+# Creates $1/site with the documentation. It is not in /usr/share/doc, which small systems leave out. The runbooks are
+# also there as text, for readers at a terminal.
+stage_site() {
+    local built
+    if [ -n "$fast" ]; then
+        built=$(cached "site-$(cat "$repo"/{bin/docs,docs/conf.py,docs/site-storage.js} | sha256sum | cut -c 1-16)" "$repo/bin/docs" --output)
+    else
+        built=$(cache=$scratch cached .site "$repo/bin/docs" --output)
+    fi
+    cp -R "$built" "$1/site"
+    cp "$repo"/docs/operate/alerts/*.md "$1/site/docs/operate/alerts"
+}
+
+# Prints the path of the finished client library for this machine. The one in the build tree may contain an OpenSSL that
+# has been upgraded since, or another version number.
+native_library() {
+    if [ -n "$fast" ] && [ "$version" = "$source_version" ]; then
+        finish_library "$repo/pkcs11-gateway/client/target/native/libcraton_hsm.so" strip "$work/native"
+    else
+        compile_library "$(host_architecture)" gcc strip ""
+    fi
+}
+
+# Compiles the library for the platform named $1, with the compiler $2, the strip command $3 and the OpenSSL in
+# directory $4. Prints the path of the finished library.
+compile_library() {
+    local objects=$scratch/.$1-objects
+    [ -d "$objects" ] || progress "Compiling the library for $1..."
+    make -s -C "$repo/pkcs11-gateway/client/src/main/native" CC="$2" OPENSSL="$4" OUT="$objects" VERSION="$version" \
+        "$objects/libcraton_hsm.so" >&2
+    finish_library "$objects/libcraton_hsm.so" "$3" "$work/$1"
+}
+
+# Strips the library $1 with the command $2 into directory $3, adds its integrity file, and prints its path.
+finish_library() {
+    local library=$3/libcraton_hsm.so
+    mkdir -p "$3"
+    "$2" --strip-unneeded --remove-section=.comment -o "$library" "$1"
+    write_integrity_files "$library"
+    echo "$library"
 }
 
 # Writes FILE.hmac next to each of the given files. Call it after the last change to them, such as strip.
@@ -185,6 +247,7 @@ make_deb() {
 stage_debian_documents() {
     local root=$1 sources=$2 package=$3 documents=$1/usr/share/doc/$3
     install -D -m 644 "$packaging/copyright" "$documents/copyright"
+    find "$root/usr/lib" -maxdepth 2 -name site -exec ln -sr {} "$documents/html" \;
     gzip -9n >"$documents/changelog.gz" <<EOF
 $package ($debian_version) stable; urgency=medium
 

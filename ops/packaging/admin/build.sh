@@ -32,6 +32,7 @@ stage_admin() {
     stage_runtime "$root/runtime" "$sources/runtime.modules"
     stage_program cli "$root"
     rm "$root/cli.classpath"
+    stage_site "$root"
     # For the shares of a cluster in approved mode.
     install -D -m 644 -t "$root/backends/bcfips" "$repo/crypto-backend/module/target/backends/bcfips/provider.jar"
     write_integrity_files "$root"/lib/*.jar "$root/backends/bcfips/provider.jar"

@@ -14,14 +14,16 @@ build_client() {
     fi
 }
 
-# For this machine's architecture, the packages contain the library that the tests have used.
 build_client_deb() {
-    [ -n "$fast" ] || warn_if_outdated "$(installed_openssl)" "upgrade libssl-dev and build again"
-    client_deb "$(native_library)" "$(host_architecture)" "$(installed_openssl)"
+    local library
+    library=$(native_library)
+    client_deb "$library" "$(host_architecture)" "$(installed_openssl)"
 }
 
 build_client_tarball() {
-    client_tarball "$(native_library)" "$(host_architecture)" /usr/lib64/pkcs11
+    local library
+    library=$(native_library)
+    client_tarball "$library" "$(host_architecture)" /usr/lib64/pkcs11
 }
 
 build_client_arm64() {
@@ -46,7 +48,8 @@ build_client_windows() {
     require_cross_build gcc-mingw-w64-x86-64-win32 dpkg-dev zip
     openssl=$(cached_openssl openssl_windows)
     progress "Compiling the library for Windows..."
-    make -s -C "$repo/pkcs11-gateway/client/src/main/native" PLATFORM=windows CC="$MINGW-gcc-win32" OPENSSL="$openssl" OUT="$objects" >&2
+    make -s -C "$repo/pkcs11-gateway/client/src/main/native" PLATFORM=windows CC="$MINGW-gcc-win32" OPENSSL="$openssl" OUT="$objects" \
+        VERSION="$version" >&2
     mkdir "$root"
     for file in craton_hsm.dll craton_ksp.dll craton-cng.exe; do
         "$MINGW-strip" --strip-unneeded -o "$root/$file" "$objects/$file"
@@ -61,29 +64,6 @@ build_client_windows() {
 require_cross_build() {
     [ "$(host_architecture)" = amd64 ] || die "the client for other platforms can only be built on amd64"
     require_packages make "$@" || exit 1
-}
-
-# Prints the path of a finished copy of the library in the build tree.
-native_library() {
-    finish_library "$repo/pkcs11-gateway/client/target/native/libcraton_hsm.so" strip "$work/native"
-}
-
-# Compiles the library for the platform named $1, with the compiler $2, the strip command $3 and the OpenSSL in
-# directory $4. Prints the path of the finished library.
-compile_library() {
-    local objects=$work/$1-objects
-    progress "Compiling the library for $1..."
-    make -s -C "$repo/pkcs11-gateway/client/src/main/native" CC="$2" OPENSSL="$4" OUT="$objects" "$objects/libcraton_hsm.so" >&2
-    finish_library "$objects/libcraton_hsm.so" "$3" "$work/$1"
-}
-
-# Strips the library $1 with the command $2 into directory $3, adds its integrity file, and prints its path.
-finish_library() {
-    local library=$3/libcraton_hsm.so
-    mkdir -p "$3"
-    "$2" --strip-unneeded --remove-section=.comment -o "$library" "$1"
-    write_integrity_files "$library"
-    echo "$library"
 }
 
 # The oldest glibc that the library $1 runs on.

@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # the variables are shared with bin/package
 # Provides OpenSSL's headers and static archives for other platforms than the build machine's, from the Debian
-# repositories that this machine uses. Nothing is installed. Sourced by build.sh.
+# repositories that this machine uses. Nothing is installed. Also checks that OpenSSL is current.
 
 readonly MINGW=x86_64-w64-mingw32
 
@@ -30,36 +30,52 @@ newest_openssl() {
     available_openssl | sed -n 1p
 }
 
-# The library contains OpenSSL, so it gets security updates only by being built with them. $2 says how.
-warn_if_outdated() {
-    [ "$1" = "$(newest_openssl)" ] || progress "warning: the library contains OpenSSL $1, but $(newest_openssl) exists ($2)"
+# The library contains OpenSSL, so it gets security updates only by being built with them. Other platforms never get an
+# older version than the installed one. This machine's package lists may be old, so new ones are fetched.
+require_current_openssl() {
+    local options offered candidate otherwise="or use --allow-outdated-openssl"
+    require_packages libssl-dev || exit 1
+    fetch_package_lists deb "$(host_architecture)" ||
+        die "cannot find out whether OpenSSL has pending fixes; make \"apt-get update\" work, $otherwise"
+    [ -n "$(apt-get "${options[@]}" indextargets 'Label: Debian-Security')" ] ||
+        die "cannot find out whether OpenSSL has pending fixes; add Debian's security updates to apt's sources, $otherwise"
+    offered=$(apt-cache "${options[@]}" show libssl-dev | sed -n 's/^Version: //p')
+    for candidate in ${offered:?}; do
+        dpkg --compare-versions "$candidate" le "$(installed_openssl)" ||
+            die "OpenSSL $(installed_openssl) has fixes pending in $candidate; run \"apt-get update && apt-get install libssl-dev\", $otherwise"
+    done
 }
 
 # Prints the directory with include/, lib/ and the file "version" that function $1 creates, and calls it if necessary.
 # Compiling takes minutes, so the result is kept where cleaning the source tree does not delete it.
 cached_openssl() {
-    local cache=${CRATON_PACKAGE_CACHE:-${XDG_CACHE_HOME:-${HOME:-$repo/target}/.cache}/craton-hsm} recipe directory
+    local cache=${CRATON_PACKAGE_CACHE:-${XDG_CACHE_HOME:-${HOME:-$repo/target}/.cache}/craton-hsm} recipe
     recipe=$({ declare -f "$1" compile_openssl; echo "$OPENSSL_OMITTED"; gcc -dumpfullversion; } | sha256sum | cut -c 1-12)
-    directory=$(cached "$1-$(newest_openssl)-$recipe" "$1")
-    warn_if_outdated "$(cat "$directory/version")" "delete $directory to try again"
-    echo "$directory"
+    cached "$1-$(installed_openssl)-$(newest_openssl)-$recipe" "$1"
 }
 
-# Downloads the newest available version of package $3 to $work/apt with "apt-get ${@:4}", and prints the version. Uses
-# package lists of its own, for the entry type $1 and the architecture $2.
-download_openssl() {
-    local type=$1 architecture=$2 package=$3 apt=$work/apt options candidate
-    shift 3
+# Fetches Debian's package lists for the entry type $1 and the architecture $2 into $work/apt. Sets the array "options",
+# with which apt uses them.
+fetch_package_lists() {
+    local type=$1 architecture=$2 apt=$work/apt
     rm -rf "$apt"
     mkdir -p "$apt/lists/partial" "$apt/cache"
     # shellcheck disable=SC2016 # apt expands these
     apt-get indextargets --format '$(REPO_URI) $(RELEASE) $(COMPONENT)' 'Origin: Debian' 'Identifier: Packages' 'Component: main' |
         sort -u | sed "s|^|$type [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] |" >"$apt/sources.list"
-    [ -s "$apt/sources.list" ] || die "this part needs a Debian machine with package lists (run apt-get update)"
+    [ -s "$apt/sources.list" ] || return 1
     options=(-qq -o "Dir::Etc::SourceList=$apt/sources.list" -o Dir::Etc::SourceParts=- -o "Dir::State::Lists=$apt/lists"
         -o Dir::State::Status=/dev/null -o "Dir::Cache=$apt/cache" -o "APT::Architecture=$architecture"
         -o "APT::Architectures=$architecture" -o Acquire::Languages=none -o "APT::Sandbox::User=$(id -un)")
-    timeout 600 apt-get "${options[@]}" update >&2
+    timeout 600 apt-get "${options[@]}" --error-on=any update >&2
+}
+
+# Downloads the newest available version of package $3 to $work/apt with "apt-get ${@:4}", and prints the version. $1 is
+# the entry type, and $2 the architecture.
+download_openssl() {
+    local architecture=$2 package=$3 apt=$work/apt options candidate
+    fetch_package_lists "$1" "$architecture" || die "this part needs a Debian machine with package lists (run apt-get update)"
+    shift 3
     for candidate in $(available_openssl); do
         if (cd "$apt" && timeout 600 apt-get "${options[@]}" "$@" "$package=$candidate" >&2); then
             echo "$candidate"

@@ -4,7 +4,7 @@
 build_device() {
     local root=$work/craton-hsm-device-$version jars
     mapfile -t jars < <(class_path cli "$repo" | tr : '\n' | grep -E '/(cryptoki|cluster-core)-[^/]*$')
-    install -D -m 644 -t "$root/lib" "${jars[@]}"
+    stage_jars "$root/lib" "${jars[@]}"
     install -D -m 644 -t "$root/jvm" "$packaging"/jvm/{base,device}.args
     install -D -m 755 -t "$root/bin" "$packaging/device/craton-device"
     install -m 644 -t "$root" "$packaging/device/craton-device.service" "$repo"/docs/reference/{craton-device,device-profiles}.md

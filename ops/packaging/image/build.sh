@@ -37,7 +37,7 @@ stage_image_commands() {
         -o "$root/usr/bin/craton-hsm" "$packaging/image/launcher.c"
     ln -s craton-hsm "$root/usr/bin/craton-admin"
     ln -s craton-hsm "$root/usr/bin/craton-kubernetes"
-    image_arguments node "$backends" node >"$commands/node.args"
+    image_arguments node "$backends -Dcraton.site=$IMAGE_INSTALLATION/site" node >"$commands/node.args"
     image_arguments node "$backends" offline >"$commands/offline.args"
     image_arguments setup "$backends -Dcraton.installation=$IMAGE_INSTALLATION" short-command no-logging >"$commands/setup.args"
     image_arguments cli "$backends" short-command no-logging >"$commands/admin.args"
@@ -58,8 +58,6 @@ image_arguments() {
 # The library that "craton-hsm pod install-client" gives to applications.
 stage_image_client() {
     local library
-    # shellcheck source=/dev/null
-    . "$packaging/client/build.sh"
     library=$(native_library)
     install -D -m 644 -t "$1" "$library" "$library.hmac"
 }

@@ -46,15 +46,15 @@ stage_installation() {
 # The demo and the training of the start-up cache are bin/craton. They have their own copy of the client library, so that
 # they work without the client package.
 stage_demo() {
-    local root=$1 native=$repo/pkcs11-gateway/client/target/native
+    local root=$1 native=$repo/pkcs11-gateway/client/target/native library
     install -D -m 755 -t "$root/bin" "$repo"/bin/{craton,craton-admin}
     install -D -m 644 -t "$root/bin/lib" "$repo"/bin/lib/*.sh
     rm "$root"/bin/lib/bench-*.sh
     install -m 644 -t "$root/bin/lib" "$sources/layout.sh"
     install -D -s -m 755 -t "$root/demo" "$native/craton-token"
     install -s -m 755 -t "$root/demo" "$native/craton-load"
-    install -s -m 644 -t "$root/demo" "$native/libcraton_hsm.so"
-    write_integrity_files "$root/demo/libcraton_hsm.so"
+    library=$(native_library)
+    install -m 644 -t "$root/demo" "$library" "$library.hmac"
 }
 
 # Both units come from one file. In the template, "@xNAME@" becomes "x%i"; in the plain unit it is left out.

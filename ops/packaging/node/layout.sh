@@ -17,6 +17,8 @@ class_path_file=$repo/node.classpath
 
 jvm_arguments=$repo/jvm
 backends_directory=$repo/backends
+site=$repo/site
+runbooks=$site
 module=$repo/demo/libcraton_hsm.so
 token_tool=$repo/demo/craton-token
 load_tool=$repo/demo/craton-load

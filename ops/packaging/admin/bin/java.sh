@@ -8,5 +8,5 @@ exec_java() {
     unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
     exec "$root/runtime/bin/java" "@$root/jvm/base.args" "@$root/jvm/short-command.args" "@$root/jvm/no-logging.args" \
         "@$root/jvm/admin.args" -Xlog:disable '-Xlog:all=warning,cds*=off,aot*=off:stderr' \
-        "-Dcraton.backends-directory=$root/backends" -cp "@CLASS_PATH@" "$@"
+        "-Dcraton.backends-directory=$root/backends" "-Dcraton.runbooks=$root/site" -cp "@CLASS_PATH@" "$@"
 }

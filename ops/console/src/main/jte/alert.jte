@@ -1,4 +1,5 @@
 @import com.fasterxml.jackson.databind.JsonNode
+@import io.craton.hsm.ops.console.page.Documentation
 @import io.craton.hsm.ops.console.page.Frame
 @param Frame frame
 @param JsonNode alert
@@ -13,6 +14,6 @@
   <p>${frame.times().within(alert.path("detail").asText())}</p>
   <p class="muted ${runbook ? "" : "wide-only"}">${alert.path("action").asText()}</p>
   @if(runbook)
-    <p class="muted small">Runbook: @template.ui.code(value = alert.path("runbook").asText(), what = "the path of the runbook")</p>
+    <p><a href="${Documentation.address(alert.path("runbook").asText())}" target="_blank" rel="noopener">Open the runbook<span class="unseen"> for ${alert.path("title").asText()}</span></a></p>
   @endif
 </li>

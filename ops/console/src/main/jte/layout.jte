@@ -1,4 +1,5 @@
 @import gg.jte.Content
+@import io.craton.hsm.ops.console.page.Documentation
 @import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.page.Frame.Section
 @import java.util.List
@@ -47,6 +48,7 @@
         @endfor
       </ul>
     @endfor
+    <ul><li><a href="${Documentation.PREFIX}" target="_blank" rel="noopener">Documentation</a></li></ul>
   </div>
 </nav>
 <main id="main" tabindex="-1">

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.console;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.ops.console.page.Assets;
 import io.craton.hsm.ops.console.page.CsrfGuard;
+import io.craton.hsm.ops.console.page.Documentation;
 import io.craton.hsm.ops.console.page.Form;
 import io.craton.hsm.ops.console.page.Page;
 import io.craton.hsm.ops.console.page.PageRequest;
@@ -82,6 +83,7 @@ public final class Console implements AutoCloseable {
 
     private void add(JavalinConfig config) {
         assets.addTo(config);
+        Documentation.installed().addTo(config);
         unseal.addTo(config);
         addSignIn(config);
         config.routes.addHttpHandler(

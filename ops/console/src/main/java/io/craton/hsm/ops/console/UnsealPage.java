@@ -7,6 +7,7 @@ import gg.jte.output.StringOutput;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.console.page.Assets;
 import io.craton.hsm.ops.console.page.CsrfGuard;
+import io.craton.hsm.ops.console.page.Documentation;
 import io.craton.hsm.ops.console.page.Form;
 import io.craton.hsm.ops.console.page.Page;
 import io.craton.hsm.ops.console.page.PageRequest;
@@ -68,6 +69,7 @@ public final class UnsealPage {
                 waitingFor);
         return HttpsServer.start("console", settings, config -> {
             assets.addTo(config);
+            Documentation.installed().addTo(config);
             page.addTo(config);
             config.routes.addHttpHandler(HandlerType.GET, "*", UnsealPage::toForm);
             config.routes.addHttpHandler(HandlerType.POST, "*", UnsealPage::toForm);

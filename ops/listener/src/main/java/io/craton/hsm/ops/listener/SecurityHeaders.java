@@ -16,6 +16,24 @@ public final class SecurityHeaders {
     /** For console pages: only scripts, styles, images and requests from the same origin, and nothing inline. */
     public static final Map<String, String> OF_PAGES = pages();
 
+    /**
+     * For the documentation, which shares the console's address. The sandbox gives its pages an origin of their own, so
+     * the console and the API treat their scripts like those of any other site.
+     */
+    public static final Map<String, String> OF_DOCUMENTATION = documentation();
+
+    private static Map<String, String> documentation() {
+        Map<String, String> headers = new HashMap<>(ALL);
+        headers.put(
+                "Content-Security-Policy",
+                "sandbox allow-scripts allow-forms allow-downloads; default-src 'none'; "
+                        + "script-src 'self' 'unsafe-inline'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; "
+                        + "connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'");
+        // The search reads pages from that origin.
+        headers.put("Access-Control-Allow-Origin", "*");
+        return Map.copyOf(headers);
+    }
+
     private static Map<String, String> pages() {
         Map<String, String> headers = new HashMap<>(ALL);
         headers.put(

@@ -1,10 +1,12 @@
 package io.craton.hsm.ops.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumingThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +32,7 @@ class InstallAndSignIT {
             node.run("bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/7110 4<>/dev/tcp/127.0.0.1/5696")
                     .succeeds();
             assertThat(service.log()).contains("integrity=OK");
+            servesItsRunbooks(node);
 
             node.shell("""
                     cd /etc/craton-hsm/ca/operators
@@ -50,6 +53,19 @@ class InstallAndSignIT {
                     craton-hsm restore --config /etc/craton-hsm/node.conf --check "$PWD/b.backup"
                     """).succeeds();
         }
+    }
+
+    /** A new node has an alert, because its key file is not protected. */
+    private static void servesItsRunbooks(RootFileSystem node) {
+        String alerts = await().atMost(Duration.ofMinutes(2))
+                .until(() -> node.run("craton-admin", "alerts").out(), text -> text.contains("Runbook:"));
+        assertThat(node.file(alerts.replaceFirst("(?s).*Runbook: +(\\S+).*", "$1")))
+                .isNotEmptyFile();
+        String page = "https://127.0.0.1:7104/help/docs/operate/alerts/no-quorum.html";
+        assertThat(Result.of("nsenter", "--net=" + node.network(), "curl", "-fsSk", "--noproxy", "*", page)
+                        .succeeds()
+                        .out())
+                .contains("<article");
     }
 
     /** This machine's PyKMIP joins the network of the node. */

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -19,9 +17,16 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Tag("own-cluster")
 class ReleaseFilesIT {
-    private static final List<String> PARTS =
-            List.of("node", "client-deb", "client-tarball", "admin", "kubernetes", "device", "image", "helm");
-    private static final String SIGNER = "releases@example.org";
+    private static final List<String> ARGUMENTS = List.of(
+            "--allow-outdated-openssl",
+            "node",
+            "client-deb",
+            "client-tarball",
+            "admin",
+            "kubernetes",
+            "device",
+            "image",
+            "helm");
 
     @TempDir
     static Path directory;
@@ -33,7 +38,7 @@ class ReleaseFilesIT {
     static void build() {
         Packages.assumePrograms("dpkg-deb");
         output = directory.resolve("first");
-        files = Result.of(Packages.command(output, PARTS))
+        files = Result.of(Packages.command(output, ARGUMENTS))
                 .succeeds()
                 .out()
                 .lines()
@@ -51,7 +56,7 @@ class ReleaseFilesIT {
     @Test
     void buildsTheSameFilesAgainInAnotherEnvironment() {
         Path second = directory.resolve("second");
-        ProcessBuilder builder = Packages.command(second, PARTS);
+        ProcessBuilder builder = Packages.command(second, ARGUMENTS);
         builder.command().addAll(0, List.of("sh", "-c", "umask 077 && exec \"$@\"", "sh"));
         builder.environment().put("TZ", "Asia/Tokyo");
         builder.environment()
@@ -85,32 +90,16 @@ class ReleaseFilesIT {
     }
 
     @Test
-    void signsTheChecksumsWithAKeyThatExists() throws IOException {
-        Packages.assumePrograms("gpg", "gpgconf");
-        Path keys = Files.createDirectory(
-                directory.resolve("keys"),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        Path signed = directory.resolve("signed");
-        ProcessBuilder builder = Packages.command(signed, List.of("--sign", SIGNER, "client-tarball"));
-        builder.environment().put("GNUPGHOME", keys.toString());
-        try {
-            assertThat(Result.of(builder).fails(1).err()).contains("no secret key " + SIGNER);
-            gpg(keys, "--passphrase", "", "--quick-generate-key", SIGNER, "ed25519")
-                    .succeeds();
-            Result.of(builder).succeeds();
-            Path sums = signed.resolve("SHA256SUMS");
-            gpg(keys, "--verify", sums + ".asc", sums.toString()).succeeds();
-            Files.writeString(sums, Files.readString(sums) + "\n");
-            gpg(keys, "--verify", sums + ".asc", sums.toString()).fails(1);
-        } finally {
-            Result.of("gpgconf", "--homedir", keys.toString(), "--kill", "all");
-        }
+    void archivesCarryTheLicenceTextsOfWhatTheyContain() {
+        assertThat(notices("client")).contains("======== openssl", "TERMS AND CONDITIONS FOR USE");
+        assertThat(notices("node"))
+                .contains("Apache Pekko\nCopyright", "CLASSPATH", "The OpenLDAP Public License", "======== furo");
+        assertThat(notices("device")).contains("no third-party software");
     }
 
-    private static Result gpg(Path keys, String... arguments) {
-        ProcessBuilder builder = new ProcessBuilder("gpg", "--batch", "--homedir", keys.toString());
-        builder.command().addAll(List.of(arguments));
-        return Result.of(builder);
+    private static String notices(String part) {
+        String script = "tar -xOf %s/craton-hsm-%s-*.tar.gz --wildcards '*/THIRD-PARTY-NOTICES'";
+        return Result.of("sh", "-c", script.formatted(output, part)).succeeds().out();
     }
 
     private static List<Path> endingWith(String ending) {

@@ -23,11 +23,15 @@ record Result(List<String> command, int exitCode, String out, String err) {
     }
 
     static Result of(ProcessBuilder builder) {
+        return of(builder, DEADLINE);
+    }
+
+    static Result of(ProcessBuilder builder, Duration deadline) {
         try {
             Path out = Files.createTempFile("craton-out", ".txt");
             Path err = Files.createTempFile("craton-err", ".txt");
             try {
-                return run(builder, out, err);
+                return run(builder, deadline, out, err);
             } finally {
                 Files.delete(out);
                 Files.delete(err);
@@ -40,14 +44,15 @@ record Result(List<String> command, int exitCode, String out, String err) {
         }
     }
 
-    private static Result run(ProcessBuilder builder, Path out, Path err) throws IOException, InterruptedException {
+    private static Result run(ProcessBuilder builder, Duration deadline, Path out, Path err)
+            throws IOException, InterruptedException {
         Process process = builder.redirectInput(new File("/dev/null"))
                 .redirectOutput(out.toFile())
                 .redirectError(err.toFile())
                 .start();
-        if (!process.waitFor(DEADLINE.toSeconds(), TimeUnit.SECONDS)) {
+        if (!process.waitFor(deadline.toSeconds(), TimeUnit.SECONDS)) {
             process.destroyForcibly();
-            throw new AssertionError(builder.command() + " did not end in " + DEADLINE + ": " + text(out) + text(err));
+            throw new AssertionError(builder.command() + " did not end in " + deadline + ": " + text(out) + text(err));
         }
         return new Result(builder.command(), process.exitValue(), text(out), text(err));
     }

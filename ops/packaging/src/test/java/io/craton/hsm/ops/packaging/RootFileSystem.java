@@ -162,6 +162,15 @@ final class RootFileSystem implements AutoCloseable {
         return run("bash", "-euo", "pipefail", "-c", script);
     }
 
+    /** Provides {@code sudo}, and answers apt's questions, so that documented commands run as they are written. */
+    RootFileSystem unattended() {
+        shell("""
+                ln -s /usr/bin/env /usr/local/bin/sudo
+                echo 'APT::Get::Assume-Yes "true";' >/etc/apt/apt.conf.d/assume-yes
+                """).succeeds();
+        return this;
+    }
+
     /** For commands that run in the background. The user needs a group of the same name. */
     ProcessBuilder command(String user, List<String> command) {
         List<String> words = new ArrayList<>(List.of("nsenter", "--target", pid, "--mount", "--uts", "--ipc", "--net"));

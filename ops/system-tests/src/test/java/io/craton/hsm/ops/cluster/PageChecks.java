@@ -73,7 +73,7 @@ final class PageChecks {
             page.waitForCondition(() -> page.locator("[hx-trigger=load]").count() == 0);
             visitor.accept(kind(link));
             check(page, kind(link), roles);
-            for (String found : attributes(page, "a[href^='/']:not([download])", "href")) {
+            for (String found : attributes(page, "a[href^='/']:not([download], [href^='/help/'])", "href")) {
                 if (!found.matches(".*([?&](sort|page|cursor|follow)=|/export|\\.pem).*") && kinds.add(kind(found))) {
                     next.addLast(found);
                 }

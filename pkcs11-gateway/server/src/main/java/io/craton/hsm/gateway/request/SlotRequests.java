@@ -20,9 +20,9 @@ final class SlotRequests {
     private static final String MODEL = "Craton HSM";
 
     /** The version of the token's behaviour, shown as its hardware and firmware version. */
-    private static final int VERSION_MAJOR = 0;
+    private static final int VERSION_MAJOR = 1;
 
-    private static final int VERSION_MINOR = 1;
+    private static final int VERSION_MINOR = 0;
 
     private final HsmService hsm;
 

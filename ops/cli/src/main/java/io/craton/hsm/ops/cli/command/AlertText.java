@@ -3,6 +3,7 @@ package io.craton.hsm.ops.cli.command;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.ops.cli.client.PlainText;
 import io.craton.hsm.ops.program.ExitCode;
+import java.io.File;
 import java.util.Locale;
 
 /** Formats the field {@code alerts} of a response, and derives the exit code from it. */
@@ -56,7 +57,14 @@ public final class AlertText {
                 + "  Since:    " + text(alert, "since") + "\n"
                 + "  Detail:   " + text(alert, "detail") + "\n"
                 + "  Action:   " + text(alert, "action") + "\n"
-                + "  Runbook:  " + text(alert, "runbook") + "\n";
+                + "  Runbook:  " + runbook(text(alert, "runbook")) + "\n";
+    }
+
+    /** The installed file. The image has no shell to read it, and a newer node may know further alerts. */
+    private static String runbook(String page) {
+        String directory = System.getProperty("craton.runbooks");
+        File file = new File(directory, page);
+        return directory != null && file.isFile() ? file.getPath() : "linked on the console's Alerts page";
     }
 
     private static String text(JsonNode alert, String field) {

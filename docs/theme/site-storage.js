@@ -1,0 +1,13 @@
+// The console serves the site in a sandbox, where localStorage throws. The theme and the search need it to exist.
+try {
+  window.localStorage.getItem("theme");
+} catch {
+  const values = new Map();
+  Object.defineProperty(window, "localStorage", {
+    value: {
+      getItem: (name) => values.get(name) ?? null,
+      setItem: (name, value) => values.set(name, String(value)),
+      removeItem: (name) => values.delete(name),
+    },
+  });
+}
