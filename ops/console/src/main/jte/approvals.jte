@@ -1,5 +1,6 @@
 @import com.fasterxml.jackson.databind.JsonNode
 @import io.craton.hsm.core.admin.AdminOperation
+@import io.craton.hsm.ops.console.approval.ApprovedRequest
 @import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.page.Listing
 @import java.util.List
@@ -19,9 +20,10 @@
         !{String id = approval.path("approval").asText();}
         !{String change = approval.path("description").asText();}
         !{String state = approval.path("state").asText();}
+        !{ApprovedRequest due = ApprovedRequest.of(approval, frame.operator()).orElse(null);}
         !{List<String> approvers = approval.path("approvedBy").findValuesAsText("operator");}
         <tr>
-          <th scope="row">${change} <span class="sub">${approval.path("words").asText()} Request ${id}.</span></th>
+          <th scope="row">${change} <span class="sub">${due == null || approval.has("failure") ? approval.path("words").asText() : "Approved. Complete it to make the change."} Request ${id}.</span></th>
           <td data-label="Requested by">${approval.path("operator").asText()} <span class="sub">@template.ui.time(frame = frame, at = approval.path("askedAt").asText())</span></td>
           <td data-label="Approved by">${approvers.isEmpty() ? "nobody" : String.join(", ", approvers)} <span class="sub">${approvers.size()} of ${approval.path("needed").asInt()}</span></td>
           @if(closed)
@@ -29,8 +31,11 @@
           @else
             <td data-label="Expires">@template.ui.time(frame = frame, at = approval.path("until").asText())</td>
             <td class="do">
-              @if(frame.may(AdminOperation.APPROVAL_APPROVE))
-                <div class="row">
+              <div class="row">
+                @if(due != null)
+                  @template.approval-completion(frame = frame, id = id, change = change, request = due)
+                @endif
+                @if(frame.may(AdminOperation.APPROVAL_APPROVE))
                   @if(approvable.contains(id))
                     @template.ui.dialog(frame = frame, label = "Approve", about = "request " + id, action = "/approvals/" + id + "/approve", style = "primary", cli = "craton-admin approval approve " + id, content = @`
                       <p><strong>${change}</strong></p>
@@ -42,8 +47,8 @@
                     <p><strong>${change}</strong></p>
                     <p>The request is closed, even if others have approved it.</p>
                   `)
-                </div>
-              @endif
+                @endif
+              </div>
             </td>
           @endif
         </tr>

@@ -1,5 +1,6 @@
 @import com.fasterxml.jackson.databind.JsonNode
 @import io.craton.hsm.core.admin.AdminOperation
+@import io.craton.hsm.ops.console.maintenance.BackupPages
 @import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.page.Listing
@@ -20,15 +21,7 @@
     `)
   @endif
   @if(frame.may(AdminOperation.BACKUP_SCHEDULE_SET))
-    @template.ui.dialog(frame = frame, label = "Change the schedule", action = "/backups/schedule", cli = "craton-admin backup schedule --every 1h --keep-count 24", content = @`
-      <div class="fields">
-        @template.ui.field(label = "Seconds between backups (0 for none)", name = "intervalSeconds", type = "number", value = schedule.path("intervalSeconds").asText(), required = true)
-        @template.ui.field(label = "Offset in seconds", name = "offsetSeconds", type = "number", value = schedule.path("offsetSeconds").asText(), required = true)
-        @template.ui.field(label = "Newest backups kept", name = "keepCount", type = "number", value = String.valueOf(keepCount), required = true)
-        @template.ui.field(label = "Days kept", name = "keepDays", type = "number", value = String.valueOf(keepDays), required = true)
-      </div>
-      <p>Backups that neither value keeps are deleted after each scheduled backup. If both are 0, none is deleted.</p>
-    `)
+    @template.backup-schedule(frame = frame, schedule = schedule)
   @endif
   @if(frame.may(AdminOperation.BACKUP_CREATE))
     @template.ui.dialog(frame = frame, label = "Create a backup", style = "primary", action = "/backups/create", cli = "craton-admin backup create", content = @`
@@ -36,9 +29,15 @@
     `)
   @endif
 `, content = @`
+  @if(schedule.path("intervalSeconds").asLong() == 0)
+    <div class="notice warn" role="status">
+      <strong>No backups are scheduled</strong>
+      <p>Replication does not protect against a key that is deleted by mistake, or the loss of all nodes. An operator with the role cluster-admin can set a schedule.</p>
+    </div>
+  @endif
   <dl class="facts">
     @template.ui.fact(name = "Destination of " + report.path("node").asText(), content = @`<span class="details">${report.path("destination").asText()}</span>`)
-    @template.ui.fact(name = "Schedule", value = schedule.path("intervalSeconds").asLong() == 0 ? "None" : "Every " + Format.duration(schedule.path("intervalSeconds").asLong()))
+    @template.ui.fact(name = "Schedule", value = BackupPages.interval(schedule.path("intervalSeconds").asLong()))
     @for(var line : report.path("progress"))
       @template.ui.fact(name = "In progress", value = line.asText())
     @endfor
@@ -67,15 +66,20 @@
               @if(frame.may(AdminOperation.BACKUP_VERIFY))
                 @template.ui.action(frame = frame, label = "Verify", about = name, action = "/backups/" + name + "/verify")
               @endif
+              @if(frame.may(AdminOperation.BACKUP_DOWNLOAD))
+                @template.ui.action(frame = frame, label = "Download", about = name, action = "/backups/" + name + "/download")
+              @endif
             </td>
           </tr>
         @endfor
       </tbody>
     </table>
     @template.ui.pager(list = list)
-    @if(frame.may(AdminOperation.BACKUP_DOWNLOAD))
-      <p>To save the newest backup on your machine, run:</p>
-      @template.ui.cli(command = "craton-admin backup download")
-    @endif
   @endif
+  <details>
+    <summary>Restore a backup</summary>
+    <p>A cluster is restored in a shell on its stopped nodes. To check a file there first, run @template.ui.code(value = "sudo craton-hsm restore --config /etc/craton-hsm/node.conf --check FILE", what = "the command that checks a backup")</p>
+    <p>To back up a single token, use <strong>Manage</strong> on its page. You can restore it while the cluster runs:</p>
+    @template.ui.cli(command = "craton-admin token restore FILE")
+  </details>
 `)

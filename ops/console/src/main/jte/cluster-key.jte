@@ -1,13 +1,26 @@
 @import com.fasterxml.jackson.databind.JsonNode
+@import io.craton.hsm.core.admin.AdminOperation
+@import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
 @param Frame frame
 @param JsonNode protection
-@template.layout(frame = frame, lead = "How each node stores the cluster key, which encrypts all its data.", content = @`
+@param JsonNode keys
+!{boolean plain = protection.path("method").asText().equals("file");}
+!{int step = keys.has("coming") ? 2 : keys.path("keys").size() > 1 ? 3 : 1;}
+@template.layout(frame = frame, lead = "How each node stores the cluster key, which encrypts all its data.", actions = @`
+  @if(frame.may(AdminOperation.CLUSTER_KEY_PROTECT))
+    @template.cluster-key-protection(frame = frame, plain = plain)
+  @endif
+`, content = @`
 @template.nodeTabs(current = "/nodes/cluster-key")
 @if(protection.path("nodes").valueStream().anyMatch(node -> node.path("sealed").asBoolean()))
   <div class="notice bad" role="status"><strong>A node is sealed</strong><p><a href="/unseal">Submit the passphrase or a share</a></p></div>
 @endif
+@if(plain)
+  <div class="notice warn" role="status"><strong>The cluster key is not protected</strong><p>Anyone with a node's key file can open its data and its backups.</p></div>
+@endif
 <dl class="facts">
+  @template.ui.fact(name = "Active key", content = @`@template.ui.code(value = keys.path("active").asText(), what = "the ID of the active key")`)
   @template.ui.fact(name = "Protection", value = protection.path("method").asText())
   @if(protection.has("recovery"))
     @template.ui.fact(name = "Recovery", value = protection.path("recovery").asText())
@@ -40,5 +53,36 @@
     @endfor
   </tbody>
 </table>
-<p class="muted small">To change the protection, see <code>craton-admin cluster key protect --help</code>. Earlier copies of a key file stay valid until the cluster key is replaced.</p>
+<section aria-labelledby="replace">
+  <h2 id="replace">Replace the key</h2>
+  <p class="muted">Earlier copies of a key file stay valid until you replace the key. The cluster keeps serving meanwhile.</p>
+  <ol class="checklist">
+    @template.ui.step(title = "Generate a new key", text = "It is sent to all nodes, and not used yet.", done = step > 1, content = @`
+      @template.ui.needs(frame = frame, operation = AdminOperation.CLUSTER_KEY_BEGIN, content = @`
+        @template.ui.dialog(frame = frame, label = "Generate", about = "a new cluster key", action = "/nodes/cluster-key/begin", cli = "craton-admin cluster key begin", content = @`
+          <p>Copy the current key file to a safe place first. You need it to restore the backups made so far.</p>
+        `)
+      `)
+    `)
+    !{JsonNode stored = keys.path("keys").path(keys.path("keys").size() - 1).path("storedBy");}
+    @template.ui.step(title = "Activate it", text = "Every node must have it first." + (step == 2 ? " So far: " + (stored.isEmpty() ? "none" : Format.joined(stored)) + "." : ""), done = step > 2, content = @`
+      @if(step == 2)
+        @template.ui.needs(frame = frame, operation = AdminOperation.CLUSTER_KEY_ACTIVATE, content = @`
+          @template.ui.dialog(frame = frame, label = "Activate", about = "the new cluster key", action = "/nodes/cluster-key/activate", cli = "craton-admin cluster key activate", content = @`
+            <p>The nodes encrypt all their data again, with key <code>${keys.path("coming").asText()}</code>.</p>
+          `)
+        `)
+      @endif
+    `)
+    @template.ui.step(title = "Delete the old key", text = step == 3 ? keys.path("waitingFor").asText("No data depends on it any more.") : "In a small cluster, this is possible about two minutes later.", content = @`
+      @if(step == 3 && keys.has("waitingFor"))
+        <a class="button quiet" href="/nodes/cluster-key">Check again</a>
+      @elseif(step == 3)
+        @template.ui.needs(frame = frame, operation = AdminOperation.CLUSTER_KEY_FINISH, content = @`
+          @template.ui.confirm(frame = frame, label = "Delete", about = "the old cluster key", action = "/nodes/cluster-key/finish", cli = "craton-admin cluster key finish", loss = "Older backups can then be restored only with a copy of the old key file.")
+        `)
+      @endif
+    `)
+  </ol>
+</section>
 `)

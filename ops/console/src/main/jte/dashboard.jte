@@ -8,6 +8,7 @@
 @template.layout(frame = frame, content = @`
 <p class="stream" id="stream" hidden>Connection to this node lost. The data shown is out of date. Reconnecting…</p>
 <div id="live">$unsafe{live}</div>
+<div hidden hx-get="/?checklist=true" hx-trigger="load" hx-swap="outerHTML"></div>
 <section aria-labelledby="traffic">
   <div class="heading">
     <h2 id="traffic">Traffic</h2>

@@ -61,12 +61,7 @@
     @if(actions != null)<div class="row">${actions}</div>@endif
   </div>
   @if(frame.notice().isPresent())
-    <div class="notice ${frame.notice().get().good() ? "good" : "bad"}" role="${frame.notice().get().good() ? "status" : "alert"}">
-      <strong>${frame.notice().get().title()}</strong>
-      @if(!frame.notice().get().detail().isEmpty())
-        <p>${frame.notice().get().detail()}</p>
-      @endif
-    </div>
+    @template.ui.notice(notice = frame.notice().get())
   @endif
   ${content}
 </main>

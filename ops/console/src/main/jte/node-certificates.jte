@@ -28,6 +28,15 @@
     @endfor
   </tbody>
 </table>
+<details>
+  <summary>Renew certificates</summary>
+  <ol class="checklist">
+    @template.ui.step(title = "Renew those of the nodes", text = "Once a year, in a shell on the machine that has the key of the CA.", content = @`@template.ui.code(value = "sudo craton-hsm certificate renew --all", what = "the command that renews the nodes' certificates")`)
+    @template.ui.step(title = "Apply the changes on the other machines", text = "Nodes load new files without a restart. This page then shows the new dates, or why the files were rejected.")
+  </ol>
+  <p>Renew your own certificate on the machine that has its private key:</p>
+  @template.ui.cli(command = "craton-admin operator certificate renew")
+</details>
 <h2 id="clients">Operators and applications</h2>
 <p class="muted small">The 100 that expire first. A certificate of a CA is listed once it has been used. For all, run <code>craton-admin cluster client-certificates</code>.</p>
 <table class="stack" aria-labelledby="clients">

@@ -11,7 +11,8 @@
 @template.ui.menu(label = "Actions", about = "for the cluster", content = @`
   @if(frame.may(AdminOperation.NODE_ADD))
     @template.ui.dialog(frame = frame, label = "Add a node", submit = "Add", action = "/nodes/add", content = @`
-      <p>The node must already be running. It receives a copy of all tokens.</p>
+      <p>For a new machine, run @template.ui.code(value = "sudo craton-hsm join-token create", what = "the command that invites a node") on the first node, and follow its output.</p>
+      <p>Use this form for a node that you have configured and started yourself. It receives a copy of all tokens.</p>
       <div class="fields">
         @template.ui.field(label = "Name", name = "name", required = true)
         @template.ui.field(label = "Host", name = "host", required = true)
@@ -20,14 +21,17 @@
       </div>
     `)
   @endif
-  @if(frame.may(AdminOperation.CLUSTER_UPGRADE) && nodes.valueStream().allMatch(node -> node.path("level").asInt() > cluster.path("level").asInt()))
-    @template.ui.confirm(frame = frame, label = "Upgrade", about = "the cluster", action = "/nodes/upgrade", cli = "craton-admin cluster upgrade", loss = "Enables the features of the new build. Nodes can then no longer run an older build.")
+  @if(frame.may(AdminOperation.AUDIT_RENEW))
+    @template.ui.dialog(frame = frame, label = "Restart an audit log", danger = true, action = "/audit/renew", cli = "craton-admin audit renew NODE", content = @`
+      <p class="loss">The cluster accepts a new log from this node, and auditors see that it was restarted. Do this only if the node has lost its disk or was removed, or after you have investigated an alert about its log.</p>
+      @template.ui.field(label = "Node", name = "node", required = true)
+    `)
   @endif
 `)
 `, content = @`
 @template.nodeTabs(current = "/nodes")
 <table class="stack" aria-label="Nodes">
-  <thead><tr><th scope="col">Node</th><th scope="col">State</th><th scope="col">Leader of</th><th scope="col">Version</th><th scope="col">Uptime</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
+  <thead><tr><th scope="col">Node</th><th scope="col">State</th><th scope="col">Host</th><th scope="col">Addresses for applications</th><th scope="col">Version</th><th scope="col">Uptime</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
   <tbody>
     @for(JsonNode node : nodes)
       !{String name = node.path("name").asText();}
@@ -35,8 +39,15 @@
       <tr>
         <th scope="row">${name}</th>
         <td>@template.nodeState(node = node)</td>
+        <td data-label="Host">${node.path("host").asText("–")}</td>
         @if(reachable)
-          <td data-label="Leader of">${node.path("leads").isEmpty() ? "–" : Format.joined(node.path("leads"))}</td>
+          <td>
+            @for(JsonNode listener : node.path("listeners"))
+              <div>@template.ui.code(value = listener.asText().replace("kmip://", ""), what = listener.asText()) <small class="muted">${listener.asText().startsWith("tls:") ? "PKCS#11" : listener.asText().startsWith("kmip:") ? "KMIP" : "KMS APIs"}</small></div>
+            @else
+              <span class="muted">only its local socket</span>
+            @endfor
+          </td>
           <td data-label="Version">${node.path("version").asText()}</td>
           <td data-label="Uptime">${Format.duration(node.path("uptimeSeconds").asLong())}</td>
         @else
@@ -62,9 +73,9 @@
     @endfor
   </tbody>
 </table>
-<section aria-labelledby="groups">
-  <h2 id="groups">Raft groups</h2>
-  <table class="stack">
+<details open="${!cluster.at("/failureTolerance/quorum").asBoolean()}">
+  <summary>Raft groups and their leaders</summary>
+  <table class="stack" aria-label="Raft groups">
     <thead><tr><th scope="col">Group</th><th scope="col">Leader</th><th scope="col">Other members</th><th scope="col" class="num wide-only">Term</th><th scope="col" class="num wide-only">Committed</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
     <tbody>
       @for(JsonNode group : cluster.path("groups"))
@@ -87,5 +98,5 @@
       @endfor
     </tbody>
   </table>
-</section>
+</details>
 `)

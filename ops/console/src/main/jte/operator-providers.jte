@@ -41,6 +41,10 @@
           @if(frame.may(AdminOperation.PROVIDER_TEST))
             @template.ui.action(frame = frame, label = "Test connection", about = "to " + name, action = "/providers/" + name + "/test")
           @endif
+          @if(type.equals("break-glass") && frame.may(AdminOperation.BREAK_GLASS_ROTATE))
+            @template.ui.confirm(frame = frame, label = "Replace password", about = "of the break-glass account", action = "/operators/break-glass/rotate", cli = "craton-admin operator break-glass rotate", loss = "The current password stops working, and its sessions end. This also enables a disabled account.")
+            @template.ui.confirm(frame = frame, label = "Disable", about = "the break-glass account", action = "/operators/break-glass/disable", cli = "craton-admin operator break-glass disable", loss = "Its password is deleted, and its sessions end. It can then no longer repair access if all operators are locked out.")
+          @endif
           @if(frame.may(AdminOperation.PROVIDER_SET) && !provider.path("settings").isEmpty())
             @template.ui.dialog(frame = frame, label = "Change", about = name, submit = "Test and save", action = "/operators/providers/save", fields = Map.of("provider", name), cli = "craton-admin operator provider " + type + " " + name, content = @`
               <p>Unless you change only the secret, the operators of this provider must sign in again.</p>

@@ -3,14 +3,14 @@
 @import io.craton.hsm.core.admin.AdminOperation
 @import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
-@import io.craton.hsm.ops.console.page.Query
+@import io.craton.hsm.ops.console.page.Listing
 @import java.util.List
 @import java.util.Map
 @import java.util.stream.Collectors
 @import java.util.stream.Stream
 @param Frame frame
 @param JsonNode providers
-@param JsonNode operators
+@param Listing<JsonNode> list
 !{List<String> names = providers.valueStream().filter(each -> !each.path("type").asText().equals("break-glass")).flatMap(each -> Stream.of(each.path("name").asText(), each.path("name").asText())).toList();}
 @template.layout(frame = frame, actions = @`
 @if(frame.may(AdminOperation.OPERATOR_ALLOW_ENROLMENT))
@@ -26,27 +26,27 @@
 <p>You are <strong>${frame.operator().id().name()}</strong> (${frame.operator().id().provider()}), with the roles
   ${frame.operator().roles().stream().sorted().map(Role::label).collect(Collectors.joining(", "))}.</p>
 @if(!frame.may(AdminOperation.OPERATOR_LIST))
-  <p class="muted">Only security officers can see who is signed in.</p>
-@elseif(operators.path("operators").isEmpty())
-  @template.ui.empty(title = "No operators are signed in", text = "Operators are listed here if they are signed in, are locked or have a second factor. API clients that use a client certificate do not need to sign in.")
+  <p class="muted">Only security officers can list the other operators.</p>
 @else
-  <table class="stack" aria-label="Sign-ins">
-    <thead><tr><th scope="col">Operator</th><th scope="col">Roles</th><th scope="col">Signed in</th><th scope="col">Second factor</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
+  @template.ui.filters(action = "/operators", active = !list.value("name").isEmpty(), content = @`@template.ui.field(label = "Name", name = "name", type = "search", value = list.value("name"))`)
+  <table class="stack" aria-label="Operators">
+    <thead><tr>@template.ui.th(list = list, column = "name", label = "Operator")<th scope="col">Signs in with</th><th scope="col">Roles</th><th scope="col">Signed in</th><th scope="col">Second factor</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
     <tbody>
-      @for(JsonNode operator : operators.path("operators"))
+      @for(JsonNode operator : list.rows())
         !{String name = operator.path("name").asText();}
         !{Map<String, String> fields = Map.of("provider", operator.path("provider").asText(), "name", name);}
         !{int sessions = operator.path("sessions").size();}
         !{JsonNode latest = operator.path("sessions").valueStream().max(java.util.Comparator.comparing(each -> each.path("openedAt").asText())).orElse(operator.path("none"));}
         <tr>
-          <th scope="row">${name} <small class="muted">${operator.path("provider").asText()}</small>
+          <th scope="row">${name}
             @if(operator.hasNonNull("lockedUntil"))
               <span class="pill bad">locked until @template.ui.time(frame = frame, at = operator.path("lockedUntil").asText())</span>
             @elseif(operator.path("failures").asInt() > 0)
               @template.ui.badge(text = "failed sign-ins: " + operator.path("failures").asText(), tone = "warn")
             @endif
           </th>
-          <td>${Format.joined(latest.path("roles"))}</td>
+          <td data-label="Signs in with">${operator.path("provider").asText()}</td>
+          <td data-label="Roles">${operator.path("roles").isEmpty() ? "none known" : Format.joined(operator.path("roles"))}</td>
           <td data-label="Signed in">
             @if(sessions == 0)
               no
@@ -75,11 +75,12 @@
             @endif
           `)</td>
         </tr>
+      @else
+        <tr><td colspan="6">No matching operators</td></tr>
       @endfor
     </tbody>
   </table>
-  @if(operators.hasNonNull("next"))
-    @template.ui.pager(next = Query.of("/operators", Map.of(), operators.path("next").asText()))
-  @endif
+  @template.ui.pager(list = list)
+  <p class="muted small">The holder of a certificate from a CA is listed after its first use. Members of a provider's groups are listed while they are signed in or have a second factor.</p>
 @endif
 `)

@@ -44,7 +44,22 @@
         <li>${each.asText()}</li>
       @endfor
     </ul>
-    <p class="muted">${report.path("approvedOnly").asBoolean() ? "Approved mode is on: non-approved mechanisms are rejected." : "Approved mode is off: non-approved mechanisms are allowed."}</p>
+  </section>
+  !{boolean approved = report.path("approvedOnly").asBoolean();}
+  <section aria-labelledby="approved-mode">
+    <h2 id="approved-mode">Approved mode</h2>
+    <p>${approved ? "Approved mode is on: non-approved mechanisms are rejected." : "Approved mode is off: non-approved mechanisms are allowed."}</p>
+    @if(!approved)
+      <details>
+        <summary>Turn approved mode on</summary>
+        <p class="loss">Secret and private keys from outside of approved mode can then no longer be used.</p>
+        <ol class="checklist">
+          @template.ui.step(title = "Set the profile on every node", text = "Add this line to /etc/craton-hsm/node.conf.", content = @`@template.ui.code(value = "crypto { profile = fips }", what = "the setting")`)
+          @template.ui.step(title = "Restart all nodes", text = "Do not wait for the first one. The cluster is unavailable until a majority has the new profile.", content = @`@template.ui.code(value = "sudo systemctl restart craton-hsm", what = "the command that restarts a node")`)
+          @template.ui.step(title = "Replace the stored secrets", text = "They were generated in standard mode. Begin with the cluster key.", content = @`<a class="button quiet" href="/nodes/cluster-key">Go to the cluster key</a>`)
+        </ol>
+      </details>
+    @endif
   </section>
 @else
   <table class="stack" aria-label="Known-answer tests of ${chosen}">

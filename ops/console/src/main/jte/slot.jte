@@ -1,20 +1,20 @@
 @import io.craton.hsm.core.admin.AdminOperation
-@import io.craton.hsm.ops.api.token.DeviceView
 @import io.craton.hsm.ops.api.token.SlotView
+@import io.craton.hsm.ops.console.TokenRow
 @import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
-@import io.craton.hsm.ops.console.TokenRow
 @import java.util.List
 @import java.util.Map
 @param Frame frame
 @param TokenRow row
+@param String statefulSigning = ""
 !{SlotView.Token token = row.token();}
 @template.layout(frame = frame, actions = @`
   @if(row.exists() && frame.may(AdminOperation.OBJECT_LIST))
     <a class="button quiet" href="/slots/${row.slot()}/keys">Keys</a>
   @endif
   @if(row.exists())
-    @template.slotActions(frame = frame, row = row)
+    @template.slotActions(frame = frame, row = row, statefulSigning = statefulSigning)
   @endif
 `, content = @`
 @if(!row.exists())
@@ -29,6 +29,7 @@
         @template.ui.fact(name = "Serial number", content = @`@template.ui.code(value = row.serial(), what = "serial number")`)
         @template.ui.fact(name = "Contents", value = token.contentsInWords())
         @template.ui.fact(name = "Keys kept in", value = token.device() == null ? "the cluster (software)" : "device " + token.device().name())
+        @template.ui.fact(name = "HSS and XMSS signing", value = Map.of("true", "on", "false", "off").getOrDefault(statefulSigning, "unknown"))
         @template.ui.fact(name = "Sessions", content = @`<a href="/sessions?slot=${row.slot()}">${Format.count(token.sessions())} open</a>`)
       </dl>
     </section>
@@ -55,16 +56,9 @@
   @if(token.device() != null)
     <section aria-labelledby="device">
       <h2 id="device">Device ${token.device().name()}</h2>
-      @for(String problem : token.device().problems())
-        <p class="loss">${problem}</p>
-      @endfor
-      <dl class="facts">
-        @template.ui.fact(name = "Arrangement", value = token.device().arrangement())
-        @template.ui.fact(name = "Survives", value = token.device().survives())
-        @for(DeviceView.DeviceOnNode node : token.device().nodes())
-          @template.ui.fact(name = "On " + node.node(), content = @`@template.ui.badge(text = node.state(), tone = node.state().equals(DeviceView.UP) ? "good" : "bad") ${node.detail()}`)
-        @endfor
-      </dl>
+      @template.device(device = token.device())
+      <p class="muted">To use a key that is already in the device, a crypto officer adopts it:</p>
+      <div>@template.ui.cli(command = row.cli("device adopt") + " --label LABEL")</div>
     </section>
   @endif
   @if(!token.applicationPins().isEmpty())

@@ -1,10 +1,13 @@
 <%-- The changes of a token. --%>
 @import io.craton.hsm.core.admin.Permission
-@import io.craton.hsm.ops.console.page.Frame
+@import io.craton.hsm.core.limit.StatefulSigning
 @import io.craton.hsm.ops.console.TokenRow
+@import io.craton.hsm.ops.console.page.Frame
+@import java.util.List
 @import java.util.Map
 @param Frame frame
 @param TokenRow row
+@param String statefulSigning = ""
 !{String path = "/slots/" + row.slot();}
 !{String about = "token " + row.name();}
 !{String minimum = "At least " + row.token().minPinLength() + " bytes.";}
@@ -51,6 +54,26 @@
         @template.ui.field(label = "User PIN", name = "userPin", type = "password", required = true)
       `)
     @endif
+    @if(row.token().device() == null)
+      @template.ui.dialog(frame = frame, label = "Back up", about = about, action = path + "/backup", cli = row.cli("token backup") + " --out FILE", content = @`
+        <p class="loss">Anyone with the file and its secret has all keys of the token, also those that are not extractable. Another operator must approve this.</p>
+        <div class="fields">
+          @template.ui.field(label = "SO PIN", name = "soPin", type = "password", required = true)
+          @template.ui.field(label = "User PIN", name = "userPin", type = "password", required = true)
+        </div>
+        @template.ui.select(label = "Protect it with", name = "protection", options = List.of("passphrase", "A passphrase", "shares", "Shares for several people"))
+        <div data-when="protection=passphrase">@template.ui.passphrase()</div>
+        <div class="fields" data-when="protection=shares">
+          @template.ui.field(label = "Number of shares", name = "shares", type = "number", value = "3", required = true)
+          @template.ui.field(label = "Shares needed to open it", name = "threshold", type = "number", value = "2", required = true)
+        </div>
+      `)
+    @endif
+    @template.ui.dialog(frame = frame, label = "Set HSS and XMSS signing", submit = "Save", action = path + "/stateful-signing", cli = row.cli("token stateful-signing"), content = @`
+      @template.ui.select(label = "Signing with stateful keys", name = "enabled", options = List.of("false", "Off", "true", "On"), value = statefulSigning)
+      <p class="loss" data-when="enabled=true">${StatefulSigning.RISK}</p>
+      <div data-when="enabled=true">@template.ui.check(label = "I accept this risk", name = "acceptRisk")</div>
+    `)
     @template.ui.dialog(frame = frame, label = "Trust transport key", submit = "Trust", action = path + "/trust", cli = row.cli("transfer trust") + " --label LABEL --fingerprint HEX FILE", content = @`
       <p class="loss">Every extractable key of this token can then be sent to the owner of the transport key.</p>
       @template.ui.field(label = "Name of the target", name = "label", required = true)
@@ -62,7 +85,7 @@
       @template.ui.field(label = "SO PIN", name = "soPin", type = "password", required = true)
     `)
     @template.ui.confirm(frame = frame, label = "Initialise without SO PIN", about = "(" + about + ")", action = path + "/force-init", loss = row.loss() + " Both PINs are replaced.", type = row.name(), cli = row.cli("token force-init"), fields = serial, content = @`
-      <p>The label and the grants stay. Another operator must approve this. Then submit this form again with the same PINs.</p>
+      <p>The label and the grants stay. Another operator must approve this. Then complete it under Approvals, with the same PINs.</p>
       @template.ui.field(label = "New SO PIN", name = "soPin", type = "password", required = true, hint = minimum)
       @template.ui.field(label = "New user PIN", name = "userPin", type = "password", required = true)
     `)

@@ -47,9 +47,12 @@ public final class PermissionTable {
 
     /** The message for an operator who lacks the permission. It names the roles that have it. */
     public static String denial(Permission permission) {
-        return ROWS.getOrDefault(permission, Set.of()).stream()
-                .map(Role::label)
-                .collect(Collectors.joining(" or ", "Permission denied: requires the role ", "."));
+        return "Permission denied: requires the role " + rolesWith(permission) + ".";
+    }
+
+    /** For example "operator or cluster-admin". */
+    public static String rolesWith(Permission permission) {
+        return ROWS.getOrDefault(permission, Set.of()).stream().map(Role::label).collect(Collectors.joining(" or "));
     }
 
     /** The combined permissions of {@code roles}. */

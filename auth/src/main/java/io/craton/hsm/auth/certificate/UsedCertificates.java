@@ -1,9 +1,12 @@
 package io.craton.hsm.auth.certificate;
 
 import io.craton.hsm.core.tls.EnrolledClients;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -28,10 +31,14 @@ public record UsedCertificates(List<Used> certificates, long updatedMillis) {
     /** The limit of X.520 for a common name. */
     static final int MAX_NAME_CHARS = 64;
 
+    /** Of the encoded groups of one certificate, so that the whole state fits into {@link CertificateCodec#MAX_BYTES}. */
+    static final int MAX_GROUP_BYTES = 160;
+
     /**
      * @param name the common name
      * @param serial in lower-case hexadecimal, without leading zeros
      * @param fingerprint see {@link EnrolledClients#applicationFingerprint}; empty for other certificates
+     * @param groups of an operator, as many as fit into {@link #MAX_GROUP_BYTES}
      */
     public record Used(
             boolean ofApplication,
@@ -39,26 +46,47 @@ public record UsedCertificates(List<Used> certificates, long updatedMillis) {
             String serial,
             String fingerprint,
             long notBeforeMillis,
-            long notAfterMillis) {
+            long notAfterMillis,
+            List<String> groups) {
+        public Used {
+            groups = List.copyOf(groups);
+        }
+
         /** Empty if the name or the serial number is unusable. */
         public static Optional<Used> of(boolean ofApplication, X509Certificate certificate) {
             try {
+                SubjectNames names = SubjectNames.of(certificate);
                 return Optional.of(new Used(
                                 ofApplication,
-                                SubjectNames.of(certificate).commonName(),
+                                names.commonName(),
                                 certificate.getSerialNumber().toString(16),
                                 EnrolledClients.applicationFingerprint(certificate)
                                         .orElse(""),
                                 certificate.getNotBefore().getTime(),
-                                certificate.getNotAfter().getTime()))
+                                certificate.getNotAfter().getTime(),
+                                ofApplication ? List.of() : fitting(names.groups())))
                         .filter(Used::isBounded);
             } catch (CertificateException e) {
                 return Optional.empty();
             }
         }
 
+        private static List<String> fitting(Collection<String> groups) {
+            List<String> kept = new ArrayList<>();
+            int bytes = 0;
+            for (String group : groups) {
+                // With its tag and length.
+                bytes += group.getBytes(StandardCharsets.UTF_8).length + 3;
+                if (bytes <= MAX_GROUP_BYTES) {
+                    kept.add(group);
+                }
+            }
+            return kept;
+        }
+
         boolean isBounded() {
             return name.length() <= MAX_NAME_CHARS
+                    && fitting(groups).equals(groups)
                     && CertificateRevocation.isSerial(serial)
                     && fingerprint.matches("|[0-9a-f]{64}");
         }

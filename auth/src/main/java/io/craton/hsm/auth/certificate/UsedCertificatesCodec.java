@@ -25,7 +25,8 @@ public final class UsedCertificatesCodec {
                     .setSerial(it.serial())
                     .setFingerprint(it.fingerprint())
                     .setNotBeforeMillis(it.notBeforeMillis())
-                    .setNotAfterMillis(it.notAfterMillis()));
+                    .setNotAfterMillis(it.notAfterMillis())
+                    .addAllGroups(it.groups()));
         }
         return proto.build().toByteArray();
     }
@@ -51,7 +52,8 @@ public final class UsedCertificatesCodec {
                 proto.getSerial(),
                 proto.getFingerprint(),
                 proto.getNotBeforeMillis(),
-                proto.getNotAfterMillis());
+                proto.getNotAfterMillis(),
+                proto.getGroupsList());
         Check.that(used.isBounded(), WHAT + ": invalid name or number");
         return used;
     }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -87,10 +88,16 @@ public final class OperatorRegister {
 
     /** At most {@code limit} operators after {@code after}, sorted by provider and name. */
     public List<Entry> list(Optional<OperatorId> after, int limit) {
+        return list(after, limit, Set.of());
+    }
+
+    /** @param others are listed even if the cluster has no sign-in state for them */
+    public List<Entry> list(Optional<OperatorId> after, int limit, Set<OperatorId> others) {
         SignInState now = state.current();
         long atMillis = clock.millis();
         Map<OperatorId, List<SignedIn>> sessions = sessions(now, atMillis);
         TreeSet<OperatorId> known = new TreeSet<>(sessions.keySet());
+        known.addAll(others);
         known.addAll(now.secondFactors().keySet());
         now.enrolments().keySet().stream()
                 .filter(operator -> now.mayEnrol(operator, atMillis))

@@ -865,6 +865,18 @@ public enum AdminOperation {
             "audit.list-files", GET, "/api/v1/audit/files", VERIFY_AUDIT, "List the audit log files of a node"),
     AUDIT_READ_FILE(
             "audit.read-file", GET, "/api/v1/audit/files/{file}", VERIFY_AUDIT, "Read part of an audit log file"),
+    AUDIT_VERIFY(
+            "audit.verify",
+            POST,
+            "/api/v1/audit/verification",
+            VERIFY_AUDIT,
+            "Let each node verify all records of its audit log"),
+    AUDIT_VERIFICATION_SHOW(
+            "audit.show-verification",
+            GET,
+            "/api/v1/audit/verification",
+            VIEW_STATUS,
+            "Show the latest verification of each node's audit log"),
     AUDIT_CONFIRM_EXPORT(
             "audit.confirm-export",
             PUT,
@@ -886,7 +898,7 @@ public enum AdminOperation {
             GET,
             "/api/v1/operators",
             MANAGE_OPERATORS,
-            "List operators who are signed in, locked, enrolled or allowed to enrol"),
+            "List the operators that the cluster knows, with their roles and sessions"),
     OPERATOR_UNLOCK(
             "operator.unlock",
             POST,

@@ -50,6 +50,14 @@ public final class ApprovalService implements AutoCloseable {
      * @param text a {@link ChangeText}
      */
     public record ProposedChange(OperatorId requester, AdminOperation operation, int needed, String text) {
+        private boolean isCoveredBy(ChangeRequest request, char[] whole, long nowMillis) {
+            return isFor(request)
+                    && request.isOpen(nowMillis)
+                    && request.text().equals(text)
+                    && request.needed() >= needed
+                    && request.whole().matches(whole);
+        }
+
         private boolean isFor(ChangeRequest request) {
             return request.requester().equals(requester)
                     && request.operation().equals(operation.id())
@@ -114,10 +122,7 @@ public final class ApprovalService implements AutoCloseable {
         List<StoredRequest> similar =
                 list().stream().filter(stored -> change.isFor(stored.request())).toList();
         Optional<StoredRequest> same = similar.stream()
-                .filter(stored -> stored.request().isOpen(now)
-                        && stored.request().text().equals(change.text())
-                        && stored.request().needed() >= change.needed()
-                        && stored.request().whole().matches(whole))
+                .filter(stored -> change.isCoveredBy(stored.request(), whole, now))
                 .max(Comparator.comparingInt(
                         stored -> stored.request().approvals().size()));
         if (same.isEmpty()) {
@@ -128,12 +133,22 @@ public final class ApprovalService implements AutoCloseable {
                     ? new ApprovalStatus.AlreadyExecuted(previous.orElseThrow())
                     : store(change, whole, outdated(change, similar, now).or(() -> previous));
         }
-        if (!same.get().request().isApproved()) {
-            return new ApprovalStatus.Pending(same.get(), Optional.empty());
+        return claim(same.get(), run);
+    }
+
+    /** Like {@link #ask}, but only for the request {@code id}. Stores nothing, and is empty if the change differs from it. */
+    public Optional<ApprovalStatus> repeat(String id, ProposedChange change, char[] whole, String run) {
+        return find(id).filter(stored -> change.isCoveredBy(stored.request(), whole, clock.millis()))
+                .map(stored -> claim(stored, run));
+    }
+
+    private ApprovalStatus claim(StoredRequest stored, String run) {
+        if (!stored.request().isApproved()) {
+            return new ApprovalStatus.Pending(stored, Optional.empty());
         }
-        return begin(same.get(), run) instanceof ApprovalDecision.Refused(Fault fault)
+        return begin(stored, run) instanceof ApprovalDecision.Refused(Fault fault)
                 ? new ApprovalStatus.Refused(fault)
-                : new ApprovalStatus.Started(same.get());
+                : new ApprovalStatus.Started(stored);
     }
 
     /**

@@ -11,6 +11,7 @@ import io.craton.hsm.ops.route.PendingApproval;
 import io.craton.hsm.ops.route.Route;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.EnumMap;
 import java.util.List;
@@ -139,7 +140,9 @@ public final class RouteCaller {
 
     private static Reply reply(ApiResponse response) {
         try {
-            JsonNode value = JSON.readTree(response.body());
+            JsonNode value = response.contentType().contains("json")
+                    ? JSON.readTree(response.body())
+                    : JSON.getNodeFactory().textNode(new String(response.body(), StandardCharsets.UTF_8));
             String requestId = response.headers().getOrDefault("X-Request-Id", "");
             if (response.status() == PendingApproval.STATUS) {
                 return new Reply.Refused(

@@ -147,7 +147,8 @@ public final class ClientCertificateService {
         List<Used> others = new ArrayList<>();
         for (EnrolledCertificate it : registry.enrolled()) {
             (isRevoked(it) ? revoked : others)
-                    .add(new Used(false, it.name(), it.serial(), "", it.createdMillis(), it.notAfterMillis()));
+                    .add(new Used(
+                            false, it.name(), it.serial(), "", it.createdMillis(), it.notAfterMillis(), it.groups()));
         }
         Predicate<Used> isRevoked = revocations(registry);
         known.after(new UsedCertificates(List.copyOf(pending), now.toEpochMilli())).certificates().stream()

@@ -18,6 +18,7 @@ import io.craton.hsm.ops.route.application.RegistryResource;
 import io.craton.hsm.ops.route.application.TokenSessionResource;
 import io.craton.hsm.ops.route.audit.AuditQueryResource;
 import io.craton.hsm.ops.route.audit.AuditResource;
+import io.craton.hsm.ops.route.audit.AuditVerificationResource;
 import io.craton.hsm.ops.route.backup.BackupResource;
 import io.craton.hsm.ops.route.backup.TokenBackupResource;
 import io.craton.hsm.ops.route.backup.TokenRestoreResource;
@@ -110,6 +111,7 @@ public final class Api {
                         new BackupResource(node).routes(),
                         new AuditResource(node).routes(),
                         new AuditQueryResource(node).routes(),
+                        new AuditVerificationResource(node).routes(),
                         new MembersResource(node).routes(),
                         new SelfTestResource(node).routes(),
                         new MechanismResource(node).routes(),

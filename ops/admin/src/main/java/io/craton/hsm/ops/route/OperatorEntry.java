@@ -10,11 +10,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The sign-in state of an operator. Times are in ISO 8601 format.
  *
+ * @param roles without those from the groups of a provider, unless the operator is signed in
  * @param failures failed attempts since the last success, within the last hour
  * @param lockedUntil absent if the operator is not locked
  * @param secondFactor whether a second factor is enrolled
@@ -24,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record OperatorEntry(
         String provider,
         String name,
+        List<String> roles,
         List<Session> sessions,
         int failures,
         @Nullable String lockedUntil,
@@ -65,10 +69,16 @@ public record OperatorEntry(
         }
     }
 
-    public static OperatorEntry of(Entry entry) {
+    public static OperatorEntry of(Entry entry, Set<Role> known) {
+        Stream<Role> signedIn = entry.sessions().stream().flatMap(it -> it.session().operator().roles().stream());
         return new OperatorEntry(
                 entry.id().provider(),
                 entry.id().name(),
+                Stream.concat(known.stream(), signedIn)
+                        .distinct()
+                        .sorted()
+                        .map(Role::label)
+                        .toList(),
                 entry.sessions().stream().map(Session::of).toList(),
                 entry.failures(),
                 time(entry.lockedUntilMillis()),

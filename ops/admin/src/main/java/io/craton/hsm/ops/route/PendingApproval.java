@@ -37,7 +37,7 @@ public record PendingApproval(String approval, String description, int needed, i
                         + "Approvers need the role approver and a role that allows the change. "
                         + (operation.executesOnApproval()
                                 ? "The last approval executes it."
-                                : "After the last approval, repeat exactly the same request.")
+                                : "After the last approval, repeat exactly the same request, or complete it under Approvals in the console.")
                         + before.map(ended -> " Your previous request for this change, " + ended.id() + ": "
                                         + (ended.request().isOpen(request.askedMillis())
                                                 ? "Outdated, because what it refers to has changed."

@@ -31,10 +31,13 @@ import org.jspecify.annotations.Nullable;
  * @param secrets in field order; the request owns them
  */
 public record RequestText(String shown, List<Pin> secrets) {
-    private static final String SECRET = "(secret)";
+    /** Stands for a token session in the path, before the number of its slot. */
+    public static final String SESSION_OF_SLOT = "slot-";
+
+    public static final String SECRET = "(secret)";
 
     /** Approvers compare fingerprints, which are SHA-256 values too. */
-    private static final String CHECKSUM = "checksum of the PEM text, not a fingerprint: ";
+    public static final String CHECKSUM = "checksum of the PEM text, not a fingerprint: ";
 
     private static final Pattern INVISIBLE = Pattern.compile("\\p{C}");
 

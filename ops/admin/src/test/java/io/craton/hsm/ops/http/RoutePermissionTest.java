@@ -122,6 +122,7 @@ class RoutePermissionTest {
                 AdminOperation.DIAGNOSTICS_COLLECT,
                 AdminOperation.BACKUP_DOWNLOAD,
                 AdminOperation.BACKUP_VERIFY,
+                AdminOperation.AUDIT_VERIFY,
                 AdminOperation.TOKEN_BACKUP_DOWNLOAD,
                 AdminOperation.TOKEN_BACKUP_UPLOAD,
                 AdminOperation.TOKEN_BACKUP_PROGRESS,

@@ -70,7 +70,8 @@ class ClientExpiryTest {
     @Test
     void keepsTheCertificatesThatExpireFirstAtTheLimit() {
         List<Used> many = IntStream.rangeClosed(0, UsedCertificates.MAX_CERTIFICATES)
-                .mapToObj(i -> new Used(true, "\u20ac".repeat(64), "f".repeat(40), "a".repeat(64), 1, 1L << 50 | i))
+                .mapToObj(i -> new Used(
+                        false, "\u20ac".repeat(64), "f".repeat(40), "", 1, 1L << 50 | i, List.of("g".repeat(157))))
                 .toList();
 
         UsedCertificates state = UsedCertificates.NONE.after(new UsedCertificates(many.reversed(), 0));

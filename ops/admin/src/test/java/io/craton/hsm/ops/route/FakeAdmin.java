@@ -233,4 +233,9 @@ public final class FakeAdmin implements AdminService {
     public Map<SessionHandle, Boolean> indicators(List<SessionHandle> sessions) {
         return Map.of();
     }
+
+    @Override
+    public Map<String, String> hosts() {
+        return Map.of("n1", "192.0.2.11");
+    }
 }

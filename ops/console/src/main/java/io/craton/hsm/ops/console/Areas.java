@@ -1,11 +1,16 @@
 package io.craton.hsm.ops.console;
 
+import io.craton.hsm.ops.console.approval.ApprovalPages;
 import io.craton.hsm.ops.console.key.AttestationPages;
 import io.craton.hsm.ops.console.key.InventoryPages;
 import io.craton.hsm.ops.console.key.KeyForms;
 import io.craton.hsm.ops.console.key.KeyPages;
 import io.craton.hsm.ops.console.key.KeyUsagePages;
 import io.craton.hsm.ops.console.key.TransferPages;
+import io.craton.hsm.ops.console.maintenance.AuditIntegrityPages;
+import io.craton.hsm.ops.console.maintenance.BackupPages;
+import io.craton.hsm.ops.console.maintenance.ClusterKeyPages;
+import io.craton.hsm.ops.console.maintenance.DiagnosticsPages;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.http.RouteCaller;
@@ -19,6 +24,8 @@ public final class Areas {
         dashboard.addTo(routes);
         new ClusterPages(api, writer).addTo(routes);
         new BackupPages(api, writer).addTo(routes);
+        new ClusterKeyPages(api, writer).addTo(routes);
+        new DiagnosticsPages(api, writer).addTo(routes);
         new MechanismPages(api, writer).addTo(routes);
 
         // Keys and who uses them
@@ -36,6 +43,7 @@ public final class Areas {
         new OperatorPages(api, writer).addTo(routes);
         new CertificatePages(api, writer).addTo(routes);
         new AuditPages(api, writer).addTo(routes);
+        new AuditIntegrityPages(api, writer).addTo(routes);
         new KeyUsagePages(api, writer).addTo(routes);
         new AttestationPages(api, writer).addTo(routes);
         return routes;

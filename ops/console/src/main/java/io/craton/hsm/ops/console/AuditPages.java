@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** The records of all nodes, their export, and the integrity status of the logs. Thread-safe. */
+/** The records of all nodes and their export. Thread-safe. */
 final class AuditPages implements Area {
     /** Rows have several lines on a phone. */
     static final int ROWS = 12;
@@ -54,7 +54,6 @@ final class AuditPages implements Area {
     public void addTo(Routes routes) {
         routes.page("/audit", this::audit);
         routes.page("/audit/export", this::export);
-        routes.page("/audit/integrity", this::integrity);
     }
 
     Page audit(SignedInRequest request, PageRequest parameters) {
@@ -93,14 +92,6 @@ final class AuditPages implements Area {
                     "text/plain; charset=utf-8",
                     text.toString());
         });
-    }
-
-    Page integrity(SignedInRequest request, PageRequest parameters) {
-        Frame frame = writer.frame(request, Section.AUDIT, "Audit", CommandLines.AUDIT);
-        return writer.answered(
-                api.get(request.caller(), AdminOperation.AUDIT_STATUS, Map.of(), Map.of()),
-                frame,
-                tree -> writer.page("audit-integrity.jte", frame, Map.of("tree", tree)));
     }
 
     /** The filters as the API and the command line name them. The API rejects a time that is malformed. */

@@ -32,16 +32,17 @@ final class ClusterPages implements Area {
 
     @Override
     public void addTo(Routes routes) {
-        routes.page("/nodes", (request, _) -> nodes(request));
+        routes.page("/nodes", (request, _) -> cluster(request, "nodes.jte"));
         routes.page("/nodes/certificates", (request, _) -> certificates(request));
-        routes.page("/nodes/cluster-key", (request, _) -> clusterKey(request));
+        routes.page("/nodes/upgrade", (request, _) -> cluster(request, "upgrade.jte"));
         routes.page("/self-tests", this::selfTests);
         routes.change(Change.of(
                 "/self-tests/run",
                 AdminOperation.SELF_TEST_RUN,
                 "/self-tests",
                 "The self-tests of this node have run again."));
-        routes.change(Change.of("/nodes/upgrade", AdminOperation.CLUSTER_UPGRADE, "/nodes", "Cluster upgraded."));
+        routes.change(
+                Change.of("/nodes/upgrade", AdminOperation.CLUSTER_UPGRADE, "/nodes/upgrade", "Cluster upgraded."));
         routes.change(Change.of("/nodes/{node}/drain", AdminOperation.NODE_DRAIN, "/nodes", "Drain setting changed.")
                 .with(List.of("draining"), List.of("draining")));
         routes.change(Change.of(
@@ -56,20 +57,12 @@ final class ClusterPages implements Area {
                 .withBody(form -> Map.of("force", form.text("force").equals("true"))));
     }
 
-    Page nodes(SignedInRequest request) {
+    private Page cluster(SignedInRequest request, String template) {
         Frame frame = writer.frame(request, Section.NODES, "Nodes", CommandLines.CLUSTER);
         return writer.answered(
                 get(request, AdminOperation.CLUSTER_SHOW),
                 frame,
-                value -> writer.page("nodes.jte", frame, Map.of("cluster", value)));
-    }
-
-    private Page clusterKey(SignedInRequest request) {
-        Frame frame = writer.frame(request, Section.NODES, "Nodes", CommandLines.KEY_PROTECTION);
-        return writer.answered(
-                get(request, AdminOperation.CLUSTER_KEY_PROTECTION_SHOW),
-                frame,
-                value -> writer.page("cluster-key.jte", frame, Map.of("protection", value)));
+                value -> writer.page(template, frame, Map.of("cluster", value)));
     }
 
     private Page certificates(SignedInRequest request) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.inventory.InventoryApi;
+import io.craton.hsm.ops.console.maintenance.Checklist;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
@@ -46,6 +47,9 @@ public final class DashboardPages implements Area {
     }
 
     private Page dashboard(SignedInRequest request, PageRequest parameters) {
+        if (parameters.part() && parameters.queryParam("checklist").isPresent()) {
+            return checklist(request);
+        }
         String hours = parameters.queryParam("hours").filter(HOURS::contains).orElse(DEFAULT_HOURS);
         Map<String, Object> traffic =
                 Map.of("hours", hours, "traffic", read(request, AdminOperation.TRAFFIC_SHOW, Map.of("hours", hours)));
@@ -66,6 +70,15 @@ public final class DashboardPages implements Area {
                                         .map(answer -> Change.read(InventoryApi.BUSIEST, answer)),
                                 "slots",
                                 read(request, AdminOperation.TOKEN_LIST, Map.of()))));
+    }
+
+    private Page checklist(SignedInRequest request) {
+        Checklist checklist = new Checklist(
+                read(request, AdminOperation.CLUSTER_KEY_PROTECTION_SHOW, Map.of()),
+                read(request, AdminOperation.BACKUP_LIST, Map.of()),
+                read(request, AdminOperation.APPROVAL_RULE_LIST, Map.of()));
+        return writer.page(
+                "checklist.jte", writer.fragment(request, Section.DASHBOARD), Map.of("checklist", checklist));
     }
 
     /** Renders the part of the dashboard that {@link LiveStatus} updates. */

@@ -1,7 +1,8 @@
 package io.craton.hsm.ops.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
@@ -16,10 +17,12 @@ import io.craton.hsm.ops.console.page.PageRequest;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.console.page.TextResult;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** The pages about operators: sign-ins, roles, permissions, providers and rules. Thread-safe. */
@@ -27,6 +30,12 @@ final class OperatorPages implements Area {
     private static final String ROLES = "/operators/roles";
     private static final String PROVIDERS = "/operators/providers";
     private static final String RULES = "/operators/rules";
+
+    private static final TextResult NEW_PASSWORD = new TextResult(
+            "Break-glass password",
+            "Keep this password in a safe place. It cannot be shown again.",
+            answer -> answer.path("password").asText(),
+            "break-glass.password");
 
     /** The fields of the provider form. */
     private static final List<String> PROVIDER_FIELDS = List.of(
@@ -60,7 +69,7 @@ final class OperatorPages implements Area {
 
     @Override
     public void addTo(Routes routes) {
-        routes.page("/operators", this::signIns);
+        routes.page("/operators", this::operators);
         routes.page(ROLES, this::roles);
         routes.page("/operators/permissions", this::permissions);
         routes.page(PROVIDERS, this::providers);
@@ -78,6 +87,12 @@ final class OperatorPages implements Area {
                 "/providers/{provider}/test", AdminOperation.PROVIDER_TEST, PROVIDERS, "The provider works."));
         routes.form(PROVIDERS + "/save", (request, _) -> saveProvider(request));
         routes.change(change(AdminOperation.PROVIDER_REMOVE, PROVIDERS).with("provider"));
+        Change rotation = change(AdminOperation.BREAK_GLASS_ROTATE, PROVIDERS);
+        routes.form(
+                rotation.path(),
+                (request, _) -> NEW_PASSWORD.show(
+                        api, writer, request, rotation, Map.of(), "craton-admin operator break-glass rotate"));
+        routes.change(change(AdminOperation.BREAK_GLASS_DISABLE, PROVIDERS));
         routes.change(change(AdminOperation.SIGN_IN_POLICY_SET, RULES).withBody(OperatorPages::policy));
         routes.change(change(AdminOperation.APPROVAL_RULE_SET, RULES)
                 .with(List.of("operation", "approvers"), List.of("approvers")));
@@ -134,24 +149,40 @@ final class OperatorPages implements Area {
         return writer.frame(request, Section.OPERATORS, "Operators", command);
     }
 
-    /** Sign-ins are shown only to operators who may end them. */
-    private Page signIns(SignedInRequest request, PageRequest parameters) {
+    private Page operators(SignedInRequest request, PageRequest parameters) {
         Frame frame = frame(request, CommandLines.OPERATORS);
-        Map<String, String> query = new HashMap<>(Map.of("limit", String.valueOf(Listing.PAGE_SIZE / 2)));
-        parameters.queryParam("cursor").ifPresent(cursor -> query.put("cursor", cursor));
-        Reply signIns = request.may(AdminOperation.OPERATOR_LIST)
-                ? api.get(request.caller(), AdminOperation.OPERATOR_LIST, Map.of(), query)
-                : new Reply.Answered(MissingNode.getInstance());
+        String part = parameters.queryParam("name").orElse("").toLowerCase(Locale.ROOT);
         return writer.answered(
                 get(request, AdminOperation.PROVIDER_LIST),
                 frame,
-                providers -> writer.answered(
-                        signIns,
-                        frame,
-                        operators -> writer.page(
-                                "operators.jte",
-                                frame,
-                                Map.of("providers", providers.path("providers"), "operators", operators))));
+                providers -> writer.answered(allOperators(request), frame, all -> {
+                    List<JsonNode> rows = all.valueStream()
+                            .filter(row -> row.path("name")
+                                    .asText()
+                                    .toLowerCase(Locale.ROOT)
+                                    .contains(part))
+                            .toList();
+                    Listing<JsonNode> list =
+                            Listing.of("/operators", parameters, rows, Map.of("name", Listing.byText("name")), "name");
+                    return writer.page(
+                            "operators.jte", frame, Map.of("providers", providers.path("providers"), "list", list));
+                }));
+    }
+
+    /** Empty unless the operator may manage them. The limits of the sign-in state bound their number. */
+    private Reply allOperators(SignedInRequest request) {
+        ArrayNode all = JsonNodeFactory.instance.arrayNode();
+        Map<String, String> query = new HashMap<>(Map.of("limit", "1000"));
+        for (boolean more = request.may(AdminOperation.OPERATOR_LIST); more; ) {
+            Reply reply = api.get(request.caller(), AdminOperation.OPERATOR_LIST, Map.of(), query);
+            if (!(reply instanceof Reply.Answered(JsonNode page))) {
+                return reply;
+            }
+            page.path("operators").forEach(all::add);
+            more = page.has("next");
+            query.put("cursor", page.path("next").asText());
+        }
+        return new Reply.Answered(all);
     }
 
     private Page roles(SignedInRequest request, PageRequest parameters) {

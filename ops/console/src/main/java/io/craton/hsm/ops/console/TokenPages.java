@@ -53,6 +53,9 @@ final class TokenPages implements Area {
                 change("application-pin/revoke", AdminOperation.PIN_REVOKE, "").with("application"));
         routes.change(
                 change("application-pin/remove", AdminOperation.PIN_REMOVE, "").with("application"));
+        List<String> consent = List.of("enabled", "acceptRisk");
+        routes.change(change("stateful-signing", AdminOperation.TOKEN_STATEFUL_SIGNING_SET, "")
+                .with(consent, consent));
         routes.change(change("pin-policy", AdminOperation.PIN_SET_POLICY, "")
                 .with(List.of("minPinLength"), List.of("minPinLength")));
         routes.change(
@@ -101,7 +104,18 @@ final class TokenPages implements Area {
         return writer.answered(
                 api.get(request.caller(), AdminOperation.TOKEN_SHOW, Map.of("slot", slot), Map.of()), frame, value -> {
                     TokenRow row = new TokenRow(Change.read(TokenApi.SHOW, value));
-                    return writer.page("slot.jte", frame.titled(row.name(), row.cli("token show")), Map.of("row", row));
+                    return writer.page(
+                            "slot.jte",
+                            frame.titled(row.name(), row.cli("token show")),
+                            Map.of("row", row, "statefulSigning", row.exists() ? statefulSigning(request, slot) : ""));
                 });
+    }
+
+    /** Empty if it is unknown. */
+    private String statefulSigning(SignedInRequest request, String slot) {
+        return api.get(request.caller(), AdminOperation.TOKEN_STATEFUL_SIGNING_SHOW, Map.of("slot", slot), Map.of())
+                .answer()
+                .map(setting -> setting.path("enabled").asText())
+                .orElse("");
     }
 }

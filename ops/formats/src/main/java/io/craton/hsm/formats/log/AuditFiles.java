@@ -32,6 +32,7 @@ public final class AuditFiles {
     private final Path directory;
     private final LongSupplier last;
     private final List<Supplier<Optional<Segment>>> growing;
+    private final BackgroundVerification verification;
 
     /** A file's name and current size. */
     public record Entry(String name, long bytes) {}
@@ -100,6 +101,16 @@ public final class AuditFiles {
         this.directory = directory;
         this.last = last;
         this.growing = growing;
+        this.verification = new BackgroundVerification(directory);
+    }
+
+    public BackgroundVerification verification() {
+        return verification;
+    }
+
+    /** Whether a name that a node has listed is safe to use for a copy. */
+    public static boolean isFileName(String name) {
+        return name.matches("[a-z0-9-]{1,40}(\\.jsonl(\\.gz)?)?");
     }
 
     /** For a directory that is not being written to or followed. */

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
 
 /** Verifies exported audit logs offline, in bounded memory. Not thread-safe. */
 public final class Verification {
@@ -61,6 +62,21 @@ public final class Verification {
         public boolean isWhole() {
             return found == 0 && others.isEmpty() && !logs.isEmpty();
         }
+
+        /** Claims only what was checked: anyone can compute a hash chain, or a tree without signatures. */
+        public String verdict(List<NoteKey> keys) {
+            if (!isWhole()) {
+                return "VERIFICATION FAILED.";
+            }
+            String records = logs.stream().mapToLong(Log::records).sum() + " records of "
+                    + logs.stream().map(Log::node).collect(Collectors.joining(", "));
+            if (keys.isEmpty() || head.isEmpty()) {
+                return "Consistent, but not verified against signatures: " + records + " match their hash chains."
+                        + (keys.isEmpty() ? "" : " The files contain no signed audit tree.");
+            }
+            return "Verified: " + records + " match their hash chains and, as far as they are anchored, the audit tree,"
+                    + " which " + head.get().signers(keys).size() + " of " + keys.size() + " nodes have signed.";
+        }
     }
 
     private final List<NoteKey> keys;
@@ -68,6 +84,7 @@ public final class Verification {
     private final List<Finding> findings = new ArrayList<>();
     private long found;
     private long read;
+    private boolean isGrowing;
 
     /** Of the log that is being checked. */
     private Optional<Anchor> signed = Optional.empty();
@@ -82,6 +99,12 @@ public final class Verification {
     public Verification(List<NoteKey> keys, LongConsumer progress) {
         this.keys = List.copyOf(keys);
         this.progress = progress;
+    }
+
+    /** Checks the files of a running node, which may be in the middle of appending a record. */
+    Result checkGrowing(List<Path> paths) throws IOException {
+        isGrowing = true;
+        return check(paths);
     }
 
     /** @param paths plain or compressed files in any order, or directories that contain them */
@@ -160,7 +183,7 @@ public final class Verification {
                         progress.accept(read);
                     }
                 }
-                if (lines.restBytes() > 0) {
+                if (lines.restBytes() > 0 && !(isGrowing && part.equals(parts.getLast()))) {
                     add(new Finding(node, check.last() + 1, check.last() + 1, "truncated record in " + part.file()));
                 }
             }

@@ -1,9 +1,11 @@
 package io.craton.hsm.formats.query;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.audit.NoteKey;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.formats.log.AuditFiles;
+import io.craton.hsm.formats.log.BackgroundVerification;
 import io.craton.hsm.formats.log.OldestFirst;
 import io.craton.hsm.formats.record.AuditRecord;
 import java.io.IOException;
@@ -47,6 +49,7 @@ public record LocalLog(AuditFiles files, ProcessNames processes, boolean keyUses
                 case LogQuestion.Records it -> records(it);
                 case LogQuestion.Keys it -> new KeyFinder(it).in(reader(), step, extent());
                 case LogQuestion.Uses it -> new UseCounter(it).in(reader(), step);
+                case LogQuestion.Verify it -> verify(it);
                 case LogQuestion.Names it -> names(it.processes());
                 case LogQuestion.Files _ -> new LogQuestion.FoundFiles(files.list(), keyUses);
                 case LogQuestion.Part it ->
@@ -58,6 +61,15 @@ public record LocalLog(AuditFiles files, ProcessNames processes, boolean keyUses
         } catch (IOException e) {
             throw new UncheckedIOException("its log cannot be read (" + e.getMessage() + ")", e);
         }
+    }
+
+    private BackgroundVerification.Status verify(LogQuestion.Verify question) {
+        List<NoteKey> keys = question.keys().stream()
+                .map(key -> NoteKey.parse(key).orElseThrow())
+                .toList();
+        return question.start()
+                ? files.verification().start(keys)
+                : files.verification().status();
     }
 
     private OldestFirst reader() throws IOException {

@@ -2,6 +2,7 @@ package io.craton.hsm.formats.query;
 
 import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.formats.log.AuditFiles;
+import io.craton.hsm.formats.log.BackgroundVerification;
 import io.craton.hsm.formats.log.OldestFirst;
 import io.craton.hsm.formats.log.Search;
 import java.time.Instant;
@@ -100,4 +101,12 @@ public sealed interface LogQuestion<A> {
 
     /** @param content Base64; null if there is no such file */
     record FoundPart(@Nullable String content) {}
+
+    /** The state of the latest verification of the whole log, after starting a new one with these public keys if asked to. */
+    record Verify(boolean start, List<String> keys) implements LogQuestion<BackgroundVerification.Status> {
+        @Override
+        public Class<BackgroundVerification.Status> answerType() {
+            return BackgroundVerification.Status.class;
+        }
+    }
 }

@@ -315,7 +315,8 @@ class ConsoleCredentialsIT {
         submit(approver);
         assertThat(approver.content()).doesNotContain("craton_api_");
 
-        button(page, "Create API token").click();
+        follow(page, "Show open requests");
+        button(page, "Complete").click();
         assertThat(submit(page)).startsWith("Copy the API token now.");
         follow(page, "Back to shop");
         seen(page.getByText("Revoke one to create another."));

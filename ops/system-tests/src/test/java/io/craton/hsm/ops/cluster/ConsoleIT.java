@@ -12,6 +12,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -217,6 +218,24 @@ class ConsoleIT {
             button(page, "Create a backup").click();
             submit(page);
             seen(page.getByText("Nothing was changed"));
+        }
+    }
+
+    @Test
+    void everyNodeVerifiesAndHandsOverItsAuditLog() {
+        try (BrowserContext auditor = browser.operatorNamed("auditor", "n1")) {
+            Page page = browser.signIn(auditor, "n1");
+            seen(page.locator(".checklist").getByText("Requires the role"));
+            page.navigate(url() + "/audit/integrity");
+            button(page, "Verify all records").click();
+            submit(page);
+
+            seen(page.locator(".pill:text-is('passed')").nth(2));
+            assertThat(page.waitForDownload(
+                                    () -> button(page, "Download the log of n2").click())
+                            .path())
+                    .content(StandardCharsets.ISO_8859_1)
+                    .containsPattern("n2/\\d+\\.jsonl");
         }
     }
 

@@ -32,6 +32,9 @@ public interface AdminService {
     /** The last known state of all nodes, at most a few seconds old. Does not block. */
     List<NodeAnswer> lastKnown();
 
+    /** The host of each member, by name. Does not block. */
+    Map<String, String> hosts();
+
     /**
      * Makes {@code toNode} the leader of {@code group}.
      *

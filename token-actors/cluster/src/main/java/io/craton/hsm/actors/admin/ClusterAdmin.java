@@ -3,6 +3,7 @@ package io.craton.hsm.actors.admin;
 import io.craton.hsm.actors.message.Asks;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.seal.NewPinSealer;
+import io.craton.hsm.actors.system.NodeAddress;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.actors.view.ApplicationView;
@@ -136,6 +137,12 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
             Clock clock,
             ClusterTime time) {
         return new ClusterAdmin(system, new TokenAdminService(tokens, slots, newPins), facts, indicators, clock, time);
+    }
+
+    @Override
+    public Map<String, String> hosts() {
+        return system.settings().roster().nodes().stream()
+                .collect(Collectors.toMap(NodeAddress::name, NodeAddress::host));
     }
 
     @Override

@@ -52,7 +52,6 @@ public final class ClusterResource {
     }
 
     private ClusterView view(AdminService admin) {
-        return ClusterView.of(
-                clusterName, admin.self(), admin.nodes(), node.alerts().active(), node.sealedNodes());
+        return ClusterView.collect(clusterName, admin, node.alerts().active(), node.sealedNodes());
     }
 }

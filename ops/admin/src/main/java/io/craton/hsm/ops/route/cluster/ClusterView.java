@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.route.cluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.ops.alerts.Alert;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +66,9 @@ public record ClusterView(
     }
 
     /**
+     * @param host where other nodes reach it
+     * @param listeners its addresses for remote applications: {@code tls://} for PKCS#11, {@code https://} for the KMS
+     *     APIs, and {@code kmip://}
      * @param level the feature level of the node's build
      * @param sealed whether it waits for a passphrase, shares or its device; it then does not answer
      * @param lastContact when it last responded to this node, ISO 8601; absent if it never has
@@ -74,6 +79,8 @@ public record ClusterView(
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Node(
             String name,
+            @Nullable String host,
+            List<String> listeners,
             boolean answers,
             boolean sealed,
             @Nullable String lastContact,
@@ -130,6 +137,21 @@ public record ClusterView(
     /** @param sealed the members that are known to be sealed */
     public static ClusterView of(
             String name, String self, List<NodeAnswer> answers, List<Alert> alerts, Set<String> sealed) {
+        return of(name, self, answers, alerts, sealed, Map.of());
+    }
+
+    /** Asks all nodes. */
+    static ClusterView collect(String name, AdminService admin, List<Alert> alerts, Set<String> sealed) {
+        return of(name, admin.self(), admin.nodes(), alerts, sealed, admin.hosts());
+    }
+
+    private static ClusterView of(
+            String name,
+            String self,
+            List<NodeAnswer> answers,
+            List<Alert> alerts,
+            Set<String> sealed,
+            Map<String, String> hosts) {
         List<NodeDescription> described =
                 answers.stream().flatMap(answer -> description(answer).stream()).toList();
         Map<String, Long> committed = new HashMap<>();
@@ -137,8 +159,9 @@ public record ClusterView(
                 node.groups().forEach(group -> committed.merge(group.name(), group.committedIndex(), Math::max)));
         List<Group> groups = groups(described, committed);
         FailureTolerance tolerance = tolerance(voters(answers, groups), described, groups);
-        List<Node> nodes =
-                answers.stream().map(answer -> node(answer, committed, sealed)).toList();
+        List<Node> nodes = answers.stream()
+                .map(answer -> node(answer, hosts.get(answer.node()), committed, sealed))
+                .toList();
         return new ClusterView(
                 name,
                 self,
@@ -269,11 +292,14 @@ public record ClusterView(
                 .toList();
     }
 
-    private static Node node(NodeAnswer answer, Map<String, Long> committed, Set<String> sealed) {
+    private static Node node(
+            NodeAnswer answer, @Nullable String host, Map<String, Long> committed, Set<String> sealed) {
         return switch (answer) {
             case NodeAnswer.Silent(String name, Optional<Instant> lastHeard) ->
                 new Node(
                         name,
+                        host,
+                        List.of(),
                         false,
                         sealed.contains(name),
                         lastHeard.map(Instant::toString).orElse(null),
@@ -288,13 +314,17 @@ public record ClusterView(
                         List.of(),
                         List.of(),
                         List.of());
-            case NodeAnswer.Described(NodeDescription it, Instant heard) -> node(it, heard, committed);
+            case NodeAnswer.Described(NodeDescription it, Instant heard) -> node(it, host, heard, committed);
         };
     }
 
-    private static Node node(NodeDescription it, Instant heard, Map<String, Long> committed) {
+    private static Node node(NodeDescription it, @Nullable String host, Instant heard, Map<String, Long> committed) {
         return new Node(
                 it.node(),
+                host,
+                Stream.of(it.gateway(), it.kmsUrl(), it.kmipAddress().map("kmip://"::concat))
+                        .flatMap(Optional::stream)
+                        .toList(),
                 true,
                 false,
                 heard.toString(),

@@ -52,9 +52,7 @@ public final class NodeResource {
     }
 
     private ClusterView.Node node(AdminService admin, ApiCall<Nothing> call) {
-        return ClusterView.of(clusterName, admin.self(), admin.nodes(), List.of(), access.sealedNodes())
-                .nodes()
-                .stream()
+        return ClusterView.collect(clusterName, admin, List.of(), access.sealedNodes()).nodes().stream()
                 .filter(node -> node.name().equals(call.parameter("node")))
                 .findFirst()
                 .orElseThrow(() -> Parameters.noSuch("node"));

@@ -49,6 +49,8 @@ public final class ApprovalGate {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
+    private static final ScopedValue<String> COMPLETED = ScopedValue.newInstance();
+
     private final Map<AdminOperation, Integer> approvers;
     private final NodeAccess node;
     private final TokenSessions sessions;
@@ -58,6 +60,14 @@ public final class ApprovalGate {
         this.approvers = approvers;
         this.node = node;
         this.sessions = sessions;
+    }
+
+    /**
+     * Runs a call that repeats the request {@code approval}. If it differs, for example by a mistyped PIN, it is refused
+     * instead of being stored as a new request.
+     */
+    public static <T> T completing(String approval, Supplier<T> call) {
+        return ScopedValue.where(COMPLETED, approval).call(call::get);
     }
 
     /** Returns the route with the approval check added, if its operation supports approval. */
@@ -94,8 +104,8 @@ public final class ApprovalGate {
         long receivedMillis = System.currentTimeMillis();
         char[] whole = text.whole();
         try {
-            return OptionalServices.ofApprovals(node, approvals -> switch (approvals.ask(
-                    change, whole, call.requestId())) {
+            return OptionalServices.ofApprovals(node, approvals -> switch (status(
+                    approvals, change, whole, call.requestId())) {
                 case ApprovalStatus.Pending(StoredRequest stored, Optional<StoredRequest> previous) -> {
                     if (route.operation().executesOnApproval()) {
                         approvals
@@ -120,6 +130,17 @@ public final class ApprovalGate {
         }
     }
 
+    private static ApprovalStatus status(ApprovalService approvals, ProposedChange change, char[] whole, String run) {
+        if (!COMPLETED.isBound()) {
+            return approvals.ask(change, whole, run);
+        }
+        return approvals
+                .repeat(COMPLETED.get(), change, whole, run)
+                .orElseThrow(
+                        () -> Refusal.conflict(
+                                "This differs from the approved request. Enter exactly the same values. If you did, its subject or its rule has changed since: request the change again."));
+    }
+
     /**
      * The path variables with the token session replaced by its slot, so that a repeated request matches even from a
      * new session. Refuses a session that the caller does not own.
@@ -133,7 +154,8 @@ public final class ApprovalGate {
                 .orElseThrow(() -> Parameters.noSuch("token session on this node, or it belongs to another operator"));
         Map<String, String> parameters = new HashMap<>(call.parameters());
         parameters.put(
-                AdminOperation.TOKEN_SESSION, "slot-" + found.handle().slot().value());
+                AdminOperation.TOKEN_SESSION,
+                RequestText.SESSION_OF_SLOT + found.handle().slot().value());
         return parameters;
     }
 

@@ -28,31 +28,38 @@ public final class ApprovalRuleResource {
      */
     record RuleEntry(String operation, String title, int approvers, int builtIn) {}
 
-    /** @param rules one for each operation that supports approval */
-    record Rules(List<RuleEntry> rules) {}
+    /**
+     * @param rules one for each operation that supports approval
+     * @param secondApprover whether a security officer is known who can approve the requests of another
+     */
+    record Rules(List<RuleEntry> rules, boolean secondApprover) {}
 
+    private final NodeAccess node;
     private final SettingsRoutes settings;
 
     public ApprovalRuleResource(NodeAccess node) {
+        this.node = node;
         this.settings = new SettingsRoutes(node);
     }
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                settings.read(AdminOperation.APPROVAL_RULE_LIST, Rules.class, ApprovalRuleResource::list),
+                settings.read(AdminOperation.APPROVAL_RULE_LIST, Rules.class, this::list),
                 settings.change(AdminOperation.APPROVAL_RULE_SET, Rule.class, (now, call) -> set(now, call.request())));
     }
 
-    private static Rules list(OperatorSettings now) {
-        return new Rules(Stream.of(AdminOperation.values())
-                .filter(AdminOperation::supportsApproval)
-                .map(operation -> new RuleEntry(
-                        operation.id(),
-                        operation.title(),
-                        now.approvers(operation),
-                        ApprovalGuards.ofEveryCall(operation, now)))
-                .sorted(Comparator.comparing(RuleEntry::operation))
-                .toList());
+    private Rules list(OperatorSettings now) {
+        return new Rules(
+                Stream.of(AdminOperation.values())
+                        .filter(AdminOperation::supportsApproval)
+                        .map(operation -> new RuleEntry(
+                                operation.id(),
+                                operation.title(),
+                                now.approvers(operation),
+                                ApprovalGuards.ofEveryCall(operation, now)))
+                        .sorted(Comparator.comparing(RuleEntry::operation))
+                        .toList(),
+                KnownOperators.of(node).hasSecondApprover());
     }
 
     private static Edit set(OperatorSettings now, Rule rule) {

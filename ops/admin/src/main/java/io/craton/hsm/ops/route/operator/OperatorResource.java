@@ -155,10 +155,13 @@ public final class OperatorResource {
                 .orElseThrow(Cursor::invalid);
         int limit = Cursor.limit(call.request().limit()).orElseThrow(Cursor::invalid);
         return withRegister(register -> {
-            List<Entry> found = register.list(after, limit + 1);
+            KnownOperators known = KnownOperators.of(node);
+            List<Entry> found = register.list(after, limit + 1, known.roles().keySet());
             List<Entry> page = found.subList(0, Math.min(limit, found.size()));
             return new Operators(
-                    page.stream().map(OperatorEntry::of).toList(),
+                    page.stream()
+                            .map(it -> OperatorEntry.of(it, known.rolesOf(it.id())))
+                            .toList(),
                     page.size() == found.size()
                             ? null
                             : Cursor.of(page.getLast().id().toString()));

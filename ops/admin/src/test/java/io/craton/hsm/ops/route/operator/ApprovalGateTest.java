@@ -272,4 +272,22 @@ class ApprovalGateTest {
         assertRefused(init(ANNE, "x", "1234"), 503, null);
         assertThat(done).isEmpty();
     }
+
+    @Test
+    void completingARequestNeedsItsApprovalsRequesterAndSecretAndStoresNoOther() {
+        String id = pending(init(ANNE, "x", "1234"));
+        approve(BOB, id);
+        assertThat(pending(ApprovalGate.completing(id, () -> init(ANNE, "x", "1234"))))
+                .isEqualTo(id);
+        approve(CAROL, id);
+
+        assertRefused(ApprovalGate.completing(id, () -> init(ANNE, "x", "1235")), 409, null);
+        assertRefused(ApprovalGate.completing(id, () -> init(ANNE, "y", "1234")), 409, null);
+        assertRefused(ApprovalGate.completing(id, () -> init(BOB, "x", "1234")), 409, null);
+        value(ApprovalGate.completing(id, () -> init(ANNE, "x", "1234")), Done.class);
+        assertRefused(ApprovalGate.completing(id, () -> init(ANNE, "x", "1234")), 409, null);
+
+        assertThat(done).containsExactly("1x");
+        assertThat(service.list()).hasSize(1);
+    }
 }

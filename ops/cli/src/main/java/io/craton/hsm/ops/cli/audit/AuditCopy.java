@@ -153,7 +153,7 @@ public final class AuditCopy {
     private void fetch(JsonNode all, Predicate<String> filter) throws CliException, IOException {
         for (JsonNode file : all.path("files")) {
             String name = file.path("name").asText();
-            if (!name.matches("[a-z0-9-]{1,40}(\\.jsonl(\\.gz)?)?")) {
+            if (!AuditFiles.isFileName(name)) {
                 throw new CliException(ExitCode.FAILED, "the node listed a file that is not an audit log file");
             }
             if (filter.test(name)) {

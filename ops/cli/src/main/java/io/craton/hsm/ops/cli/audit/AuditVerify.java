@@ -15,7 +15,6 @@ import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -58,7 +57,7 @@ final class AuditVerify extends AdminCommand {
         print(
                 document(result),
                 () -> (result.logs().isEmpty() ? "" : table(result) + System.lineSeparator())
-                        + verdict(result, keys)
+                        + result.verdict(keys)
                         + System.lineSeparator());
         result.findings().forEach(finding -> note(finding.toString()));
         if (result.found() > result.findings().size()) {
@@ -71,22 +70,6 @@ final class AuditVerify extends AdminCommand {
             note("Signatures were not verified: specify --audit-keys.");
         }
         return result.isWhole() ? ExitCode.OK : ExitCode.FAILED;
-    }
-
-    /** Claims only what was checked: anyone can compute a hash chain, or a tree without signatures. */
-    private static String verdict(Verification.Result result, List<NoteKey> keys) {
-        if (!result.isWhole()) {
-            return "VERIFICATION FAILED.";
-        }
-        String records =
-                result.logs().stream().mapToLong(Verification.Log::records).sum() + " records of "
-                        + result.logs().stream().map(Verification.Log::node).collect(Collectors.joining(", "));
-        if (keys.isEmpty() || result.head().isEmpty()) {
-            return "Consistent, but not verified against signatures: " + records + " match their hash chains."
-                    + (keys.isEmpty() ? "" : " The files contain no signed audit tree.");
-        }
-        return "Verified: " + records + " match their hash chains and, as far as they are anchored, the audit tree,"
-                + " which " + result.head().get().signers(keys).size() + " of " + keys.size() + " nodes have signed.";
     }
 
     private static ObjectNode document(Verification.Result result) {

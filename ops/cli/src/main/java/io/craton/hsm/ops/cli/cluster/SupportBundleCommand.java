@@ -2,6 +2,7 @@ package io.craton.hsm.ops.cli.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.formats.file.PrivateFile;
+import io.craton.hsm.ops.api.download.BundleArchive;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.ConnectionReport;
 import io.craton.hsm.ops.cli.client.ConnectionSettings;

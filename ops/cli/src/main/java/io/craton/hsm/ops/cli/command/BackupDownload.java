@@ -1,9 +1,8 @@
 package io.craton.hsm.ops.cli.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.formats.file.PrivateFile;
+import io.craton.hsm.ops.api.download.BackupParts;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.FileErrors;
@@ -13,9 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.util.Base64;
-import java.util.HexFormat;
 import java.util.Optional;
 
 /** Saves a backup file that the API returns in parts. */
@@ -48,22 +44,16 @@ public final class BackupDownload {
             throws CliException {
         try {
             PrivateFile.replace(file, out -> {
-                MessageDigest digest = Sha256.newDigest();
-                long offset = 0;
-                JsonNode part;
-                do {
+                BackupParts.Source parts = offset -> {
+                    command.step("Downloaded " + (offset >> 20) + " MiB...");
                     try (RequestBody body = new RequestBody().put("offset", offset)) {
-                        part = AdminClient.whileLimited(() -> client.send(operation, body, name));
+                        return AdminClient.whileLimited(() -> client.send(operation, body, name));
                     } catch (CliException e) {
                         throw new IOException(e);
                     }
-                    byte[] bytes = Base64.getDecoder().decode(part.path("data").asText());
-                    out.write(bytes);
-                    digest.update(bytes);
-                    offset += bytes.length;
-                    command.step("Downloaded " + (offset >> 20) + " MiB...");
-                } while (!part.path("last").asBoolean(true));
-                if (sha256.isPresent() && !sha256.get().equals(HexFormat.of().formatHex(digest.digest()))) {
+                };
+                String digest = BackupParts.copy(parts, out);
+                if (sha256.isPresent() && !sha256.get().equals(digest)) {
                     throw new IOException(new CliException(
                             ExitCode.FAILED,
                             "the backup was damaged on the node's disk; make a new one on another node (--endpoint)"));

@@ -5,6 +5,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.RequestBody;
 import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.Paging;
 import io.craton.hsm.ops.cli.command.TextTable;
@@ -36,9 +37,7 @@ import picocli.CommandLine.Parameters;
 public final class OperatorCommands {
     private OperatorCommands() {}
 
-    @Command(
-            name = "list",
-            description = "List operators who are signed in, locked, enrolled for one-time codes, or allowed to enrol.")
+    @Command(name = "list", description = "List the operators that the cluster knows, with their roles and sessions.")
     static final class List extends AdminCommand {
         @Mixin
         private Paging paging = new Paging();
@@ -52,7 +51,15 @@ public final class OperatorCommands {
         /** One row per session, or a single row for an operator without sessions. */
         private static String table(JsonNode found) {
             TextTable table = new TextTable(
-                    "PROVIDER", "NAME", "SESSION", "SOURCE", "SIGNED IN", "LAST USED", "LOCKED UNTIL", "SECOND FACTOR");
+                    "PROVIDER",
+                    "NAME",
+                    "SESSION",
+                    "SOURCE",
+                    "SIGNED IN",
+                    "LAST USED",
+                    "LOCKED UNTIL",
+                    "SECOND FACTOR",
+                    "ROLES");
             for (JsonNode operator : found.path("operators")) {
                 if (operator.path("sessions").isEmpty()) {
                     row(table, operator, operator.path("none"));
@@ -71,7 +78,8 @@ public final class OperatorCommands {
                     session.path("openedAt").asText(),
                     session.path("lastUsed").asText(),
                     operator.path("lockedUntil").asText(),
-                    secondFactor(operator));
+                    secondFactor(operator),
+                    ClusterText.joined(operator.path("roles")));
         }
 
         private static String secondFactor(JsonNode operator) {

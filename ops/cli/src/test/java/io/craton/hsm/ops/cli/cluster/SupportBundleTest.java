@@ -2,10 +2,11 @@ package io.craton.hsm.ops.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.ops.api.download.BundleArchive;
+import io.craton.hsm.ops.api.download.NodeBundle;
 import io.craton.hsm.ops.cli.AdminCli;
 import io.craton.hsm.ops.cli.TrainingCertificates;
 import io.craton.hsm.ops.cli.TrainingServer;
-import io.craton.hsm.ops.cli.client.ConnectionSettings;
 import io.craton.hsm.ops.cli.client.ConnectionSettings.ClientKey;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Optional;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -96,14 +96,10 @@ class SupportBundleTest {
 
     @Test
     void leavesOutFilesBeyondTheLimitOfANode() {
-        NodeCollector collector = new NodeCollector(
-                new ConnectionSettings(List.of(NOBODY), authority, Optional.of(key)),
-                Optional.empty(),
-                new BundleArchive(OutputStream.nullOutputStream()));
+        NodeBundle result = new NodeBundle(new BundleArchive(OutputStream.nullOutputStream()), "n1");
 
-        collector.add("largest.txt", "x".repeat(NodeCollector.MAX_BYTES));
-        collector.add("one-more.txt", "x");
-        NodeCollector.Result result = collector.collect();
+        result.add("largest.txt", "x".repeat(NodeBundle.MAX_BYTES));
+        result.add("one-more.txt", "x");
 
         assertThat(result.files()).containsExactly("largest.txt");
         assertThat(result.missing().getFirst().what()).isEqualTo("one-more.txt");
@@ -111,7 +107,7 @@ class SupportBundleTest {
 
     @Test
     void leavesOutTheMetricsThatNameKeys() {
-        assertThat(NodeCollector.withoutKeyLabels("a 1\ncraton_key_uses_total{key=\"x\u2028y\"} 2\nb 3\n"))
+        assertThat(NodeBundle.withoutKeyLabels("a 1\ncraton_key_uses_total{key=\"x\u2028y\"} 2\nb 3\n"))
                 .isEqualTo("a 1\nb 3\n");
     }
 }

@@ -83,6 +83,9 @@ public record Change(String path, AdminOperation operation, String next, String 
 
     /** Makes the request. The operator's open token session is available as a path parameter. */
     public Reply ask(RouteCaller api, SignedInRequest request, Map<String, String> parameters) {
+        if (request.form().hasMistypedSecret()) {
+            return new Reply.Refused(400, "Nothing was changed", "The two entries differ. Enter both again.", "");
+        }
         Map<String, String> all = new HashMap<>(parameters);
         if (operation.variables().contains(AdminOperation.TOKEN_SESSION)) {
             all.putIfAbsent(

@@ -22,6 +22,8 @@ public final class Form implements AutoCloseable {
     /** Ends the name of a field that may occur several times, such as a group of checkboxes. */
     private static final String LIST = "[]";
 
+    private static final String REPEATED = "-repeated";
+
     private final Map<String, byte[]> fields = new LinkedHashMap<>();
     private final List<Map.Entry<String, String>> listed = new ArrayList<>();
 
@@ -108,6 +110,26 @@ public final class Form implements AutoCloseable {
                 .map(Map.Entry::getValue)
                 .filter(value -> !value.isBlank())
                 .toList();
+    }
+
+    /** Sets a field that is not secret. */
+    public void set(String name, String text) {
+        byte[] before = fields.put(name, text.getBytes(StandardCharsets.UTF_8));
+        if (before != null) {
+            Arrays.fill(before, (byte) 0);
+        }
+    }
+
+    /** Whether a field, which may be secret, is not empty. */
+    public boolean has(String name) {
+        return fields.getOrDefault(name, new byte[0]).length > 0;
+    }
+
+    /** Whether a new secret differs from its repetition in the field {@code NAME-repeated}. */
+    boolean hasMistypedSecret() {
+        return fields.keySet().stream()
+                .anyMatch(name -> fields.containsKey(name + REPEATED)
+                        && !Arrays.equals(fields.get(name), fields.get(name + REPEATED)));
     }
 
     /** Returns a secret field. The caller must wipe it. */

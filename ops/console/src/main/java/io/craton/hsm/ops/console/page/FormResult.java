@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.console.page;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.console.page.Frame.Notice;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.route.PendingApproval;
@@ -20,6 +21,9 @@ public sealed interface FormResult {
     /** Shows a result that cannot be requested again, such as a new certificate. */
     record Shown(Page page) implements FormResult {}
 
+    /** Streams a file of any size. The browser itself must send the form, as it does for {@code ui.action}. */
+    record Download(String fileName, PrivateFile.Content content, String back) implements FormResult {}
+
     /**
      * The usual result of an API call. A request that waits for approval counts as done.
      *
@@ -29,7 +33,8 @@ public sealed interface FormResult {
         return switch (reply) {
             case Reply.Answered(JsonNode value) -> new Done(notice(value, done), next);
             case Reply.Refused it
-            when it.status() == PendingApproval.STATUS -> new Done(new Notice(true, it.title(), it.detail()), next);
+            when it.status() == PendingApproval.STATUS ->
+                new Done(new Notice(Notice.Kind.PENDING, it.title(), it.detail()), next);
             case Reply.Refused it ->
                 new Rejected(
                         it.title(),

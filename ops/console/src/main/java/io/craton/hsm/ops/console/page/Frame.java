@@ -28,8 +28,23 @@ public record Frame(
         Optional<Notice> notice,
         Times times,
         Assets assets) {
-    /** The success or failure message shown after a change. */
-    public record Notice(boolean good, String title, String detail) {}
+    /** The message shown after a change. */
+    public record Notice(Kind kind, String title, String detail) {
+        public enum Kind {
+            SUCCESS,
+            /** The change waits for approval. */
+            PENDING,
+            FAILURE
+        }
+
+        public Notice(boolean good, String title, String detail) {
+            this(good ? Kind.SUCCESS : Kind.FAILURE, title, detail);
+        }
+
+        public boolean good() {
+            return kind == Kind.SUCCESS;
+        }
+    }
 
     /** A navigation entry. */
     public enum Section {
@@ -82,6 +97,14 @@ public record Frame(
 
         public String title() {
             return title;
+        }
+
+        /** The entry to which a page belongs. */
+        static Section of(String page) {
+            return Stream.of(values())
+                    .filter(each -> (page + "/").startsWith(each.path + "/"))
+                    .findFirst()
+                    .orElse(DASHBOARD);
         }
 
         /** The key that opens the page when it is pressed after {@code g}. */

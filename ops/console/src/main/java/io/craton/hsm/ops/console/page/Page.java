@@ -15,6 +15,6 @@ public record Page(int status, String html, String contentType, String fileName)
     }
 
     public static Page download(String fileName, String contentType, String text) {
-        return new Page(200, text, contentType, fileName.replaceAll("[^A-Za-z0-9._-]", "_"));
+        return new Page(200, text, contentType, fileName);
     }
 }

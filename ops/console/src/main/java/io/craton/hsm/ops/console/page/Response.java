@@ -20,11 +20,16 @@ public final class Response {
     public static void html(Context context, Page page) {
         headers(context);
         if (!page.fileName().isEmpty()) {
-            context.header("Content-Disposition", "attachment; filename=\"" + page.fileName() + "\"");
+            attachment(context, page.fileName());
         }
         context.status(page.status())
                 .contentType(page.contentType())
                 .result(page.html().getBytes(StandardCharsets.UTF_8));
+    }
+
+    static void attachment(Context context, String fileName) {
+        context.header(
+                "Content-Disposition", "attachment; filename=\"" + fileName.replaceAll("[^A-Za-z0-9._-]", "_") + "\"");
     }
 
     /** Answers a form. The console's script gets a rejection as JSON, so that the form and its input stay open. */
@@ -41,6 +46,8 @@ public final class Response {
                 redirect(context, back);
             }
             case FormResult.Shown(Page page) -> html(context, page);
+            case FormResult.Download download ->
+                Downloads.send(context, download).ifPresent(failure -> result(context, session, failure));
         }
     }
 

@@ -28,7 +28,7 @@ public record TextResult(String title, String lead, Function<JsonNode, String> t
             Map<String, String> path,
             String command) {
         Reply reply = change.ask(api, request, path);
-        Frame.Section section = path.containsKey("slot") ? Frame.Section.OBJECTS : Frame.Section.ATTESTATION;
+        Frame.Section section = path.containsKey("slot") ? Frame.Section.OBJECTS : Frame.Section.of(change.next());
         return reply.answer()
                 .<FormResult>map(answer -> new FormResult.Shown(writer.page(
                         "text-result.jte",

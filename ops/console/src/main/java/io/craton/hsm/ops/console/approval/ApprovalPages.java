@@ -1,4 +1,4 @@
-package io.craton.hsm.ops.console;
+package io.craton.hsm.ops.console.approval;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
@@ -18,14 +18,14 @@ import java.util.List;
 import java.util.Map;
 
 /** The page of approval requests. Thread-safe. */
-final class ApprovalPages implements Area {
+public final class ApprovalPages implements Area {
     /** On a phone, a request takes a third of the screen. */
     private static final int PAGE_SIZE = 6;
 
     private final RouteCaller api;
     private final PageWriter writer;
 
-    ApprovalPages(RouteCaller api, PageWriter writer) {
+    public ApprovalPages(RouteCaller api, PageWriter writer) {
         this.api = api;
         this.writer = writer;
     }
@@ -33,6 +33,7 @@ final class ApprovalPages implements Area {
     @Override
     public void addTo(Routes routes) {
         routes.page("/approvals", this::approvals);
+        routes.form("/approvals/{approval}/complete", new Completion(api, routes)::complete);
         routes.change(Change.of("/approvals/{approval}/approve", AdminOperation.APPROVAL_APPROVE, "/approvals", ""));
         routes.change(Change.of("/approvals/{approval}/deny", AdminOperation.APPROVAL_DENY, "/approvals", ""));
     }

@@ -1,0 +1,97 @@
+package io.craton.hsm.ops.console.approval;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.console.page.ConsoleSession.OpenToken;
+import io.craton.hsm.ops.console.page.FormResult;
+import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.Routes;
+import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.RouteCaller;
+import io.craton.hsm.ops.http.RouteCaller.Reply;
+import io.craton.hsm.ops.route.operator.ApprovalGate;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Repeats an approved request for its requester. Thread-safe. */
+final class Completion {
+    private static final String PATH = "/approvals";
+    private static final String OPEN = "/slots/{slot}/open";
+    private static final String KEY = "/slots/{slot}/keys/{key}";
+
+    /** The forms that keep or show a result which is returned only once. Their fields are those of the request. */
+    static final Map<AdminOperation, String> FORMS = Map.of(
+            AdminOperation.TOKEN_SESSION_OPEN, OPEN,
+            AdminOperation.TOKEN_BACKUP, "/slots/{slot}/backup",
+            AdminOperation.KEY_EXPORT, KEY + "/export",
+            AdminOperation.KEY_CSR, KEY + "/csr",
+            AdminOperation.TRANSFER_EXPORT, KEY + "/transfer",
+            AdminOperation.ATTESTATION_KEY_CSR, "/attestation/csr",
+            AdminOperation.API_TOKEN_CREATE, "/applications/{name}/api-tokens",
+            AdminOperation.ACCESS_KEY_CREATE, "/applications/{name}/access-keys",
+            AdminOperation.BREAK_GLASS_ROTATE, "/operators/break-glass/rotate");
+
+    private final RouteCaller api;
+    private final Routes routes;
+
+    Completion(RouteCaller api, Routes routes) {
+        this.api = api;
+        this.routes = routes;
+    }
+
+    FormResult complete(SignedInRequest request, PageRequest parameters) {
+        Reply reply = api.get(request.caller(), AdminOperation.APPROVAL_SHOW, parameters.path(), Map.of());
+        if (!(reply instanceof Reply.Answered(JsonNode approval))) {
+            return FormResult.of(reply, "", PATH);
+        }
+        return ApprovedRequest.of(approval, request.operator())
+                .map(approved -> openToken(request, approved)
+                        .orElseGet(() -> ApprovalGate.completing(
+                                parameters.pathParam("approval"), () -> repeat(request, approved))))
+                .orElseGet(() -> new FormResult.Rejected(
+                        "You cannot complete this request",
+                        approval.path("words").asText(),
+                        PATH));
+    }
+
+    /** Returns the reason if the request needs a token that cannot be opened. */
+    private Optional<FormResult> openToken(SignedInRequest request, ApprovedRequest approved) {
+        String slot = approved.path().getOrDefault("slot", "");
+        boolean isOpen = request.session()
+                .token()
+                .filter(token -> token.slot().equals(slot))
+                .isPresent();
+        if (!approved.needsOpenToken() || (isOpen && !request.form().has("pin"))) {
+            return Optional.empty();
+        }
+        return Optional.of(submit(OPEN, request, Map.of("slot", slot)))
+                .filter(result -> !(result instanceof FormResult.Done done
+                        && done.notice().good()));
+    }
+
+    private FormResult repeat(SignedInRequest request, ApprovedRequest approved) {
+        AdminOperation operation = approved.operation();
+        String form = FORMS.get(operation);
+        if (form != null) {
+            approved.texts().forEach(request.form()::set);
+            return submit(form, request, approved.path());
+        }
+        Map<String, String> path = new HashMap<>(approved.path());
+        if (approved.needsOpenToken()) {
+            path.put(
+                    AdminOperation.TOKEN_SESSION,
+                    request.session().token().map(OpenToken::tokenSession).orElse("none"));
+        }
+        Reply reply = operation.method().hasBody()
+                ? api.ask(request.caller(), operation, path, Map.of(), approved.body(request.form()))
+                : api.ask(request.caller(), operation, path, approved.texts(), new byte[0]);
+        return FormResult.of(reply, "Request completed.", PATH);
+    }
+
+    private FormResult submit(String form, SignedInRequest request, Map<String, String> path) {
+        return Objects.requireNonNull(routes.forms().get(form), form)
+                .handle(request, new PageRequest(path, Map.of(), false));
+    }
+}

@@ -1,0 +1,119 @@
+package io.craton.hsm.ops.console.maintenance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.formats.log.AuditFiles;
+import io.craton.hsm.ops.console.page.Area;
+import io.craton.hsm.ops.console.page.Change;
+import io.craton.hsm.ops.console.page.CommandLines;
+import io.craton.hsm.ops.console.page.Downloads;
+import io.craton.hsm.ops.console.page.FormResult;
+import io.craton.hsm.ops.console.page.Frame;
+import io.craton.hsm.ops.console.page.Frame.Section;
+import io.craton.hsm.ops.console.page.Page;
+import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageWriter;
+import io.craton.hsm.ops.console.page.Routes;
+import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.RouteCaller;
+import io.craton.hsm.ops.http.RouteCaller.Reply;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Map;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/** Verifies, downloads and restarts the audit logs of the nodes. Thread-safe. */
+public final class AuditIntegrityPages implements Area {
+    private static final String PATH = "/audit/integrity";
+    private static final Change RENEW =
+            Change.of("/audit/renew", AdminOperation.AUDIT_RENEW, "/nodes", "Audit log restarted.");
+
+    private final RouteCaller api;
+    private final PageWriter writer;
+
+    public AuditIntegrityPages(RouteCaller api, PageWriter writer) {
+        this.api = api;
+        this.writer = writer;
+    }
+
+    @Override
+    public void addTo(Routes routes) {
+        routes.page(PATH, this::page);
+        routes.change(Change.of("/audit/verify", AdminOperation.AUDIT_VERIFY, PATH, "Verification started.")
+                .with("keys"));
+        routes.form("/audit/logs/{node}/download", (request, parameters) -> {
+            String node = parameters.pathParam("node");
+            return new FormResult.Download("audit-" + node + ".zip", out -> copy(request, node, out), PATH);
+        });
+        routes.form(RENEW.path(), (request, _) -> renew(request));
+    }
+
+    /** The results are loaded afterwards, because a node that is down delays them. */
+    private Page page(SignedInRequest request, PageRequest parameters) {
+        if (parameters.part()) {
+            JsonNode results = get(request, AdminOperation.AUDIT_VERIFICATION_SHOW)
+                    .answer()
+                    .orElse(MissingNode.getInstance());
+            return writer.page(
+                    "audit-verification.jte",
+                    writer.fragment(request, Section.AUDIT),
+                    Map.of("nodes", results.path("nodes")));
+        }
+        Frame frame = writer.frame(request, Section.AUDIT, "Audit", CommandLines.AUDIT);
+        return writer.answered(
+                get(request, AdminOperation.AUDIT_STATUS),
+                frame,
+                tree -> writer.page("audit-integrity.jte", frame, Map.of("tree", tree)));
+    }
+
+    private FormResult renew(SignedInRequest request) {
+        Reply reply = RENEW.ask(api, request, Map.of("node", request.form().text("node")));
+        return reply instanceof Reply.Answered(JsonNode renewed)
+                        && !renewed.path("changed").asBoolean()
+                ? new FormResult.Rejected("Nothing was changed", "The cluster knows no log of this node.", RENEW.next())
+                : RENEW.result(reply, Map.of());
+    }
+
+    /** Copies each file up to its listed size, which is the end of a record. The tree files contain the checkpoint too. */
+    private void copy(SignedInRequest request, String node, OutputStream out) throws IOException {
+        JsonNode listed = Downloads.part(
+                () -> api.get(request.caller(), AdminOperation.AUDIT_LIST_FILES, Map.of(), Map.of("node", node)));
+        ZipOutputStream zip = new ZipOutputStream(out, StandardCharsets.UTF_8);
+        zip.setLevel(Deflater.BEST_SPEED);
+        for (JsonNode file : listed.path("files")) {
+            String name = file.path("name").asText();
+            if (!AuditFiles.isFileName(name)) {
+                throw new IOException("The node listed a file that is not an audit log file.");
+            }
+            if (!name.equals(AuditFiles.CHECKPOINT)) {
+                zip.putNextEntry(new ZipEntry(node + "/" + name));
+                copy(request, node, name, file.path("bytes").asLong(), zip);
+            }
+        }
+        zip.finish();
+    }
+
+    private void copy(SignedInRequest request, String node, String file, long size, OutputStream out)
+            throws IOException {
+        for (long offset = 0; offset < size; ) {
+            Map<String, String> query = Map.of("node", node, "offset", Long.toString(offset));
+            JsonNode part = Downloads.part(
+                    () -> api.get(request.caller(), AdminOperation.AUDIT_READ_FILE, Map.of("file", file), query));
+            byte[] bytes = Base64.getDecoder().decode(part.path("content").asText());
+            if (bytes.length == 0) {
+                throw new IOException("The file " + file + " has been truncated.");
+            }
+            out.write(bytes, 0, (int) Math.min(bytes.length, size - offset));
+            offset += bytes.length;
+        }
+    }
+
+    private Reply get(SignedInRequest request, AdminOperation operation) {
+        return api.get(request.caller(), operation, Map.of(), Map.of());
+    }
+}

@@ -1,0 +1,140 @@
+package io.craton.hsm.ops.console.maintenance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.download.BackupParts;
+import io.craton.hsm.ops.console.page.Area;
+import io.craton.hsm.ops.console.page.Change;
+import io.craton.hsm.ops.console.page.Downloads;
+import io.craton.hsm.ops.console.page.FormResult;
+import io.craton.hsm.ops.console.page.Format;
+import io.craton.hsm.ops.console.page.Frame;
+import io.craton.hsm.ops.console.page.Frame.Section;
+import io.craton.hsm.ops.console.page.Listing;
+import io.craton.hsm.ops.console.page.Page;
+import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageWriter;
+import io.craton.hsm.ops.console.page.Routes;
+import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.RouteCaller;
+import io.craton.hsm.ops.http.RouteCaller.Reply;
+import io.craton.hsm.ops.route.FilePart;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** The cluster backups and their schedule. Thread-safe. */
+public final class BackupPages implements Area {
+    private static final String PATH = "/backups";
+
+    private static final Change TOKEN_BACKUP = Change.of(
+                    "/slots/{slot}/backup", AdminOperation.TOKEN_BACKUP, "/slots/{slot}", "")
+            .with(List.of("soPin", "userPin", "passphrase", "threshold", "shares"), List.of("threshold", "shares"));
+
+    private final RouteCaller api;
+    private final PageWriter writer;
+
+    public BackupPages(RouteCaller api, PageWriter writer) {
+        this.api = api;
+        this.writer = writer;
+    }
+
+    @Override
+    public void addTo(Routes routes) {
+        routes.page(PATH, this::list);
+        routes.form(PATH + "/create", (request, _) -> create(request));
+        routes.change(Change.of(PATH + "/{backup}/verify", AdminOperation.BACKUP_VERIFY, PATH, ""));
+        routes.form(PATH + "/{backup}/download", this::download);
+        routes.form(TOKEN_BACKUP.path(), this::backUpToken);
+        routes.form("/token-backups/{digest}/download", this::downloadToken);
+        List<String> fields = List.of("keepCount", "keepDays", "dryRun");
+        routes.change(Change.of(PATH + "/expire", AdminOperation.BACKUP_EXPIRE, PATH, "")
+                .with(fields, fields));
+        List<String> schedule = List.of("intervalSeconds", "offsetSeconds", "keepCount", "keepDays");
+        routes.change(Change.of(PATH + "/schedule", AdminOperation.BACKUP_SCHEDULE_SET, PATH, "")
+                .with(schedule, schedule));
+    }
+
+    private Page list(SignedInRequest request, PageRequest parameters) {
+        Frame frame = writer.frame(request, Section.BACKUPS, "Backups", "craton-admin backup list");
+        return writer.answered(
+                api.get(request.caller(), AdminOperation.BACKUP_LIST, Map.of(), Map.of()),
+                frame,
+                value -> writer.page(
+                        "backups.jte",
+                        frame,
+                        Map.of(
+                                "report",
+                                value,
+                                "list",
+                                Listing.of(PATH, parameters, value.path("backups"), Map.of(), ""))));
+    }
+
+    private FormResult create(SignedInRequest request) {
+        Reply reply =
+                api.ask(request.caller(), AdminOperation.BACKUP_CREATE, Map.of(), Map.of(), Change.json(Map.of()));
+        String done = reply.answer()
+                .map(backup -> "Backup written to " + backup.path("file").asText() + " on "
+                        + backup.path("node").asText() + ".")
+                .orElse("");
+        return FormResult.of(reply, done, PATH);
+    }
+
+    private FormResult download(SignedInRequest request, PageRequest parameters) {
+        BackupParts.Source parts = parts(request, AdminOperation.BACKUP_DOWNLOAD, parameters);
+        return new FormResult.Download(parameters.pathParam("backup"), out -> BackupParts.copy(parts, out), PATH);
+    }
+
+    private FormResult backUpToken(SignedInRequest request, PageRequest parameters) {
+        Reply reply = TOKEN_BACKUP.ask(api, request, parameters.path());
+        if (!(reply instanceof Reply.Answered(JsonNode backup))) {
+            return TOKEN_BACKUP.result(reply, parameters.path());
+        }
+        Frame frame = writer.frame(request, Section.TOKENS, "Token backup", "craton-admin token backup --help");
+        return new FormResult.Shown(writer.page("token-backup.jte", frame, Map.of("backup", backup)));
+    }
+
+    private FormResult downloadToken(SignedInRequest request, PageRequest parameters) {
+        BackupParts.Source parts = parts(request, AdminOperation.TOKEN_BACKUP_DOWNLOAD, parameters);
+        return new FormResult.Download(
+                request.form().text("label") + ".token",
+                out -> {
+                    if (!BackupParts.copy(parts, out).equals(parameters.pathParam("digest"))) {
+                        throw new IOException(
+                                "The backup was damaged on the node's disk. Make a new one on another node.");
+                    }
+                },
+                "/slots");
+    }
+
+    private BackupParts.Source parts(SignedInRequest request, AdminOperation operation, PageRequest parameters) {
+        return offset -> Downloads.part(() -> api.ask(
+                request.caller(), operation, parameters.path(), Map.of(), Change.json(new FilePart.From(offset))));
+    }
+
+    /** The choices for the time between backups, in seconds, each followed by its text. */
+    public static List<String> intervals(long current) {
+        return LongStream.of(3_600, 21_600, 86_400, 604_800, current, 0)
+                .distinct()
+                .boxed()
+                .flatMap(seconds -> Stream.of(seconds.toString(), interval(seconds)))
+                .toList();
+    }
+
+    public static String interval(long seconds) {
+        return Map.of(
+                        0L,
+                        "Never",
+                        3_600L,
+                        "Every hour",
+                        21_600L,
+                        "Every 6 hours",
+                        86_400L,
+                        "Every day",
+                        604_800L,
+                        "Every week")
+                .getOrDefault(seconds, "Every " + Format.duration(seconds));
+    }
+}
