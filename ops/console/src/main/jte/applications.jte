@@ -25,6 +25,7 @@
 @if(list.rows().isEmpty())
   @template.ui.empty(title = filtered ? "No application matches" : "No application is registered", text = filtered ? "" : "Onboard an application to give it keys, a credential and its settings.")
 @else
+  !{boolean mayRevoke = replicated && frame.may(AdminOperation.APPLICATION_REVOKE);}
   <table class="stack" aria-label="Applications">
     <thead><tr>@template.ui.th(list = list, column = "name", label = "Application")<th scope="col">State</th><th scope="col" class="wide-only">Identified by</th><th scope="col">Access</th>@template.ui.th(list = list, column = "changed", label = "Changed", style = "wide-only")</tr></thead>
     <tbody>
@@ -33,7 +34,7 @@
         !{JsonNode credentials = application.path("credentials");}
         !{JsonNode grants = application.path("grants");}
         <tr>
-          <th scope="row"><a href="${ApplicationLinks.page(name)}">${name}</a>@if(!application.path("description").asText().isEmpty())<span class="sub wide-only">${application.path("description").asText()}</span>@endif</th>
+          <th scope="row">@if(mayRevoke)@template.ui.pick(id = name, name = name)@endif<a href="${ApplicationLinks.page(name)}">${name}</a>@if(!application.path("description").asText().isEmpty())<span class="sub wide-only">${application.path("description").asText()}</span>@endif</th>
           <td>@template.applicationState(application = application)</td>
           <td class="wide-only">${ApplicationLinks.capitalised(credentials.path(0).path("words").asText("–"))}@if(credentials.size() > 1)<span class="sub">and ${credentials.size() - 1} more</span>@endif</td>
           <td>${grants.path(0).path("words").asText("None")}@if(grants.size() > 1)<span class="sub">and ${grants.size() - 1} more</span>@endif</td>
@@ -42,6 +43,11 @@
       @endfor
     </tbody>
   </table>
+  @if(mayRevoke)
+    @template.ui.bulk(content = @`
+      @template.ui.confirm(frame = frame, label = "Revoke", about = "the selected applications", action = "/selected-applications/revoke", type = "revoke", loss = "Their processes lose their sessions and session keys, and no node admits them again. Their grants are removed. No key of a token is destroyed.")
+    `)
+  @endif
   @template.ui.pager(list = list)
 @endif
 `)

@@ -33,7 +33,7 @@
         <tbody>
           @for(JsonNode use : uses.rows())
             <tr>
-              <th scope="row"><bdi>${Printable.of(use.path("name").asText())}</bdi>@if(use.path("kind").asText().equals("operator")) @template.ui.badge(text = "operator")@endif</th>
+              <th scope="row"><bdi>${use.path("kind").asText().equals("operator") ? Format.operator(use.path("name").asText()) : Printable.of(use.path("name").asText())}</bdi>@if(use.path("kind").asText().equals("operator")) @template.ui.badge(text = "operator")@endif</th>
               <td data-label="Operation">${use.path("operation").asText()}</td>
               <td class="num" data-label="Succeeded">${Format.count(use.path("succeeded").asLong())}</td>
               <td class="num" data-label="Refused">${Format.count(use.path("refused").asLong())}</td>
@@ -56,7 +56,7 @@
           @for(JsonNode key : report.path("keys").valueStream().limit(4).toList())
             <tr>
               <th scope="row"><bdi>${key.path("labels").isEmpty() ? "no label" : Printable.of(Format.joined(key.path("labels")))}</bdi>@if(key.path("destroyed").asBoolean()) @template.ui.badge(text = "destroyed")@endif</th>
-              <td data-label="Token"><bdi>${Printable.of(key.path("token").asText())}</bdi> <span class="muted">slot ${key.path("slot").asText()}</span></td>
+              <td data-label="Token"><bdi>${Printable.of(key.path("token").asText())}</bdi>@if(key.path("token").asText().isEmpty())Slot ${key.path("slot").asText()}@endif</td>
               <td data-label="Handle">${key.path("handle").asText()}</td>
               <td><a href="${Query.with("/audit", Map.of("slot", key.path("slot").asText()), "object", key.path("handle").asText())}">Show records<span class="unseen"> of handle ${key.path("handle").asText()}</span></a></td>
             </tr>

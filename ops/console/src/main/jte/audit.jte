@@ -7,6 +7,7 @@
 @param Frame frame
 @param FoundRecords found
 @param Map<String, String> query
+@param int size
 @param boolean paged
 @param boolean follows
 @param JsonNode tree
@@ -25,6 +26,9 @@
   `)
 `, content = @`
 @template.audit-tabs(current = "/audit")
+!{String changes = query.getOrDefault("changes", "").equals("true") ? "true" : "";}
+<div class="heading">
+@template.ui.tabs(label = "Kinds of records", style = "segments", current = Query.with("/audit", query, "changes", changes), tabs = List.of(Query.with("/audit", query, "changes", ""), "All records", Query.with("/audit", query, "changes", "true"), "Changes only"))
 <p>
   @if(tree.isMissingNode())
     @template.ui.badge(text = "integrity unknown", tone = "warn") The audit tree cannot be read, for example because there is no quorum.
@@ -34,6 +38,7 @@
     @template.ui.badge(text = "modified", tone = "bad") Do not rely on the records of ${String.join(", ", modified)}. <a href="/audit/integrity">Show details</a>
   @endif
 </p>
+</div>
 @template.ui.filters(action = "/audit", active = !query.isEmpty(), content = @`
   @template.ui.field(label = "Key label", name = "key", type = "search", value = query.getOrDefault("key", ""))
   @template.ui.field(label = "Application", name = "application", type = "search", value = query.getOrDefault("application", ""))
@@ -44,12 +49,16 @@
   @template.ui.field(label = "Node", name = "node", type = "search", value = query.getOrDefault("node", ""))
   @template.ui.field(label = "From", name = "since", type = "datetime-local", value = query.getOrDefault("since", ""))
   @template.ui.field(label = "Before", name = "until", type = "datetime-local", value = query.getOrDefault("until", ""))
+  <input type="hidden" name="changes" value="${changes}">
   @if(query.containsKey("object"))
     @template.ui.field(label = "Slot", name = "slot", type = "search", value = query.getOrDefault("slot", ""))
     @template.ui.field(label = "Object handle", name = "object", type = "search", value = query.get("object"))
   @endif
 `)
+@if(!follows && !paged && !found.records().isEmpty())
+  <div class="chart low" hx-get="${Query.of("/audit/histogram", query, "")}" hx-trigger="load" hx-swap="outerHTML"><p class="muted">Counting…</p></div>
+@endif
 <section hx-get="${follows ? Query.with("/audit", query, "follow", "yes") : null}" hx-trigger="${follows ? "every 5s" : null}">
-  @template.audit-records(frame = frame, found = found, query = query, paged = paged)
+  @template.audit-records(frame = frame, found = found, query = query, size = size, paged = paged)
 </section>
 `)

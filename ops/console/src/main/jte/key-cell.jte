@@ -20,10 +20,10 @@
   ${key.validUntil() == null ? "–" : key.validUntil()}
 @elseif(column == KeyColumn.CREATED)
   @template.ui.time(frame = frame, at = key.createdAt(), style = "date", none = "not recorded")
-  @if(key.createdBy() != null) by ${key.createdBy()}@endif
+  @if(key.createdBy() != null) by ${Format.operator(key.createdBy())}@endif
 @elseif(column == KeyColumn.LAST_USED)
   @template.ui.time(frame = frame, at = key.lastUsedAt(), style = "ago", none = "–")
-  @if(key.lastUsedBy() != null) by ${key.lastUsedBy()}@endif
+  @if(key.lastUsedBy() != null) by ${Format.operator(key.lastUsedBy())}@endif
 @else
   ${Format.count(key.uses())}
 @endif

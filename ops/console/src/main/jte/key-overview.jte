@@ -15,7 +15,7 @@
 @param VersionList versions
 !{KeyEntry key = shown.entry();}
 !{String state = KeyFormat.shownState(key, limits);}
-<dl class="facts">
+<dl class="facts split">
   @if(key.keyType() != null)
     @template.ui.fact(name = "Type", value = key.algorithm())
     @template.ui.fact(name = "Usage", value = KeyFormat.usages(key))
@@ -39,12 +39,15 @@
   @endif
   !{KeyStateView recorded = shown.details().stateRecord();}
   @if(recorded != null && recorded.changedTo() != null)
-    @template.ui.fact(name = "Last change", content = @`Set to ${recorded.changedTo()} by ${recorded.changedBy()}, @template.ui.time(frame = frame, at = recorded.changedAt()): ${recorded.reason()}`)
+    @template.ui.fact(name = "Last change", content = @`Set to ${recorded.changedTo()} by ${Format.operator(recorded.changedBy())}, @template.ui.time(frame = frame, at = recorded.changedAt()): ${recorded.reason()}`)
   @endif
   @if(recorded != null && recorded.deactivatesAt() != null)
     @template.ui.fact(name = "Deactivation", content = @`@template.ui.time(frame = frame, at = recorded.deactivatesAt()): ${recorded.deactivationReason()}`)
   @endif
   @template.ui.fact(name = "Validity", value = KeyFormat.validity(key))
+  @if(key.certifiedUntil() != null)
+    @template.ui.fact(name = "Certificate", content = @`<a href="${shown.link()}?view=certificates">Valid until ${key.certifiedUntil()} (UTC)</a>`)
+  @endif
   @if(key.keyType() != null)
     @for(KeyProperty property : KeyProperty.descriptions())
       @template.ui.fact(name = property.title(), value = key.text(property).replace(",", ", "))
@@ -55,10 +58,11 @@
   @if(!key.id().isEmpty())
     @template.ui.fact(name = "ID", content = @`@template.ui.code(value = key.id(), what = "the ID", shown = Format.shortened(key.id()))`)
   @endif
+  @template.ui.fact(name = "PKCS#11 URI", content = @`@template.ui.code(value = shown.details().uri(), what = "the PKCS#11 URI")`)
   @template.ui.fact(name = "KMIP identifier", content = @`@template.ui.code(value = shown.details().uniqueId(), what = "the KMIP identifier", shown = Format.shortened(shown.details().uniqueId()))`)
-  @template.ui.fact(name = "Created", content = @`@template.ui.time(frame = frame, at = key.createdAt(), none = "not recorded")@if(key.createdBy() != null) by ${key.createdBy()}@endif`)
+  @template.ui.fact(name = "Created", content = @`@template.ui.time(frame = frame, at = key.createdAt(), none = "not recorded")@if(key.createdBy() != null) by ${Format.operator(key.createdBy())}@endif`)
   @if(key.keyType() != null)
-    @template.ui.fact(name = "Last used", content = @`@template.ui.time(frame = frame, at = key.lastUsedAt(), none = "no use recorded")@if(key.lastUsedBy() != null) by ${key.lastUsedBy()}@endif`)
+    @template.ui.fact(name = "Last used", content = @`@template.ui.time(frame = frame, at = key.lastUsedAt(), none = "no use recorded")@if(key.lastUsedBy() != null) by ${Format.operator(key.lastUsedBy())}@endif`)
   @endif
 </dl>
 @if(key.keyType() != null)
@@ -89,7 +93,7 @@
           <tbody>
           @for(KeyDetails.RecentUser user : shown.details().recentUsers())
             <tr>
-              <th scope="row">${user.name()}@if(user.kind().equals("operator")) <span class="muted">(operator)</span>@endif</th>
+              <th scope="row">${user.kind().equals("operator") ? Format.operator(user.name()) : user.name()}@if(user.kind().equals("operator")) <span class="muted">(operator)</span>@endif</th>
               <td>@template.ui.time(frame = frame, at = user.lastUsedAt(), style = "ago")</td>
               <td class="num">${Format.count(user.uses())}</td>
             </tr>

@@ -21,8 +21,7 @@
 !{KeyEntry key = shown.entry();}
 !{String path = shown.link();}
 !{boolean hasPublicPart = shown.details().publicKey() != null || !shown.details().certificates().isEmpty();}
-@template.layout(frame = frame, lead = KeyFormat.kind(key) + " in token " + shown.details().token() + ".", actions = @`
-  <a class="button quiet" href="${shown.list()}">All keys</a>
+@template.layout(frame = frame, lead = KeyFormat.kind(key) + " in token " + shown.details().token() + ".", parents = List.of(shown.list(), shown.details().token()), badges = @`@if(!KeyFormat.expiry(key).isEmpty()) @template.ui.badge(text = KeyFormat.expiry(key), tone = "warn")@endif`, actions = @`
   @if(loggedIn)
     @template.ui.menu(label = "Change state", about = "of " + KeyFormat.label(key), content = @`
       @template.key-state(frame = frame, shown = shown)

@@ -18,7 +18,7 @@
 @param boolean filtered
 @param List<KeyColumn> columns
 !{boolean isSorted = found.total() != null;}
-@template.layout(frame = frame, lead = "Token " + found.token() + " in slot " + slot + (loggedIn ? "." : ", public objects only."), actions = @`
+@template.layout(frame = frame, lead = "Token " + found.token() + (loggedIn ? "." : ", public objects only."), actions = @`
   @if(loggedIn)
     @template.key-dialogs(frame = frame, slot = slot, token = CommandLines.token(found.token(), slot))
   @endif
@@ -67,9 +67,9 @@
     </tr></thead>
     <tbody>
     @for(KeyEntry key : list.rows())
-      !{boolean isUnique = isSorted && list.rows().stream().filter(it -> it.label().equals(key.label())).count() == 1;}
+      !{boolean isUnique = list.rows().stream().filter(it -> it.label().equals(key.label())).count() == 1;}
       <tr>
-        <th scope="row"><a href="${list.path()}/${KeyFormat.address(key, isUnique)}">${KeyFormat.label(key)}</a>@template.key-extractable(how = key.extractable())<span class="sub">${KeyFormat.kind(key)}@if(!isUnique && !key.label().isEmpty()), handle ${key.key()}@endif@if(key.deletionAt() != null), deletion scheduled@endif</span>@for(String text : key.properties().values())<span class="sub">${Printable.shortened(text)}</span>@endfor</th>
+        <th scope="row">@if(loggedIn)@template.ui.pick(id = key.key(), name = KeyFormat.label(key))@endif<a href="${list.path()}/${KeyFormat.address(key, isSorted && isUnique)}">${KeyFormat.label(key)}</a>@template.key-extractable(how = key.extractable())@if(!KeyFormat.expiry(key).isEmpty()) @template.ui.badge(text = KeyFormat.expiry(key), tone = "warn")@endif<span class="sub">${KeyFormat.kind(key)}@if(!isUnique && !key.label().isEmpty()), handle ${key.key()}@endif@if(key.deletionAt() != null), deletion scheduled@endif</span>@for(String text : key.properties().values())<span class="sub">${Printable.shortened(text)}</span>@endfor</th>
         @for(KeyColumn column : columns)
           <td data-label="${column.title()}" class="${column.isWideOnly() && (column != KeyColumn.STATE || KeyFormat.tone(KeyFormat.shownState(key)).equals("good")) ? "wide-only" : ""}${column == KeyColumn.USES ? " num" : ""}">@template.key-cell(frame = frame, key = key, column = column)</td>
         @endfor
@@ -77,6 +77,7 @@
     @endfor
     </tbody>
   </table>
+  @if(loggedIn)@template.keys-bulk(frame = frame, slot = slot)@endif
 @endif
-@template.ui.pager(list = isSorted ? list : null, next = found.next() == null ? "" : Query.of(list.path(), list.query(), found.next()))
+@template.ui.pager(list = isSorted ? list : null, path = list.path(), query = list.query(), size = list.size(), next = found.next() == null ? "" : Query.of(list.path(), list.query(), found.next()))
 `)

@@ -6,6 +6,9 @@
 @import java.util.Map
 @param Frame frame
 @param String lead = ""
+@param List<String> parents = java.util.List.of()
+@param String searched = ""
+@param Content badges = null
 @param Content actions = null
 @param Content content
 <!doctype html>
@@ -27,11 +30,16 @@
   <button type="button" class="icon menu" id="menu" aria-label="Menu" aria-controls="nav" aria-expanded="false"><svg viewBox="0 0 16 16" aria-hidden="true"><path d="M2 4h12M2 8h12M2 12h12"/></svg></button>
   <a class="brand" href="/"><span class="mark" aria-hidden="true"></span>Craton HSM</a>
   <span class="where">${frame.cluster()} <span class="muted">on ${frame.node()}</span></span>
+  <form class="find" role="search" aria-label="Whole cluster" method="get" action="/search">
+    @template.ui.icon(name = "search")
+    <input id="find" type="search" name="q" value="${searched}" aria-label="Find keys, applications and operators" placeholder="Find keys, applications and operators" aria-keyshortcuts="Control+K" maxlength="256" autocomplete="off" autocapitalize="off" spellcheck="false">
+    <kbd class="wide-only" aria-hidden="true">Ctrl K</kbd>
+  </form>
   <button type="button" class="plain zone" command="show-modal" commandfor="time-zone" aria-haspopup="dialog"><span class="unseen">Time zone: </span>${frame.times().zone().getId()}</button>
   <div class="actions who">
-    <button type="button" class="plain opens" popovertarget="account"><span class="unseen">Account: </span><span class="name">${frame.operator().id().name()}</span></button>
+    <button type="button" class="plain opens" popovertarget="account">@template.ui.icon(name = "operators")<span class="unseen">Account: </span><span class="name">${frame.operator().id().name()}</span></button>
     <div id="account" popover>
-      <p class="muted small">Signed in as ${frame.operator().id().toString()}</p>
+      <p class="muted small">Signed in as ${frame.operator().id().name()}, through ${frame.operator().id().provider()}</p>
       <button type="button" command="show-modal" commandfor="time-zone" aria-haspopup="dialog">Time zone</button>
       <button type="button" command="show-modal" commandfor="shortcuts" aria-haspopup="dialog">Keyboard shortcuts</button>
       @template.ui.action(frame = frame, label = "Sign out", action = "/sign-out")
@@ -44,7 +52,7 @@
       @if(!group.getKey().isEmpty())<p>${group.getKey()}</p>@endif
       <ul>
         @for(Section section : group.getValue())
-          <li><a href="${section.path()}" data-key="${section.key()}" aria-current="${section == frame.section() ? "page" : null}">${section.title()}</a></li>
+          <li><a href="${section.path()}" data-key="${section.key()}" aria-current="${section == frame.section() ? "page" : null}">@template.ui.icon(name = section.icon())${section.title()}</a><span class="count" data-count="${section.path()}" hidden></span></li>
         @endfor
       </ul>
     @endfor
@@ -53,12 +61,20 @@
 </nav>
 <main id="main" tabindex="-1">
   <div class="heading">
-    <div>
-      <h1>${frame.title()}</h1>
-      @if(!lead.isEmpty())<p class="muted">${lead}</p>@endif
-    </div>
+    <nav class="crumbs" aria-label="Breadcrumb">
+      <ol>
+        !{List<String> trail = frame.trail(parents);}
+        @for(int i = 0; i + 1 < trail.size(); i += 2)<li><a href="${trail.get(i)}">${trail.get(i + 1)}</a></li>@endfor
+        <li aria-current="page">${frame.title()}</li>
+      </ol>
+    </nav>
     @template.ui.cli(command = frame.commandLine())
+    <div class="title">
+      <h1>${frame.title()}</h1>
+      @if(badges != null)${badges}@endif
+    </div>
     @if(actions != null)<div class="row">${actions}</div>@endif
+    @if(!lead.isEmpty())<p class="muted">${lead}</p>@endif
   </div>
   @if(frame.notice().isPresent())
     @template.ui.notice(notice = frame.notice().get())

@@ -21,6 +21,7 @@
     <h2 id="shortcuts-title">Keyboard shortcuts</h2>
     <dl class="keys">
       <div><dt><kbd>?</kbd></dt><dd>This help</dd></div>
+      <div><dt><kbd>Ctrl K</kbd></dt><dd>Search</dd></div>
       <div><dt><kbd>/</kbd></dt><dd>Filter the list</dd></div>
       <div><dt><kbd>j</kbd> <kbd>k</kbd></dt><dd>Next or previous row</dd></div>
       <div><dt><kbd>↓</kbd> <kbd>↑</kbd></dt><dd>Move within a menu</dd></div>

@@ -10,7 +10,6 @@
 !{int shown = 6;}
 !{String token = CommandLines.token(found.token(), slot);}
 @template.layout(frame = frame, lead = "Token " + found.token() + ". The target generates a transport key, the security officer of the source trusts it, and the source wraps keys for it.", actions = @`
-  <a class="button quiet" href="/slots/${slot}/keys">All keys</a>
   @if(loggedIn && frame.may(AdminOperation.TRANSFER_PREPARE))
     @template.ui.dialog(frame = frame, label = "Generate transport key", submit = "Generate", action = "/slots/" + slot + "/transfer/prepare", style = found.own().isEmpty() ? "primary" : "quiet", cli = "craton-admin transfer prepare" + token, content = @`
       @template.ui.field(label = "Label", name = "label", value = "transport", required = true)

@@ -40,7 +40,7 @@
       <ol class="ranking">
         @for(UsageView.BusyUser user : users)
           <li>
-            <span>${user.name()} @if(user.kind().equals("operator"))<small class="muted">operator</small>@endif</span>
+            <span>${user.kind().equals("operator") ? Format.operator(user.name()) : user.name()} @if(user.kind().equals("operator"))<small class="muted">operator</small>@endif</span>
             <span>${Format.count(user.uses())}</span>
             <progress aria-hidden="true" value="${user.uses()}" max="${users.getFirst().uses()}"></progress>
           </li>

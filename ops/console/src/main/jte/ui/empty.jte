@@ -4,6 +4,7 @@
 @param String text = ""
 @param Content content = null
 <div class="empty">
+  @template.ui.icon(name = "empty")
   <strong>${title}</strong>
   @if(!text.isEmpty())<p>${text}</p>@endif
   @if(content != null)${content}@endif

@@ -1,4 +1,4 @@
-<%-- The filters of a list. On a phone, only the first field is shown until the others are opened. --%>
+<%-- The filters of a list. Only the first four, or the first on a phone, and those in use are shown at first. --%>
 @import gg.jte.Content
 @param String action
 @param boolean active = false

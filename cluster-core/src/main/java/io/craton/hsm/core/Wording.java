@@ -8,11 +8,18 @@ public final class Wording {
     /** Stands for the label of a private object while it is sealed. */
     public static final String SEALED_NAME = "(log in to see its name)";
 
+    private static final String CERTIFICATE_PROVIDER = "certificate:";
+
     private Wording() {}
 
-    /** For example {@code token "payments" (slot 1)}, or {@code the token in slot 1} if the label is empty. */
+    /** For example {@code token "payments"}, or {@code the token in slot 1} if the label is empty. */
     public static String token(String label, int slot) {
-        return label.isBlank() ? "the token in slot " + slot : "token " + quote(label.strip()) + " (slot " + slot + ")";
+        return label.isBlank() ? "the token in slot " + slot : "token " + quote(label.strip());
+    }
+
+    /** For approvals and evidence, which must tell two tokens with one label apart: {@code token "payments" (slot 1)}. */
+    public static String tokenAndSlot(String label, int slot) {
+        return token(label, slot) + (label.isBlank() ? "" : " (slot " + slot + ")");
     }
 
     /**
@@ -28,6 +35,14 @@ public final class Wording {
         return id.isEmpty()
                 ? "with handle " + handle + " " + (isSealed ? SEALED_NAME : "(no name)")
                 : "with ID " + Printable.shortened(id);
+    }
+
+    /** An operator's ID for people: {@code maria} with a certificate, else {@code maria (ldap)}. Other names stay. */
+    public static String operator(String id) {
+        return Printable.of(
+                id.startsWith(CERTIFICATE_PROVIDER)
+                        ? id.substring(CERTIFICATE_PROVIDER.length())
+                        : id.replaceFirst("^([a-z][a-z0-9-]*):(.+)$", "$2 ($1)"));
     }
 
     /** Encloses a name in quotation marks, so that it cannot be mistaken for a part of the sentence. */

@@ -7,7 +7,8 @@ import org.junit.jupiter.api.Test;
 class WordingTest {
     @Test
     void namesATokenByItsLabelIfThatIsKnown() {
-        assertThat(Wording.token("payments", 1)).isEqualTo("token \"payments\" (slot 1)");
+        assertThat(Wording.token("payments", 1)).isEqualTo("token \"payments\"");
+        assertThat(Wording.tokenAndSlot("payments", 1)).isEqualTo("token \"payments\" (slot 1)");
         assertThat(Wording.token("", 1)).isEqualTo("the token in slot 1");
     }
 
@@ -22,5 +23,12 @@ class WordingTest {
     @Test
     void aNameCannotEndItsQuotationOrHideText() {
         assertThat(Wording.quote("a\\\" b\n" + (char) 0x202e)).isEqualTo("\"a\\\\\\\" b\\u000a\\u202e\"");
+    }
+
+    @Test
+    void namesTheProviderOfAnOperatorUnlessItIsACertificate() {
+        assertThat(Wording.operator("certificate:maria")).isEqualTo("maria");
+        assertThat(Wording.operator("ldap:certificate:maria")).isEqualTo("certificate:maria (ldap)");
+        assertThat(Wording.operator("billing")).isEqualTo("billing");
     }
 }

@@ -754,6 +754,7 @@ public enum AdminOperation {
             "/api/v1/token-sessions/{token-session}/keys/{key}/versions",
             MANAGE_OBJECTS,
             "List the versions of a key, with its rotation schedule"),
+    KEY_FIND("key.find", GET, "/api/v1/keys", VIEW_STATUS, "Find keys in all tokens by their label"),
     KEY_INVENTORY(
             "key.inventory",
             GET,

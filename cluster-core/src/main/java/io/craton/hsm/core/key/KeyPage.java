@@ -10,6 +10,7 @@ import java.util.Optional;
  *
  * @param token the label of the token
  * @param tokenObjects the number of objects in the whole token
+ * @param isLocked whether the token cannot read its private objects, because nobody is logged in
  */
 public record KeyPage(
         String token,
@@ -17,5 +18,6 @@ public record KeyPage(
         ObjectHandle reached,
         boolean isLast,
         Optional<DeviceBinding> device,
-        int tokenObjects)
+        int tokenObjects,
+        boolean isLocked)
         implements TokenPage {}

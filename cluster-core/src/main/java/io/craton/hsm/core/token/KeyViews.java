@@ -17,6 +17,7 @@ import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.Duplicates;
+import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.limit.LimitStatus;
@@ -27,9 +28,11 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyTags;
+import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.usage.KeyTotals;
 import io.craton.hsm.core.usage.UseCount;
 import io.craton.hsm.core.usage.UserAndTime;
+import io.craton.hsm.core.x509.CertificateDates;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -247,6 +250,11 @@ public final class KeyViews {
                 .ifPresent(_ -> shown.put(
                         AttributeType.VENDOR_TAGS,
                         Octets.wrap(KeyTags.settings(KeyTags.of(all)).getBytes(StandardCharsets.UTF_8))));
+        // Few PKCS#11 applications set the dates of a certificate.
+        all.bytes(AttributeType.VALUE)
+                .filter(_ -> all.objectClass().equals(Optional.of(ObjectClass.CERTIFICATE)))
+                .flatMap(CertificateDates::lastDay)
+                .ifPresent(day -> shown.put(AttributeType.END_DATE, KeyDates.encode(day)));
         all.bytes(AttributeType.MODULUS)
                 .ifPresent(
                         it -> shown.put(AttributeType.MODULUS_BITS, new BigInteger(1, it.toByteArray()).bitLength()));
@@ -270,24 +278,23 @@ public final class KeyViews {
             Optional<Key> key = isListed && isSearched(next, text) ? listed(next) : Optional.empty();
             bytes += key.map(KeyViews::bytesOf).orElse(0L);
             if (bytes > MAX_PAGE_BYTES && !found.isEmpty()) {
-                return new KeyPage(
-                        token(),
-                        List.copyOf(found),
-                        reached,
-                        false,
-                        state.device(),
-                        state.objects().size());
+                return page(found, reached, false);
             }
             key.ifPresent(found::add);
             reached = next;
         }
+        return page(found, reached, !rest.hasNext());
+    }
+
+    private KeyPage page(List<Key> found, ObjectHandle reached, boolean isLast) {
         return new KeyPage(
                 token(),
                 List.copyOf(found),
                 reached,
-                !rest.hasNext(),
+                isLast,
                 state.device(),
-                state.objects().size());
+                state.objects().size(),
+                !state.hasDataKey());
     }
 
     private ObjectPage objects(ObjectQuery query) {

@@ -155,7 +155,7 @@ public record TokenState(
 
     /** Names the token in a log message, for example {@code token "payments" (slot 1)}. */
     public String name() {
-        return Wording.token(identity().map(Identity::label).orElse(""), slot.value());
+        return Wording.tokenAndSlot(identity().map(Identity::label).orElse(""), slot.value());
     }
 
     public Optional<StoredObject> object(ObjectHandle handle) {

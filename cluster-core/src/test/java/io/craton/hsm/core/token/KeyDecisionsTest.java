@@ -501,7 +501,7 @@ final class KeyDecisionsTest {
     /** Reads one key at a time. */
     private List<Key> list() {
         List<Key> keys = new ArrayList<>();
-        KeyPage page = new KeyPage("", List.of(), new ObjectHandle(0), false, Optional.empty(), 0);
+        KeyPage page = new KeyPage("", List.of(), new ObjectHandle(0), false, Optional.empty(), 0, false);
         while (!page.isLast()) {
             page = ((KeyQuestion.Listed) ask(new KeyQuestion.ListPage("", page.reached(), 1))).page();
             keys.addAll(page.keys());

@@ -69,6 +69,13 @@ public record KeyDescription(Key.Version version) {
         return days(AttributeType.END_DATE, AttributeType.VENDOR_END_TIME).min(Comparator.naturalOrder());
     }
 
+    /** The last day of its longest-lived certificate. Known only for the current and the selected version. */
+    public Optional<LocalDate> certifiedUntil() {
+        return version.certificates().stream()
+                .flatMap(it -> KeyDates.date(it.attributes(), AttributeType.END_DATE).stream())
+                .max(Comparator.naturalOrder());
+    }
+
     /** PKCS#11 sets dates, and KMIP sets times. */
     private Stream<LocalDate> days(AttributeType date, AttributeType time) {
         return Stream.concat(

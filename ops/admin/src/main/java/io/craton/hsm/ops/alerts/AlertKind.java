@@ -191,6 +191,13 @@ public enum AlertKind {
             NONE,
             "An API token or access key expires soon or has expired",
             "Run 'craton-admin application api-token create' or 'access-key create', and deploy the new one."),
+    KEY_CERTIFICATE_EXPIRING(
+            "key-certificate-expiring",
+            WARNING,
+            TOKEN,
+            NONE,
+            "The certificate of a key expires soon",
+            "Request a new certificate with 'craton-admin key csr', and import it."),
     KEY_SCHEDULE_OVERDUE(
             "key-schedule-overdue",
             WARNING,

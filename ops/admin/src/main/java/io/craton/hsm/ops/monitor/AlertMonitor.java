@@ -69,6 +69,7 @@ public final class AlertMonitor implements AutoCloseable {
     private final DiskCheck disk;
     private final StorageCheck storage;
     private final ExpiryCheck expiry;
+    private final KeyCertificateCheck keyCertificates;
     private final RejectionCheck rejections;
     private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("craton-alerts").factory());
@@ -112,6 +113,14 @@ public final class AlertMonitor implements AutoCloseable {
         this.disk = new DiskCheck(self, configuration.node().dataDirectory(), settings);
         this.storage = new StorageCheck(self, configuration.node().dataDirectory());
         this.expiry = new ExpiryCheck(configuration);
+        this.keyCertificates = new KeyCertificateCheck(
+                node,
+                settings.expiryNotice(),
+                task -> Thread.ofPlatform()
+                        .daemon()
+                        .name("craton-key-certificates")
+                        .start(task),
+                nanos);
         this.rejections = new RejectionCheck(self, settings);
         this.nodes = List.of(new NodeAnswer.Silent(self, Optional.empty()));
     }
@@ -144,6 +153,7 @@ public final class AlertMonitor implements AutoCloseable {
         available.flatMap(_ -> node.clientCertificates()).ifPresent(ClientCertificateService::refresh);
         pins.refresh(node.tokenChanges(), System.nanoTime());
         rotations.poll(node.tokenChanges(), isMetaLeader, System.nanoTime());
+        keyCertificates.poll(node.tokenChanges(), System.nanoTime());
         nodes = node.admin().map(AdminService::lastKnown).orElse(nodes);
         Inputs inputs = new Inputs(
                 nodes, pins.findings(), KeyScheduleCheck.of(rotations.overdue()), replicaFindings(), exchange.known());
@@ -191,6 +201,7 @@ public final class AlertMonitor implements AutoCloseable {
         found.addAll(replicaFindings());
         found.addAll(storage.ofFiles(now));
         found.addAll(expiry.check(now));
+        found.addAll(keyCertificates.findings());
         node.clientCertificates().ifPresent(clients -> found.addAll(expiry.check(clients, now)));
         node.applications()
                 .ifPresent(it -> found.addAll(CredentialCheck.of(it.current().applications(), now)));

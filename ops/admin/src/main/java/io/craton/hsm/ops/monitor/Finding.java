@@ -40,7 +40,7 @@ record Finding(AlertKind kind, String subject, String detail, boolean isLocal, S
         return new Finding(kind, subject, detail.apply(KeyName::publicText), false, detail.apply(KeyName::text));
     }
 
-    /** For example {@code token "payments" (slot 1)}. */
+    /** For example {@code token "payments"}. */
     static String token(String label, SlotId slot) {
         return Wording.token(label, slot.value());
     }

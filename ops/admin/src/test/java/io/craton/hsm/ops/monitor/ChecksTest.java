@@ -294,9 +294,9 @@ class ChecksTest {
         Alert alert = tracker.shared().getFirst();
 
         assertThat(alert.privateDetail())
-                .isEqualTo("Blocked by a restore in token \"payments\" (slot 0): a private key (handle 4)."
-                        + " At 90 % of a limit or more in token \"payments\" (slot 0):"
-                        + " key \"merger\" (handle 5), key \"web\" (handle 6).");
+                .isEqualTo("Blocked by a restore in token \"payments\": a private key (handle 4)."
+                        + " At 90 % of a limit or more in token \"payments\":"
+                        + " key \"merger\", key \"web\".");
         assertThat(alert.describe()).contains("\"web\"", "(handle 5)").doesNotContain("merger");
         AlertExchange exchange = new AlertExchange("n1", 0);
         AlertExchange.Report report = new AlertExchange.Report(List.of(), Optional.of(List.of(alert)), List.of("n1"));
@@ -331,9 +331,7 @@ class ChecksTest {
         assertThat(check.isComplete()).isFalse();
         assertThat(check.findings())
                 .containsExactly(Finding.shared(
-                        AlertKind.PIN_LOCKED,
-                        "payments",
-                        "The SO PIN of token \"payments\" (slot 0) is locked for everyone."));
+                        AlertKind.PIN_LOCKED, "payments", "The SO PIN of token \"payments\" is locked for everyone."));
 
         tokens.put(new SlotId(0), token(PinStanding.CLEAR));
         check.refresh(2, 105 * SECOND);

@@ -33,7 +33,7 @@ class MemoryCheckTest {
                 .contains(Finding.local(
                         AlertKind.MEMORY_LOW,
                         "n2",
-                        "The budget token-objects-g1 has 61 of 100 MiB in use, most in token \"payments\" (slot 3)."));
+                        "The budget token-objects-g1 has 61 of 100 MiB in use, most in token \"payments\"."));
     }
 
     @Test

@@ -57,7 +57,7 @@ class InventoryTest {
         });
         assertThat(InventorySummary.of(report).gaps())
                 .containsExactly(
-                        "No application is logged in to token \"demo\" (slot 0), so 1 private or secret key was not checked.");
+                        "No application is logged in to token \"demo\", so 1 private or secret key was not checked.");
         assertThat(Cbom.of(report).at("/compositions/0/aggregate").asText()).isEqualTo("incomplete");
     }
 

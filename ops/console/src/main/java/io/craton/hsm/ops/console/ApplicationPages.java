@@ -9,6 +9,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.ops.api.application.ClientKind;
 import io.craton.hsm.ops.console.page.Area;
+import io.craton.hsm.ops.console.page.BulkChange;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
 import io.craton.hsm.ops.console.page.Form;
@@ -74,6 +75,10 @@ final class ApplicationPages implements Area {
                 .with("grant"));
         routes.change(Change.of(ONE + "/revoke", AdminOperation.APPLICATION_REVOKE, ONE, "Application revoked."));
         routes.change(Change.of(ONE + "/delete", AdminOperation.APPLICATION_DELETE, LIST, "Application deleted."));
+        Change revocation = Change.of("/selected-applications/revoke", AdminOperation.APPLICATION_REVOKE, LIST, "");
+        BulkChange bulk =
+                new BulkChange(revocation, "name", Section.APPLICATIONS, "Revoke applications", "application revoke");
+        routes.form(revocation.path(), (request, _) -> bulk.make(api, writer, request, Map.of()));
     }
 
     Page list(SignedInRequest request, PageRequest parameters) {

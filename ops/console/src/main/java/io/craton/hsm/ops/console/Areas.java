@@ -21,6 +21,8 @@ public final class Areas {
 
     public static Routes routes(RouteCaller api, PageWriter writer, DashboardPages dashboard) {
         Routes routes = new Routes(api);
+        new NavigationCounts(api).addTo(routes);
+        new SearchPages(api, writer).addTo(routes);
         dashboard.addTo(routes);
         new ClusterPages(api, writer).addTo(routes);
         new BackupPages(api, writer).addTo(routes);

@@ -9,6 +9,7 @@ import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.CommandLines;
 import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Frame.Section;
+import io.craton.hsm.ops.console.page.Listing;
 import io.craton.hsm.ops.console.page.Page;
 import io.craton.hsm.ops.console.page.PageRequest;
 import io.craton.hsm.ops.console.page.PageWriter;
@@ -30,16 +31,16 @@ import java.util.function.Function;
 
 /** The records of all nodes and their export. Thread-safe. */
 final class AuditPages implements Area {
-    /** Rows have several lines on a phone. */
-    static final int ROWS = 12;
+    /** The histogram reads the records that it counts. */
+    static final int MAX_COUNTED = 5_000;
 
     /** An export is built in memory. The command line has no limit. */
     static final int MAX_EXPORTED = 10_000;
 
     private static final Duration SEARCH_TIME = Duration.ofSeconds(3);
     private static final Duration EXPORT_TIME = Duration.ofSeconds(10);
-    private static final List<String> FILTERS =
-            List.of("key", "application", "operator", "token", "operation", "result", "node", "slot", "object");
+    private static final List<String> FILTERS = List.of(
+            "key", "application", "operator", "token", "operation", "result", "node", "slot", "object", "changes");
     private static final List<String> TIMES = List.of("since", "until");
 
     private final RouteCaller api;
@@ -53,6 +54,7 @@ final class AuditPages implements Area {
     @Override
     public void addTo(Routes routes) {
         routes.page("/audit", this::audit);
+        routes.page("/audit/histogram", this::histogram);
         routes.page("/audit/export", this::export);
     }
 
@@ -63,10 +65,13 @@ final class AuditPages implements Area {
         shown.entrySet()
                 .removeIf(it ->
                         it.getValue().isEmpty() || !FILTERS.contains(it.getKey()) && !TIMES.contains(it.getKey()));
+        int size = Listing.size(parameters, Listing.PAGE_SIZE);
+        parameters.queryParam("size").ifPresent(_ -> shown.put("size", Integer.toString(size)));
         boolean follows = parameters.queryParam(PageRequest.FOLLOW).isPresent();
         parameters.queryParam("cursor").ifPresent(cursor -> query.put("cursor", cursor));
-        return search(request, frame, query, ROWS, SEARCH_TIME, found -> {
-            Map<String, Object> values = Map.of("found", found, "query", shown, "paged", query.containsKey("cursor"));
+        return search(request, frame, query, size, SEARCH_TIME, found -> {
+            Map<String, Object> values =
+                    Map.of("found", found, "query", shown, "size", size, "paged", query.containsKey("cursor"));
             return parameters.part()
                     ? writer.page("audit-records.jte", frame, values)
                     : writer.page(
@@ -74,6 +79,18 @@ final class AuditPages implements Area {
                             frame,
                             PageWriter.with(values, Map.of("follows", follows, "tree", tree(request))));
         });
+    }
+
+    /** A fragment, which the list loads afterwards. */
+    Page histogram(SignedInRequest request, PageRequest parameters) {
+        Frame frame = writer.fragment(request, Section.AUDIT);
+        return search(
+                request,
+                frame,
+                query(request, parameters),
+                MAX_COUNTED,
+                SEARCH_TIME,
+                found -> writer.page("audit-histogram.jte", frame, Map.of("found", found)));
     }
 
     Page export(SignedInRequest request, PageRequest parameters) {

@@ -2,9 +2,14 @@ package io.craton.hsm.ops.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.formats.record.AuditRecord;
+import io.craton.hsm.ops.console.page.Chart;
+import io.craton.hsm.ops.console.page.Format;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -28,16 +33,39 @@ public record FoundRecords(List<AuditRecord> records, List<String> gaps, String 
         return gaps;
     }
 
-    /** The details that have no column, on one line. */
-    public static String details(AuditRecord record) {
-        return Printable.of(record.otherDetails().stream()
-                .map(it -> it.getKey() + " " + it.getValue().asText())
-                .collect(Collectors.joining(", ")));
+    /** The records over time. There must be at least one. */
+    public Chart histogram() {
+        return Chart.histogram(
+                "Records", records.stream().map(AuditRecord::time).toList());
     }
 
-    /** Their start. A longer text would take the width that the names need. */
-    public static String shortDetails(AuditRecord record) {
-        String all = details(record);
+    /** What the histogram covers. */
+    public String coverage() {
+        String count = Format.count(records.size());
+        if (!next.isEmpty()) {
+            return "Only the newest " + count + " matching records; older ones are not counted";
+        }
+        return gaps.isEmpty() ? "All matching records: " + count : count + " found; the logs are incomplete";
+    }
+
+    /** The start of the details, without the slot, handle and ID of what the columns name. */
+    public static String details(AuditRecord record) {
+        Set<String> repeated = new HashSet<>(Set.of(AdminOperation.TOKEN_SESSION));
+        if (!record.token().isEmpty()) {
+            repeated.add("slot");
+        }
+        record.namedObjects().stream()
+                .filter(it -> !it.label().isEmpty())
+                .forEach(it -> repeated.addAll(List.of(it.role(), it.role() + AuditRecord.ID)));
+        String all = Printable.of(record.otherDetails().stream()
+                .filter(it -> !repeated.contains(it.getKey()))
+                .map(it -> it.getKey().replace('_', ' ') + ": " + it.getValue().asText())
+                .collect(Collectors.joining(", ")));
         return all.length() <= MAX_DETAIL_CHARS ? all : all.substring(0, MAX_DETAIL_CHARS) + "…";
+    }
+
+    /** All fields, as indented JSON without invisible characters. */
+    public static String whole(AuditRecord record) {
+        return record.fields().toPrettyString().lines().map(Printable::of).collect(Collectors.joining("\n"));
     }
 }

@@ -33,6 +33,8 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -107,13 +109,13 @@ class AuditPagesTest {
                 .contains(
                         "2026-12-18 12:01:00",
                         "Act60",
-                        "Act49<",
-                        "local:&lt;olga&gt;",
+                        "Act41<",
+                        "&lt;olga&gt; (local)",
                         "&lt;b&gt;\\u202e",
                         "Older",
                         "integrity unknown",
                         "Node n2 did not answer")
-                .doesNotContain("Act48<", "<olga>", "<b>", "\u202e");
+                .doesNotContain("Act40<", "<olga>", "<b>", "\u202e");
         assertThat(page.indexOf("Act60")).isLessThan(page.indexOf("Act59"));
     }
 
@@ -176,5 +178,64 @@ class AuditPagesTest {
         assertThat(usage.usage(request(Role.AUDITOR), new PageRequest(Map.of(), Map.of(), false))
                         .html())
                 .contains("Enter the label of a key");
+    }
+
+    @Test
+    void showsOnlyChangesIfAsked() {
+        Act.Detail slot = Act.detail("slot", 0);
+        write(Act.of("GenerateKeyPair", slot, Act.detail("public_key", "2"), Act.detail("private_key", "33554435")));
+        write(Act.of("DeriveKey", slot, Act.detail("key", "4"), Act.detail("object", "33554435")));
+        write(Act.of("Sign", slot, Act.detail("key", "4")));
+        Stream.of("application.grant", "token-session.open", "DeleteAuditRecords")
+                .map(Act::of)
+                .forEach(this::write);
+
+        assertThat(page(false, Map.of("changes", "true")))
+                .contains("GenerateKeyPair<", "application.grant<", "DeleteAuditRecords<", "audit search --changes<")
+                .doesNotContain("DeriveKey<", "Sign<", "token-session.open<", "Act60<");
+    }
+
+    @Test
+    void leavesOutDetailsThatRepeatTheColumns() {
+        write(Act.of(
+                "Sign",
+                Act.detail("mechanism", "ECDSA"),
+                Act.detail("slot", 0),
+                Act.detail("token", "demo"),
+                Act.detail("key", "4"),
+                Act.detail("key_label", "web"),
+                Act.detail("key_id", "0a")));
+
+        assertThat(page(true, Map.of("operation", "Sign"))).contains(">mechanism: ECDSA<");
+    }
+
+    @Test
+    void keepsAChosenPageSize() {
+        assertThat(page(true, Map.of("size", "50")))
+                .contains("Act11<")
+                .containsPattern("rel=\"next\"[^>]*size=50")
+                .doesNotContain("Act10<");
+    }
+
+    @Test
+    void theHistogramSaysWhatItCovers() {
+        PageRequest all = new PageRequest(Map.of(), Map.of(), true);
+
+        assertThat(pages.histogram(request(Role.AUDITOR), all).html())
+                .contains("Records per 1s", "12:00:01: 1<", "60 found; the logs are incomplete")
+                .doesNotContain(">now<");
+        assertThat(pages.histogram(request(Role.OPERATOR), all).status()).isEqualTo(403);
+
+        IntStream.range(0, AuditPages.MAX_COUNTED).forEach(_ -> write(Act.of("Sign")));
+        assertThat(pages.histogram(request(Role.AUDITOR), all).html())
+                .contains("older ones are not counted")
+                .doesNotContain("12:00:01");
+    }
+
+    private void write(Act act) {
+        Actor.Person person = new Actor.Person("certificate:sam", "192.0.2.1");
+        assertThat(log.write(
+                        new AuditEntry(Instant.parse("2026-12-18T13:00:00Z"), person, act, AuditEntry.SUCCESS, "")))
+                .isTrue();
     }
 }

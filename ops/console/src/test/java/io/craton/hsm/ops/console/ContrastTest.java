@@ -18,7 +18,7 @@ class ContrastTest {
     private static final double TEXT = 4.5;
     private static final double PARTS_OF_CONTROLS = 3.0;
 
-    private static final List<String> GROUNDS = List.of("ground", "surface", "raised");
+    private static final List<String> GROUNDS = List.of("ground", "surface", "raised", "accent-soft");
     private static final List<String> ON_EVERY_GROUND = List.of("text", "muted", "accent", "bad", "good", "warn");
     private static final List<String> MOODS = List.of("good", "warn", "bad");
 
@@ -37,13 +37,13 @@ class ContrastTest {
         atLeast(TEXT, colours, "surface", "bad");
     }
 
-    /** Field borders use the muted colour, and the focus outline uses the accent colour. */
+    /** Field borders use the edge colour, and the focus outline uses the accent colour. */
     @ParameterizedTest
     @ValueSource(strings = {"light", "dark"})
     void fieldsAndTheFocusCanBeSeen(String theme) throws Exception {
         Map<String, Integer> colours = colours(theme);
         for (String ground : GROUNDS) {
-            atLeast(PARTS_OF_CONTROLS, colours, "muted", ground);
+            atLeast(PARTS_OF_CONTROLS, colours, "edge", ground);
             atLeast(PARTS_OF_CONTROLS, colours, "accent", ground);
         }
     }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param operation the operation name, case-insensitive, for example {@code sign}
  * @param result the result, case-insensitive, for example {@code PIN_INCORRECT}; {@code refused} for all but success
  * @param object the handle of an object that was used or created
+ * @param onlyChanges see {@link RecordedChanges}
  */
 public record Search(
         @Nullable Instant since,
@@ -29,7 +30,21 @@ public record Search(
         @Nullable String result,
         @Nullable Integer slot,
         @Nullable String object,
-        Names names) {
+        Names names,
+        boolean onlyChanges) {
+
+    /** A filter for changes and other records alike. */
+    public Search(
+            @Nullable Instant since,
+            @Nullable Instant until,
+            @Nullable String actor,
+            @Nullable String operation,
+            @Nullable String result,
+            @Nullable Integer slot,
+            @Nullable String object,
+            Names names) {
+        this(since, until, actor, operation, result, slot, object, names, false);
+    }
     /** The operations that read the log, which are audited too. */
     private static final Set<String> LOG_READS = Set.of(
             AdminOperation.AUDIT_SEARCH.id(),
@@ -109,6 +124,7 @@ public record Search(
                 && (slot == null || record.slot() == slot)
                 && (object == null || record.objects().contains(object))
                 && (actor == null || isByApplication(record, actor) || isByOperator(record, actor))
+                && (!onlyChanges || RecordedChanges.include(record))
                 && names.match(record);
     }
 

@@ -116,6 +116,7 @@ final class AlertTriggers {
                 new Caused(victim, replace(configuration.tls().privateKey(), "not a key\n"));
             case PIN_LOCKED -> new Caused(cluster.token(), sendWrongPins(5));
             case KEY_SCHEDULE_OVERDUE -> new Caused(cluster.token(), scheduleStagedRotation());
+            case KEY_CERTIFICATE_EXPIRING -> new Caused(cluster.token(), certifyForTenDays());
             case CALLS_REJECTED -> new Caused("", sendWrongPins(3));
             case KEY_USAGE_LIMIT -> new Caused(cluster.token(), useUpKey());
             case CREDENTIAL_EXPIRING -> new Caused("short-lived", createApiTokenForOneDay());
@@ -207,6 +208,13 @@ final class AlertTriggers {
         admin.doneWhenAvailable("key generate --type aes --label overdue" + login);
         admin.doneWhenAvailable("key rotation set overdue --every 1d --first 0 --stage" + login);
         return () -> admin.doneWhenAvailable("key rotation remove overdue" + login);
+    }
+
+    private Repair certifyForTenDays() {
+        String login = " --slot " + cluster.slot() + " --pin-file " + cluster.pinFile();
+        admin.doneWhenAvailable("key generate --type ec --label expiring" + login);
+        admin.doneWhenAvailable("key self-sign expiring --subject CN=expiring --days 10" + login);
+        return () -> admin.doneWhenAvailable("key self-sign expiring --subject CN=expiring --days 365" + login);
     }
 
     /** The demo accepts its plain file. */

@@ -74,7 +74,8 @@ final class PageChecks {
             visitor.accept(kind(link));
             check(page, kind(link), roles);
             for (String found : attributes(page, "a[href^='/']:not([download], [href^='/help/'])", "href")) {
-                if (!found.matches(".*([?&](sort|page|cursor|follow)=|/export|\\.pem).*") && kinds.add(kind(found))) {
+                if (!found.matches(".*([?&](sort|page|size|cursor|follow)=|/export|\\.pem).*")
+                        && kinds.add(kind(found))) {
                     next.addLast(found);
                 }
             }

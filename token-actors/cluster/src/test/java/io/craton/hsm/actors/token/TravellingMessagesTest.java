@@ -232,7 +232,7 @@ class TravellingMessagesTest {
                 new KeyQuestion.ListDue(HandleIndex.Entry.START));
         List<KeyQuestion.Answer> answers = List.of(
                 new KeyQuestion.Found(KEY),
-                new KeyQuestion.Listed(new KeyPage("demo", List.of(KEY), OBJECT, true, Optional.of(DEVICE), 1)),
+                new KeyQuestion.Listed(new KeyPage("demo", List.of(KEY), OBJECT, true, Optional.of(DEVICE), 1, false)),
                 new KeyQuestion.ObjectsListed(new ObjectPage(List.of(new Key.Part(OBJECT, ATTRIBUTES)), OBJECT, false)),
                 new KeyQuestion.Searched(
                         new SearchPage(List.of(new SearchPage.Hit(KEY, ATTRIBUTES, STATUS, 5)), OBJECT, true)),

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -65,15 +66,21 @@ record GrantedTokens(Map<Integer, TokenView> bySlot) {
                 : Optional.empty();
     }
 
-    String describe(Grant grant) {
-        return grant.describe(this::name);
+    /** For lists. */
+    String describeBriefly(Grant grant) {
+        return grant.describe(slot -> name(slot, Wording::token));
     }
 
-    private String name(int slot) {
+    /** For approvers. */
+    String describe(Grant grant) {
+        return grant.describe(slot -> name(slot, Wording::tokenAndSlot));
+    }
+
+    private String name(int slot, BiFunction<String, Integer, String> wording) {
         TokenView token = bySlot.get(slot);
         return token != null && !token.initialized()
                 ? "the empty slot " + slot
-                : Wording.token(token == null ? "" : token.label(), slot);
+                : wording.apply(token == null ? "" : token.label(), slot);
     }
 
     /** The serial numbers of the tokens that a grant names; empty unless all of them have answered. */

@@ -40,6 +40,7 @@ public final class AuditQueryResource {
      * @param since ISO 8601
      * @param until ISO 8601
      * @param node the only node to ask; not for {@code audit.search}
+     * @param changes leaves out uses of keys, reads, sign-ins and session objects
      */
     record SearchRequest(
             @Nullable String since,
@@ -54,6 +55,7 @@ public final class AuditQueryResource {
             @Nullable String token,
             @Nullable String key,
             @Nullable String object,
+            @Nullable Boolean changes,
             @Nullable String cursor,
             @Nullable Integer limit) {
         Search search() {
@@ -65,7 +67,8 @@ public final class AuditQueryResource {
                     result,
                     slot,
                     object,
-                    new Search.Names(application, operator, token, key));
+                    new Search.Names(application, operator, token, key),
+                    Boolean.TRUE.equals(changes));
         }
     }
 

@@ -67,11 +67,16 @@ public final class InventoryResource {
     }
 
     public List<Route<?, ?>> routes() {
-        return List.of(Route.of(InventoryApi.LIST, call -> {
-            HsmService hsm = ServingNode.hsm(node);
-            Query query = query(call.request(), hsm.slots());
-            return page(hsm, ServingNode.admin(node), query, call);
-        }));
+        ClusterKeySearch search = new ClusterKeySearch(node);
+        return List.of(
+                Route.of(
+                        InventoryApi.FIND,
+                        call -> search.find(call, call.request().search())),
+                Route.of(InventoryApi.LIST, call -> {
+                    HsmService hsm = ServingNode.hsm(node);
+                    Query query = query(call.request(), hsm.slots());
+                    return page(hsm, ServingNode.admin(node), query, call);
+                }));
     }
 
     private static Query query(InventoryRequest request, int slots) {

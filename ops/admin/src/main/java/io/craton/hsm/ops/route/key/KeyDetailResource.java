@@ -2,13 +2,16 @@ package io.craton.hsm.ops.route.key;
 
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.device.DeviceBinding;
+import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.Pkcs11Uri;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.usage.KeyHistory;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UsageLimits;
 import io.craton.hsm.core.usage.UseCount;
 import io.craton.hsm.keys.KeyDescription;
+import io.craton.hsm.keys.KeyScan;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.OpenSshKey;
@@ -29,6 +32,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Lists and shows keys. */
 final class KeyDetailResource {
@@ -71,6 +75,8 @@ final class KeyDetailResource {
                 device.map(it -> "device " + it).orElse("the cluster"),
                 new KeyDescription(version).protection(),
                 ManagedObject.uniqueId(key.selecting(version)),
+                Pkcs11Uri.of(
+                        keys.tokenLabel(), main.attributes(), version.main().isKey() && !hasOwnLabel(keys, main)),
                 main.publicKeyPem().orElse(null),
                 OpenSshKey.of(main).orElse(null),
                 objects.stream()
@@ -84,6 +90,14 @@ final class KeyDetailResource {
                         + device.map(it -> " Unless it was adopted, it is destroyed in device " + Wording.quote(it)
                                         + " too.")
                                 .orElse(""));
+    }
+
+    private static boolean hasOwnLabel(KeyService keys, TokenObject main) {
+        return !main.label().isEmpty()
+                && KeyScan.labelled(keys, main.label(), FoundObjects.START, 2, Stream::of)
+                                .items()
+                                .size()
+                        == 1;
     }
 
     private static KeyDetails.RecentUser user(UseCount count) {
@@ -134,7 +148,8 @@ final class KeyDetailResource {
             return "No use of it has been recorded.";
         }
         List<String> names = users.stream()
-                .map(user -> user.kind() + " " + Wording.quote(user.name()) + " (" + minute(user.lastUsedAt()) + ")")
+                .map(user -> user.kind() + " " + Wording.quote(Wording.operator(user.name())) + " ("
+                        + minute(user.lastUsedAt()) + ")")
                 .toList();
         return "It has " + Wording.count(key.uses(), "recorded use") + ", most recently by "
                 + (names.isEmpty()

@@ -58,6 +58,7 @@ final class KeyRecords {
                 key.deletion().map(it -> Periods.time(it.dueMillis())).orElse(null),
                 properties(key),
                 version.certificates().size(),
+                facts.certifiedUntil().map(LocalDate::toString).orElse(null),
                 created.map(KeyRecords::time).orElse(null),
                 created.map(it -> it.user().name())
                         // A node has no name, and adds versions only when a rotation is due.

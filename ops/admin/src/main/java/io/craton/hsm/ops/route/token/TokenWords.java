@@ -63,7 +63,7 @@ public record TokenWords(int slot, SlotView.Token token) {
 
     /** For example {@code token "payments" (slot 1)}. */
     public String name() {
-        return token.initialized() ? Wording.token(label(), slot) : "the empty slot " + slot;
+        return token.initialized() ? Wording.tokenAndSlot(label(), slot) : "the empty slot " + slot;
     }
 
     /** What is lost with the token. */

@@ -35,7 +35,7 @@ class GrantHintTest {
     void checksSecretKeysOnlyIfTheTokenCanReadThem() {
         keys.generate("aes", "data");
         keys.logOut();
-        assertThat(awaitedHint("slot=0 label=data")).contains("keys of token \"demo\" (slot 0) were not checked");
+        assertThat(awaitedHint("slot=0 label=data")).contains("keys of token \"demo\" were not checked");
 
         KeyFixture.done(keys.asSecurityOfficer(
                 AdminOperation.TOKEN_SET_UNATTENDED, Map.of("unattended", true, "userPin", "1234")));

@@ -224,7 +224,7 @@ class RegistryResourceTest {
                         .grants()
                         .getFirst()
                         .words()
-                        .endsWith("token \"payments\" (slot 1)"));
+                        .endsWith("token \"payments\""));
     }
 
     private ChangeSummary summary(ApplicationCommand command) throws UnavailableException {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param stateRecord absent for a built-in object
  * @param objects the main object first, each with all its public attributes
  * @param uniqueId the CKA_UNIQUE_ID of the main object, which is its identifier in KMIP
+ * @param uri the PKCS#11 URI of the main object (RFC 7512)
  * @param keptIn where the value of the main object is: {@code the cluster}, or {@code device NAME}
  * @param protection sentences on whether the key can leave the token, and on its origin
  * @param publicKey PEM; absent if there is none
@@ -30,6 +31,7 @@ public record KeyDetails(
         String keptIn,
         List<String> protection,
         String uniqueId,
+        String uri,
         @Nullable String publicKey,
         @Nullable String openSshKey,
         List<CertificateEntry> certificates,

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *     exhausted} if a usage limit is used up, or {@code blocked} after a restore
  * @param deletionAt when the key will be destroyed with all its versions
  * @param properties the {@link KeyProperty#descriptions} that the key has, by name; the same in all versions
+ * @param certifiedUntil the day in UTC on which its last certificate expires; in lists, only for the current version
  * @param uses the number of successful operations with any of its objects
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -43,6 +44,7 @@ public record KeyEntry(
         @Nullable String deletionAt,
         Map<String, String> properties,
         int certificates,
+        @Nullable String certifiedUntil,
         @Nullable String createdAt,
         @Nullable String createdBy,
         @Nullable String lastUsedAt,

@@ -50,6 +50,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  craton-admin audit search --application billing --since 12h",
+            "  craton-admin audit search --changes --since 7d",
             "  craton-admin audit search --key release --result refused",
             "  craton-admin audit search --month last --format csv > audit.csv"
         })
@@ -103,6 +104,11 @@ final class AuditSearch extends AdminCommand {
 
     @Option(names = "--handle", paramLabel = "HANDLE", description = "Handle of a key or other object.")
     private @Nullable String object;
+
+    @Option(
+            names = "--changes",
+            description = "Only changes, also refused ones: no uses of keys, reads, sign-ins or session objects.")
+    private boolean changes;
 
     @Option(
             names = "--limit",
@@ -172,7 +178,7 @@ final class AuditSearch extends AdminCommand {
             return;
         }
         Search.Names names = new Search.Names(application, operator, token, key);
-        new Search(time.since(), time.until(), actor, operation, result, slot, object, names)
+        new Search(time.since(), time.until(), actor, operation, result, slot, object, names, changes)
                 .in(
                         AuditFiles.in(files),
                         record -> (node != null && !node.equals(record.node())) || found.test(record));
@@ -191,7 +197,8 @@ final class AuditSearch extends AdminCommand {
                 .put("token", token)
                 .put("slot", slot)
                 .put("key", key)
-                .put("object", object);
+                .put("object", object)
+                .put("changes", changes ? "true" : null);
     }
 
     private void inCluster(String query, Search.Found found) throws CliException, IOException {

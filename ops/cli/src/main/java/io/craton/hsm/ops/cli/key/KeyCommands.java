@@ -31,6 +31,7 @@ import picocli.CommandLine.Option;
         description = "List, inspect, generate, import and destroy keys, and see who uses them.",
         subcommands = {
             KeyCommands.ListKeys.class,
+            KeyCommands.Find.class,
             KeyCommands.Show.class,
             KeyCommands.PublicKey.class,
             KeyCommands.Certificates.class,
@@ -182,6 +183,31 @@ public final class KeyCommands {
                         "The token has an Ed25519 key. OpenSSL's PKCS#11 engine (libp11) cannot find any key on such a token."
                                 + " Keep Ed25519 keys on a separate token (docs/operate/clients.md).");
             }
+            return ExitCode.OK;
+        }
+    }
+
+    @Command(
+            name = "find",
+            description = {
+                "Find out which tokens have a key. Needs no PIN.",
+                "",
+                "Example: craton-admin key find --search billing"
+            })
+    static final class Find extends AdminCommand {
+        @Option(
+                names = "--search",
+                required = true,
+                paramLabel = "TEXT",
+                description = "Part of the label, or a whole ID.")
+        private String search = "";
+
+        @Override
+        public Integer call() throws CliException {
+            Response<InventoryApi.KeyMatches> found =
+                    client().call(InventoryApi.FIND, new InventoryApi.FindRequest(search));
+            show(found, KeyText::matches);
+            found.value().gaps().forEach(this::note);
             return ExitCode.OK;
         }
     }

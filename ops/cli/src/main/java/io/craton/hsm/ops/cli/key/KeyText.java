@@ -2,6 +2,7 @@ package io.craton.hsm.ops.cli.key;
 
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.key.KeyProperty;
+import io.craton.hsm.ops.api.inventory.InventoryApi;
 import io.craton.hsm.ops.api.inventory.UsageView;
 import io.craton.hsm.ops.api.key.KeyDetails;
 import io.craton.hsm.ops.api.key.KeyEntry;
@@ -125,6 +126,7 @@ final class KeyText {
                 .row(cells("Version", key.version()))
                 .row("Label", key.label())
                 .row("ID", key.id())
+                .row("PKCS#11 URI", details.uri())
                 .row("KMIP identifier", details.uniqueId())
                 .row("Kind", (key.kind() + " " + key.algorithm()).strip())
                 .row("Objects", parts(details.objects()))
@@ -171,5 +173,11 @@ final class KeyText {
         return usage.applications().isEmpty()
                 ? "No use recorded since %s.%n".formatted(usage.since())
                 : "Uses since %s%n%n%s%n%s".formatted(usage.since(), keys, users);
+    }
+
+    static String matches(InventoryApi.KeyMatches found) {
+        TextTable table = new TextTable("TOKEN", "KEY", "TYPE", "HANDLE");
+        found.keys().forEach(it -> table.row(cells(it.token(), it.label(), it.algorithm(), it.key())));
+        return found.keys().isEmpty() ? "No key was found.%n".formatted() : table.toString();
     }
 }

@@ -63,8 +63,9 @@ final class KeyUsageText {
     private static String key(KeyUsageDocument.UsedKey key) {
         String labels = key.labels().stream().map(label -> '"' + label + '"').collect(Collectors.joining(", "));
         String id = key.id();
-        return "Key:    " + (labels.isEmpty() ? "no label" : labels) + " in " + Wording.token(key.token(), key.slot())
-                + (id.isEmpty() ? "" : ", ID " + id) + (key.destroyed() ? ", destroyed" : "");
+        return "Key:    " + (labels.isEmpty() ? "no label" : labels) + " in "
+                + Wording.tokenAndSlot(key.token(), key.slot()) + (id.isEmpty() ? "" : ", ID " + id)
+                + (key.destroyed() ? ", destroyed" : "");
     }
 
     private static String table(List<KeyUsageDocument.KeyUser> uses) {

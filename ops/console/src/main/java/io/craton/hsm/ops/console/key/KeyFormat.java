@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Puts the API's facts about keys into words for the templates. */
 public final class KeyFormat {
     private static final int MAX_TYPED_CHARS = 40;
+    private static final int EXPIRY_NOTICE_DAYS = 30;
 
     private static final Map<String, String> USAGES = Map.of(
             "sign",
@@ -175,6 +177,18 @@ public final class KeyFormat {
         String from = key.validFrom() == null ? "" : "from " + key.validFrom() + " ";
         String until = key.validUntil() == null ? "" : "until " + key.validUntil();
         return from.isEmpty() && until.isEmpty() ? "No dates set" : capitalised((from + until).strip()) + " (UTC)";
+    }
+
+    /** A warning if the key has no certificate that lasts; otherwise empty. */
+    public static String expiry(KeyEntry key) {
+        if (key.certifiedUntil() == null) {
+            return "";
+        }
+        long days = ChronoUnit.DAYS.between(LocalDate.now(ZoneOffset.UTC), LocalDate.parse(key.certifiedUntil()));
+        if (days <= 0) {
+            return days < 0 ? "Certificate expired" : "Certificate expires today";
+        }
+        return days > EXPIRY_NOTICE_DAYS ? "" : "Certificate expires in " + Wording.count(days, "day");
     }
 
     public static boolean hasExpired(CertificateEntry certificate) {

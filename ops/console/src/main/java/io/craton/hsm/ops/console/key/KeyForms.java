@@ -2,10 +2,12 @@ package io.craton.hsm.ops.console.key;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.key.Certificates;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyFiles;
 import io.craton.hsm.ops.console.page.Area;
+import io.craton.hsm.ops.console.page.BulkChange;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
 import io.craton.hsm.ops.console.page.ConsoleSession;
@@ -71,6 +73,12 @@ public final class KeyForms implements Area {
             Change.of(KEY + "/deactivate", KeyApi.DEACTIVATE, KEY, "Key deactivated."),
             Change.of(KEY + "/compromise", KeyApi.COMPROMISE, KEY, "Key marked as compromised."));
 
+    private static final List<BulkChange> BULK_CHANGES = List.of(
+            bulk("properties", KeyApi.CHANGE_PROPERTY, "Change tags", "key tags"),
+            bulk("suspend", KeyApi.SUSPEND, "Suspend keys", "key suspend"),
+            bulk("activate", KeyApi.ACTIVATE, "Activate keys", "key activate"),
+            bulk("schedule-deletion", KeyApi.SCHEDULE_DELETION, "Schedule deletions", "key deletion schedule"));
+
     private final RouteCaller api;
     private final PageWriter writer;
 
@@ -109,6 +117,13 @@ public final class KeyForms implements Area {
         inToken(routes, SET_LIMIT, (request, path) -> SET_LIMIT.make(api, request, path));
         inToken(routes, REMOVE_LIMIT, this::removeLimit);
         inToken(routes, DESTROY, this::destroy);
+        BULK_CHANGES.forEach(
+                bulk -> inToken(routes, bulk.change(), (request, path) -> bulk.make(api, writer, request, path)));
+    }
+
+    private static BulkChange bulk(String action, Endpoint<?, ?> endpoint, String title, String command) {
+        Change change = Change.of("/slots/{slot}/selected-keys/" + action, endpoint, KEYS, "");
+        return new BulkChange(change, "key", Frame.Section.OBJECTS, title, command);
     }
 
     /** Handles repeat in every token, so a form must not act on a token that was opened later, in another tab. */

@@ -114,13 +114,12 @@ public final class KeyPages implements Area {
                 .filter(text -> text.matches("[1-9]\\d{0,5}"))
                 .map(Integer::parseInt)
                 .orElse(1);
+        int size = Listing.size(parameters, Listing.PAGE_SIZE);
         Map<String, String> query = new HashMap<>(Map.of(
                 "limit",
-                Integer.toString(Listing.PAGE_SIZE),
+                Integer.toString(size),
                 "cursor",
-                parameters
-                        .queryParam("cursor")
-                        .orElseGet(() -> Cursor.of(Integer.toString((page - 1) * Listing.PAGE_SIZE)))));
+                parameters.queryParam("cursor").orElseGet(() -> Cursor.of(Integer.toString((page - 1) * size)))));
         StringBuilder options = new StringBuilder(token.loggedIn() ? "" : " --public");
         FILTERS.forEach(name -> parameters.queryParam(name).ifPresent(value -> {
             query.put(name, value);
@@ -169,7 +168,7 @@ public final class KeyPages implements Area {
                 parameters.queryParam("sort").orElse("label"),
                 found.keys(),
                 page,
-                Listing.PAGE_SIZE,
+                Listing.size(parameters, Listing.PAGE_SIZE),
                 Objects.requireNonNullElse(found.total(), 0));
     }
 

@@ -1,7 +1,9 @@
 package io.craton.hsm.ops.console.page;
 
+import io.craton.hsm.ops.api.PeriodText;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.DoubleFunction;
@@ -22,6 +24,12 @@ public record Chart(
 
     private static final double[] ROUND_STEPS = {1, 2, 4, 6, 8, 10};
 
+    private static final int BARS = 60;
+
+    /** In seconds. Longer steps are whole days. */
+    private static final List<Long> BAR_STEPS =
+            List.of(1L, 2L, 5L, 10L, 30L, 60L, 120L, 300L, 600L, 1_800L, 3_600L, 10_800L, 21_600L);
+
     public enum Style {
         LINES,
         BARS
@@ -40,6 +48,24 @@ public record Chart(
                 step,
                 List.of(new Series(title, values)),
                 value -> Format.count(Math.round(value)));
+    }
+
+    /** Counts at least one event in round steps. The axis reaches from the first event to the last. */
+    public static Chart histogram(String what, List<Instant> events) {
+        long first = Collections.min(events).getEpochSecond();
+        long last = Collections.max(events).getEpochSecond();
+        long shortest = (last - first) / BARS + 1;
+        long day = Duration.ofDays(1).toSeconds();
+        long step =
+                BAR_STEPS.stream().filter(it -> it >= shortest).findFirst().orElse(Math.ceilDiv(shortest, day) * day);
+        long start = first - Math.floorMod(first, step);
+        int[] counts = new int[(int) ((last - start) / step) + 1];
+        events.forEach(it -> counts[(int) ((it.getEpochSecond() - start) / step)]++);
+        return counts(
+                what + " per " + PeriodText.of(step * 1_000),
+                Instant.ofEpochSecond(start),
+                Duration.ofSeconds(step),
+                IntStream.of(counts).boxed().toList());
     }
 
     public int width() {
@@ -102,9 +128,10 @@ public record Chart(
                 .collect(Collectors.joining());
     }
 
-    /** The labels of the time axis: start, middle and end. The last step is always in progress. */
+    /** The labels of the time axis: start, middle and end. */
     public List<String> ticks(Times times) {
-        return List.of(when(0, times), when(width() / 2, times), step.toDays() >= 1 ? when(width() - 1, times) : "now");
+        String end = start.plus(step.multipliedBy(width())).isAfter(Instant.now()) ? "now" : when(width(), times);
+        return List.of(when(0, times), when(width() / 2, times), step.toDays() >= 1 ? when(width() - 1, times) : end);
     }
 
     /** The time and values of one step. */
@@ -129,6 +156,9 @@ public record Chart(
             // Days are counted in UTC; another zone could shift their names.
             return Times.UTC.format(at, "d MMM");
         }
-        return times.format(at, step.multipliedBy(width()).toHours() >= 24 ? "EEE HH:mm" : "HH:mm");
+        if (step.toMinutes() < 1) {
+            return times.format(at, "HH:mm:ss");
+        }
+        return times.format(at, step.multipliedBy(width()).toHours() >= 24 ? "d MMM HH:mm" : "HH:mm");
     }
 }

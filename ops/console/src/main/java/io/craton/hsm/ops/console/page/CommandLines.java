@@ -21,6 +21,7 @@ public final class CommandLines {
     public static final String APPROVALS = "craton-admin approval list";
 
     private static final Set<String> NUMBERS = Set.of("slot", "handle", "object");
+    private static final Set<String> FLAGS = Set.of("changes");
 
     private CommandLines() {}
 
@@ -59,10 +60,16 @@ public final class CommandLines {
     /** A command with options, in the order of the map. */
     public static String of(String command, Map<String, String> options) {
         StringBuilder line = new StringBuilder("craton-admin ").append(command);
-        options.forEach((name, value) -> line.append(" --")
-                .append(name)
-                .append(' ')
-                .append(NUMBERS.contains(name) ? number(value) : quoted(value)));
+        options.forEach((name, value) -> {
+            if (!FLAGS.contains(name)) {
+                line.append(" --")
+                        .append(name)
+                        .append(' ')
+                        .append(NUMBERS.contains(name) ? number(value) : quoted(value));
+            } else if (Boolean.parseBoolean(value)) {
+                line.append(" --").append(name);
+            }
+        });
         return line.toString();
     }
 

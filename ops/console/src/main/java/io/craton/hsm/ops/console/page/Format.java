@@ -2,6 +2,7 @@ package io.craton.hsm.ops.console.page;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.craton.hsm.core.Wording;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
@@ -74,6 +75,11 @@ public final class Format {
     public static String until(String instant) {
         Duration left = Duration.between(Instant.now(), Instant.parse(instant));
         return left.isNegative() ? "expired" : left.toDays() + " days";
+    }
+
+    /** See {@link Wording#operator}. */
+    public static String operator(String id) {
+        return Wording.operator(id);
     }
 
     /** Turns a phrase of the API into a sentence. */

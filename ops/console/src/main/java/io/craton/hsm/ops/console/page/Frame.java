@@ -3,8 +3,10 @@ package io.craton.hsm.ops.console.page;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -107,6 +109,11 @@ public record Frame(
                     .orElse(DASHBOARD);
         }
 
+        /** Its name in {@code ui/icon.jte}. */
+        public String icon() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
         /** The key that opens the page when it is pressed after {@code g}. */
         public char key() {
             return key;
@@ -118,6 +125,20 @@ public record Frame(
         return Stream.of(Section.values())
                 .filter(this::may)
                 .collect(Collectors.groupingBy(each -> each.group, LinkedHashMap::new, Collectors.toList()));
+    }
+
+    /**
+     * The breadcrumbs before this page: URLs that alternate with their texts.
+     *
+     * @param parents the pages between the section and this page, in the same form
+     */
+    public List<String> trail(List<String> parents) {
+        List<String> trail = new ArrayList<>(List.of("/", "Home"));
+        if (section != Section.DASHBOARD && may(section) && !(title.equals(section.title) && parents.isEmpty())) {
+            trail.addAll(List.of(section.path, section.title));
+        }
+        trail.addAll(parents);
+        return trail;
     }
 
     public boolean may(Section page) {

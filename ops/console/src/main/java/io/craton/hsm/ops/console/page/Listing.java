@@ -20,6 +20,18 @@ public record Listing<T>(
     /** As many rows as fit three screens of a phone. */
     public static final int PAGE_SIZE = 20;
 
+    /** The sizes that an operator can choose. A bulk action on the largest page fits into one form. */
+    public static final List<Integer> SIZES = List.of(PAGE_SIZE, 50, 100);
+
+    /** The size that the query parameter {@code size} has chosen. */
+    public static int size(PageRequest request, int byDefault) {
+        String asked = request.queryParam("size").orElse("");
+        return SIZES.stream()
+                .filter(size -> size.toString().equals(asked))
+                .findFirst()
+                .orElse(byDefault);
+    }
+
     /**
      * @param columns the sortable columns by name
      * @param defaultSort used if the request names no known column; empty to keep the order of {@code all}
@@ -36,7 +48,8 @@ public record Listing<T>(
             Iterable<T> all,
             Map<String, Comparator<T>> columns,
             String defaultSort,
-            int size) {
+            int defaultSize) {
+        int size = size(request, defaultSize);
         String sort = request.queryParam("sort")
                 .filter(asked -> columns.containsKey(column(asked)))
                 .orElse(defaultSort);

@@ -50,6 +50,59 @@ function showNavigation(open) {
 on("click", "#menu", () => showNavigation(!byId("nav").classList.contains("open")));
 on("click", "[data-unfold]", (button) => button.setAttribute("aria-expanded", button.form.classList.toggle("open")));
 
+// Lists
+
+for (const field of document.querySelectorAll(".filters .field :is(input, select)")) {
+  field.closest(".field").classList.toggle("used", field.value !== "");
+}
+on("formdata", ".filters", (_, event) => {
+  const size = new URLSearchParams(location.search).get("size");
+  if (size) event.formData.set("size", size);
+});
+
+const picked = () => [...document.querySelectorAll(".pick:checked")];
+
+function showSelection() {
+  const bar = document.querySelector(".bulk");
+  if (!bar) return;
+  const names = picked().map((box) => box.dataset.name);
+  bar.hidden = names.length === 0;
+  bar.querySelector("[role=status]").textContent = `${names.length} selected`;
+  bar.querySelectorAll(".picked").forEach((old) => old.remove());
+  for (const title of bar.querySelectorAll("dialog h2")) {
+    title.after(Object.assign(document.createElement("p"), { className: "picked", textContent: names.join(", ") }));
+  }
+}
+
+on("change", ".pick", showSelection);
+// Browsers restore checkboxes when the operator goes back.
+addEventListener("pageshow", showSelection);
+on("click", "[data-pick]", (button) => {
+  if (button.dataset.pick === "none") picked()[0].focus();
+  document.querySelectorAll(".pick").forEach((box) => (box.checked = button.dataset.pick === "all"));
+  showSelection();
+});
+on("formdata", ".bulk form", (_, event) => picked().forEach((box) => event.formData.append("item[]", box.value)));
+
+// Counts in the navigation
+
+async function showCounts() {
+  if (document.hidden || !byId("nav")) return;
+  // Sent as a poll, which does not keep the sign-in alive. Without an answer, no outdated number stays.
+  const counts = await fetch("/counts?follow=yes", { headers: { "HX-Request": "true" }, signal: AbortSignal.timeout(25_000) })
+    .then((response) => response.json())
+    .catch(() => ({}));
+  for (const badge of document.querySelectorAll("[data-count]")) {
+    const { number = 0, words = "", tone = "" } = counts[badge.dataset.count] ?? {};
+    Object.assign(badge, { hidden: number === 0, className: `count pill ${tone}` });
+    badge.replaceChildren(number, Object.assign(document.createElement("span"), { className: "unseen", textContent: ` ${words}` }));
+  }
+}
+
+showCounts();
+setInterval(showCounts, 30_000);
+document.addEventListener("visibilitychange", showCounts);
+
 // Menus and dialogs
 
 const openerOf = (menu) => document.querySelector(`[popovertarget="${menu.id}"]`);
@@ -162,6 +215,8 @@ function showPage(html) {
   document.title = page.title;
   byId("main").replaceWith(page.getElementById("main"));
   byId("main").focus();
+  scrollTo(0, 0);
+  showCounts();
 }
 
 /** Sends a form without leaving the page, so that a rejected form keeps its input. */
@@ -227,9 +282,14 @@ function shortcut(event) {
 }
 
 on("keydown", "body:not(.alone)", (_, event) => {
+  if ((event.ctrlKey || event.metaKey) && event.key === "k") {
+    byId("find").focus();
+    byId("find").select();
+    event.preventDefault();
+  }
   if (event.ctrlKey || event.metaKey || event.altKey || document.querySelector("dialog[open]")) return;
   // For a moment after a dialog has closed, its hidden field still has the focus.
-  const isTyping = event.target.matches("input, select, textarea") && event.target.checkVisibility();
+  const isTyping = event.target.matches("input:not(.pick), select, textarea") && event.target.checkVisibility();
   const menu = event.target.closest("[popover]");
   if (menu && (event.key === "ArrowDown" || event.key === "ArrowUp")) {
     const items = visible(menu, "a, button, input");
@@ -272,7 +332,9 @@ if (live) {
     const before = summary();
     keepingFocus(live, () => (live.innerHTML = shown = event.data));
     // Screen readers announce only changes, not every update.
-    if (summary() !== before) say(summary());
+    if (summary() === before) return;
+    say(summary());
+    showCounts();
   });
   source.addEventListener("over", () => location.assign("/sign-in"));
   source.addEventListener("error", () => {

@@ -35,6 +35,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -131,11 +132,11 @@ class KeyPagesTest {
         assertThat(page("/keys", "", Map.of()))
                 .containsOnlyOnce("&lt;b&gt;tls")
                 .contains("EC P-256", "by web")
-                .doesNotContain("<b>tls", "by certificate:anne");
+                .doesNotContain("<b>tls", "by anne");
         assertThat(page("/slots/{slot}/keys", "", Map.of("show-created", "true", "search", "t'")))
                 .contains("No matching keys", "--search=");
         assertThat(page("/slots/{slot}/keys", "", Map.of("show-created", "true")))
-                .contains("by certificate:anne")
+                .contains("by anne")
                 .doesNotContain("by web");
     }
 
@@ -381,6 +382,71 @@ class KeyPagesTest {
                 .contains("ChaCha20 256", "Derived and convergent");
         assertThat(page("/slots/{slot}/keys/{key}", keys.generate("aes", "plain"), Map.of()))
                 .doesNotContain("Derived");
+    }
+
+    @Test
+    void changesTheSelectedKeysAndReportsEachResult() {
+        String first = keys.generate("ec", "first");
+        String last = keys.generate("ec", "last");
+        keys.generate("ec", "other");
+        String path = "/slots/{slot}/selected-keys/suspend";
+        String form = "reason=audit&item[]=" + first + "+first&item[]=9998+<gone>&item[]=" + last + "+last";
+        String tooMany =
+                IntStream.rangeClosed(0, 100).mapToObj(i -> "&item[]=" + i).collect(Collectors.joining());
+        open();
+
+        assertThat(post(path, "1", "", form)).isInstanceOf(FormResult.Rejected.class);
+        assertThat(post(path, "0", "", "reason=audit")).isInstanceOf(FormResult.Rejected.class);
+        assertThat(post(path, "0", "", "reason=audit" + tooMany)).isInstanceOf(FormResult.Rejected.class);
+        assertThat(post(path, "0", "", form))
+                .isInstanceOfSatisfying(
+                        FormResult.Shown.class,
+                        shown -> assertThat(shown.page().html())
+                                .containsSubsequence(
+                                        "2 of 3 done",
+                                        ">first<",
+                                        ">Done<",
+                                        "&lt;gone&gt;",
+                                        "pill bad",
+                                        ">last<",
+                                        ">Done<"));
+        assertThat(keys.list(Map.of("state", "suspended")).findValuesAsText("label"))
+                .containsExactly("first", "last");
+    }
+
+    @Test
+    void leadsBackFromAKeyThroughItsToken() {
+        String key = keys.generate("aes", "data");
+        open();
+
+        assertThat(page("/slots/{slot}/keys/{key}", key, Map.of()))
+                .containsSubsequence("Breadcrumb", ">Home<", ">Keys<", "/slots/0/keys\">demo<", ">data<", "</nav>");
+    }
+
+    @Test
+    void marksACertificateThatExpiresSoon() {
+        String key = keys.generate("ec", "tls");
+        open();
+
+        KeyFixture.done(keys.call(KeyApi.SELF_SIGN.operation(), key, Map.of("subject", "CN=tls", "days", 10)));
+        assertThat(page("/keys", "", Map.of())).containsPattern("Certificate expires in (9|10) days");
+        assertThat(page("/slots/{slot}/keys/{key}", key, Map.of())).contains("Certificate expires in");
+
+        KeyFixture.done(keys.call(KeyApi.SELF_SIGN.operation(), key, Map.of("subject", "CN=tls", "days", 10_000)));
+        assertThat(page("/slots/{slot}/keys/{key}", key, Map.of()))
+                .contains("Valid until 20")
+                .doesNotContain("Certificate expire");
+    }
+
+    @Test
+    void offersAUriThatHasTheIdOnlyIfTheLabelIsAmbiguous() {
+        String key = keys.generate("ec", "a b;\u00e4");
+        open();
+        assertThat(page("/slots/{slot}/keys/{key}", key, Map.of()))
+                .contains("data-copy=\"pkcs11:token=demo;object=a%20b%3B%C3%A4;type=private\"");
+
+        keys.set(keys.generate("ec", "twin"), AttributeType.LABEL, "a b;\u00e4");
+        assertThat(keys.show(key).path("uri").asText()).matches(".*%A4;id=(%[0-9A-F]{2})+;type=private");
     }
 
     private String generateDerived(String name, KeyDerivation derivation) {

@@ -44,6 +44,13 @@ class ComponentsTest {
         assertThat(numbers(0, Map.of()).rows()).isEmpty();
     }
 
+    @Test
+    void keepsAChosenPageSizeAndIgnoresSizesThatAreNotOffered() {
+        assertThat(numbers(101, Map.of("size", "100")).rows()).hasSize(100);
+        assertThat(numbers(101, Map.of("size", "100")).next()).isEqualTo("/n?page=2&size=100");
+        assertThat(numbers(101, Map.of("size", "101")).rows()).hasSize(Listing.PAGE_SIZE);
+    }
+
     private static Listing<Integer> numbers(int count, Map<String, String> query) {
         return Listing.of(
                 "/n",

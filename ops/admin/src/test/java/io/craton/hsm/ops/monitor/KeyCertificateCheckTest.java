@@ -1,0 +1,81 @@
+package io.craton.hsm.ops.monitor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.ops.route.KeyFixture;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class KeyCertificateCheckTest {
+    private final KeyFixture keys = new KeyFixture().withAllSlots();
+    private final KeyCertificateCheck check =
+            new KeyCertificateCheck(keys.node(), Duration.ofDays(30), Runnable::run, 0);
+    private long changes;
+
+    @AfterEach
+    void close() {
+        keys.close();
+    }
+
+    @Test
+    void reportsAKeyUntilItsCertificateIsRenewed() {
+        String key = keys.generate("ec", "web");
+        certify(key, 10);
+        certify(keys.generate("ec", "lasting"), 32);
+
+        assertThat(findings()).singleElement().satisfies(it -> {
+            assertThat(it.privateDetail()).matches("In token \"demo\", key \"web\" is certified until [\\d-]+\\.");
+            assertThat(it.detail()).doesNotContain("web");
+        });
+
+        certify(key, 365);
+        assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void needsNeitherALoginNorTheDateAttribute() {
+        String key = keys.generate("ec", "web");
+        certify(key, 10);
+        keys.set(keys.show(key).at("/certificates/0/object").asText(), AttributeType.END_DATE, "");
+        keys.logOut();
+
+        assertThat(findings()).hasSize(1);
+    }
+
+    @Test
+    void namesTheThreeActiveKeysThatAreDueFirst() {
+        List.of(5, 4, 3, 2, 1).forEach(days -> certify(keys.generate("ec", "key-" + days), days));
+        KeyFixture.done(keys.call(AdminOperation.KEY_SUSPEND, keys.labelled("key-1"), Map.of("reason", "unused")));
+
+        assertThat(findings().getFirst().privateDetail())
+                .containsSubsequence("key-2", "key-3", "key-4", "More keys")
+                .doesNotContain("key-1", "key-5");
+    }
+
+    @Test
+    void readsNothingDuringItsPauseOrWithoutAChange() {
+        check.poll(0, 0);
+        certify(keys.generate("ec", "web"), 10);
+
+        check.poll(1, Duration.ofSeconds(1).toNanos());
+        check.poll(0, Duration.ofDays(1).toNanos());
+
+        assertThat(check.findings()).isEmpty();
+        assertThat(findings()).hasSize(1);
+    }
+
+    private void certify(String key, int days) {
+        KeyFixture.done(keys.call(AdminOperation.KEY_SELF_SIGN, key, Map.of("subject", "CN=test", "days", days)));
+    }
+
+    private List<Finding> findings() {
+        changes++;
+        check.poll(changes, Duration.ofDays(changes).toNanos());
+        return check.findings();
+    }
+}
