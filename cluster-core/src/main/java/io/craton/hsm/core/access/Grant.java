@@ -73,6 +73,11 @@ public record Grant(SlotSet slots, List<KeyCondition> keys, Set<Right> rights) {
                 : slots.numbers().stream().limit(MAX_NAMED_TOKENS).toList();
     }
 
+    /** Whether both differ at most in their operations. An application has only one grant for the same keys. */
+    public boolean hasSameKeys(Grant other) {
+        return slots.equals(other.slots) && keys.equals(other.keys);
+    }
+
     public boolean covers(SlotId slot) {
         return slots.has(slot);
     }

@@ -8,10 +8,14 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.VersionLabels;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A condition on one attribute of an object, such as {@code label=web-*}, {@code id=0a1b} or {@code key-type=ec}. An
@@ -48,6 +52,23 @@ public record KeyCondition(AttributeType type, AttributeValue value, boolean isP
             case KEY_TYPE -> new KeyCondition(type, AttributeValue.of(oneOf(KeyType.values(), name, text)), false);
             case MECHANISM, MECHANISMS, TEMPLATE -> throw notSelectable(name);
         };
+    }
+
+    /** The conditions for the values that are not null, as {@link #parse} reads them. */
+    public static List<KeyCondition> allOf(
+            @Nullable String owner, @Nullable String label, @Nullable String id, Map<String, String> attributes) {
+        List<KeyCondition> keys = new ArrayList<>();
+        if (owner != null) {
+            keys.add(parse("owner", owner));
+        }
+        if (label != null) {
+            keys.add(parse("label", label));
+        }
+        if (id != null) {
+            keys.add(parse("id", id));
+        }
+        attributes.forEach((name, value) -> keys.add(parse(name, value)));
+        return keys;
     }
 
     public boolean matches(Attributes object) {

@@ -262,9 +262,9 @@ public final class ApplicationMachine {
     private Decision addGrant(RegisteredApplication application, Grant grant) {
         List<Grant> grants = new ArrayList<>(application.policy().grants());
         Set<Right> rights = EnumSet.copyOf(grant.rights());
-        grants.stream().filter(it -> isForSameKeys(it, grant)).forEach(it -> rights.addAll(it.rights()));
+        grants.stream().filter(it -> it.hasSameKeys(grant)).forEach(it -> rights.addAll(it.rights()));
         Grant merged = new Grant(grant.slots(), grant.keys(), rights);
-        grants.replaceAll(it -> isForSameKeys(it, grant) ? merged : it);
+        grants.replaceAll(it -> it.hasSameKeys(grant) ? merged : it);
         grants.add(merged);
         return new Decision.Accepted(store(application, grants));
     }
@@ -273,7 +273,7 @@ public final class ApplicationMachine {
         List<Grant> grants = new ArrayList<>();
         for (Grant held : application.policy().grants()) {
             Set<Right> rights = EnumSet.copyOf(held.rights());
-            if (isForSameKeys(held, grant)) {
+            if (held.hasSameKeys(grant)) {
                 rights.removeAll(grant.rights());
             }
             if (!rights.isEmpty()) {
@@ -287,10 +287,6 @@ public final class ApplicationMachine {
                         "The application " + application.name()
                                 + " has no such grant. Name the same slots and keys as in the grant.")
                 : new Decision.Accepted(events);
-    }
-
-    private static boolean isForSameKeys(Grant one, Grant other) {
-        return one.slots().equals(other.slots()) && one.keys().equals(other.keys());
     }
 
     private Decision withdraw(SlotId slot) {

@@ -135,6 +135,10 @@ public final class KeyProperties {
             throw Refusal.malformed(
                     "Only AES, ChaCha20 and Ed25519 keys can be derived, and only AES and ChaCha20 keys convergent.");
         }
+        if (type == KeyType.EC_MONTGOMERY) {
+            // The token sets CKA_SIGN by default, but no mechanism signs with these keys.
+            KeyPurpose.SIGN.put(key, objectClass, false);
+        }
         // Among several possible purposes, the token chooses the default.
         if (!purposes.isEmpty() || possible.size() == 1) {
             possible.forEach(it -> it.put(key, objectClass, purposes.isEmpty() || purposes.contains(it)));

@@ -68,7 +68,15 @@ public enum KeyPurpose {
         return USAGES.stream().map(it -> it.name().toLowerCase(Locale.ROOT)).toList();
     }
 
-    static String words(Collection<KeyPurpose> purposes) {
+    /** The purposes that these {@link #usageWords} allow in at least one direction. */
+    public static List<KeyPurpose> ofUsages(List<String> usages) {
+        return Stream.of(values())
+                .filter(it -> Stream.of(it.ofPrivateKey, it.ofPublicKey)
+                        .anyMatch(usage -> usages.contains(usage.name().toLowerCase(Locale.ROOT))))
+                .toList();
+    }
+
+    public static String words(Collection<KeyPurpose> purposes) {
         return purposes.stream().map(KeyPurpose::word).collect(Collectors.joining(", "));
     }
 

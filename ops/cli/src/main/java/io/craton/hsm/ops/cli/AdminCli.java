@@ -2,6 +2,7 @@ package io.craton.hsm.ops.cli;
 
 import io.craton.hsm.ops.cli.application.ApplicationCommands;
 import io.craton.hsm.ops.cli.application.SessionCommands;
+import io.craton.hsm.ops.cli.apply.ApplyCommand;
 import io.craton.hsm.ops.cli.audit.AuditCommands;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.ConnectionSettings;
@@ -67,7 +68,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         footerHeading = "%n",
         footer = {
             "Exit codes: 0 success; 1 failed; 2 usage error; 3 denied; 4 no quorum or no node"
-                    + " reachable; 5 approval pending; 8 warning alert; 9 critical alert; 10 policy finding; 11 migration incomplete."
+                    + " reachable; 5 approval pending; 8 warning alert; 9 critical alert; 10 policy finding; 11 migration incomplete; 12 difference found."
         })
 public final class AdminCli implements GlobalOptions {
     private static final String PROFILE_VARIABLE = "CRATON_ADMIN_PROFILE";
@@ -154,6 +155,7 @@ public final class AdminCli implements GlobalOptions {
         commands.put("attest", AttestCommands.class);
         commands.put("transfer", TransferCommands.class);
         commands.put("application", ApplicationCommands.class);
+        commands.put("apply", ApplyCommand.class);
         commands.put("session", SessionCommands.class);
         commands.put("pin", PinCommands.class);
         commands.put("operator", OperatorCommands.class);

@@ -37,5 +37,8 @@ public final class ExitCode {
     /** Some objects of a migration were not, or cannot be, imported. */
     public static final int PARTIAL = 11;
 
+    /** The cluster differs from the file of {@code apply --dry-run}. */
+    public static final int DIFFERENT = 12;
+
     private ExitCode() {}
 }

@@ -1,21 +1,22 @@
 package io.craton.hsm.ops.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.Operator.SecondFactorUse;
+import io.craton.hsm.auth.Role;
+import io.craton.hsm.ops.console.page.Assets;
+import io.craton.hsm.ops.console.page.ConsoleSession;
+import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageWriter;
+import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.RouteCaller;
+import io.craton.hsm.ops.route.KeyFixture;
+import java.io.IOException;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import io.craton.hsm.ops.console.page.ConsoleSession;
-import io.craton.hsm.auth.Operator;
-import java.io.IOException;
-import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.console.page.PageWriter;
-import io.craton.hsm.ops.console.page.PageRequest;
-import io.craton.hsm.auth.Operator.SecondFactorUse;
-import io.craton.hsm.ops.route.KeyFixture;
-import java.util.Map;
-import io.craton.hsm.auth.Role;
-import io.craton.hsm.ops.console.page.SignedInRequest;
-import io.craton.hsm.ops.console.page.Assets;
 
 class SearchPagesTest {
     private final KeyFixture keys = new KeyFixture();

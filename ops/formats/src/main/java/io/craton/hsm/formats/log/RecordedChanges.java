@@ -14,7 +14,7 @@ final class RecordedChanges {
             AdminOperation.TOKEN_SESSION_CLOSE,
             AdminOperation.BACKUP_DOWNLOAD,
             AdminOperation.BACKUP_VERIFY,
-AdminOperation.AUDIT_VERIFY,
+            AdminOperation.AUDIT_VERIFY,
             AdminOperation.TOKEN_BACKUP_DOWNLOAD,
             AdminOperation.CEREMONY_CHECK,
             AdminOperation.DEVICE_CHECK,

@@ -23,7 +23,9 @@ import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChange;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChanged;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationQuery;
 import io.craton.hsm.ops.api.application.ApplicationApi.GrantRequest;
+import io.craton.hsm.ops.api.application.ApplicationApi.KeyFilter;
 import io.craton.hsm.ops.api.application.ApplicationApi.NewApplication;
+import io.craton.hsm.ops.api.application.ApplicationApi.RegisteredApplications;
 import io.craton.hsm.ops.api.application.ApplicationEntry;
 import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.applications.ApplicationService.Result;
@@ -48,19 +50,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The registered applications. {@link ApplicationResource} has their processes and sessions. */
 public final class RegistryResource {
-    /**
-     * With any field, only grants that may cover such a key are listed. A grant that selects keys by an attribute that
-     * is not given here is listed too.
-     *
-     * @param keyId hexadecimal
-     */
-    record KeyFilter(
-            @Nullable Integer slot,
-            @Nullable String keyLabel,
-            @Nullable String keyId) {}
-
-    /** @param replicated false while the cluster reads applications from the configuration files */
-    public record RegisteredApplications(boolean replicated, List<ApplicationEntry> applications) {}
 
     interface Step<R> {
         R with(ApplicationService service) throws UnavailableException;

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.route.backup;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.AdminOperation;
@@ -8,6 +7,11 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.backup.BackupApi;
+import io.craton.hsm.ops.api.backup.BackupApi.BackupList;
+import io.craton.hsm.ops.api.backup.BackupApi.Schedule;
+import io.craton.hsm.ops.api.backup.BackupApi.ScheduleRequest;
+import io.craton.hsm.ops.api.backup.BackupApi.StoredBackup;
 import io.craton.hsm.ops.backup.BackupException;
 import io.craton.hsm.ops.backup.BackupName;
 import io.craton.hsm.ops.backup.BackupSchedule;
@@ -51,60 +55,6 @@ public final class BackupResource {
     /** @param index the index of the last log entry in the backup */
     record Group(String name, long term, long index) {}
 
-    record StoredBackup(String name, String created, long bytes) {}
-
-    /**
-     * @param intervalSeconds 0 if no backups are scheduled
-     * @param next the start of the next period; absent until the cluster is upgraded
-     * @param problem why the latest scheduled attempt failed
-     */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Schedule(
-            long intervalSeconds,
-            long offsetSeconds,
-            int keepCount,
-            long keepDays,
-            @Nullable String next,
-            @Nullable String problem,
-            String words) {}
-
-    /**
-     * Whatever is absent stays as it is.
-     *
-     * @param intervalSeconds 0 to make no scheduled backups
-     * @param offsetSeconds shifts the periods from multiples of the interval, in UTC
-     * @param keepCount the newest intact backups that never expire
-     * @param keepDays the age below which backups never expire; if both are 0, none expires
-     */
-    record ScheduleRequest(
-            @Nullable Integer intervalSeconds,
-            @Nullable Integer offsetSeconds,
-            @Nullable Integer keepCount,
-            @Nullable Integer keepDays)
-            implements OnRecord {
-        /** @throws IllegalArgumentException if a value is out of range */
-        BackupSchedule appliedTo(BackupSchedule now) {
-            return new BackupSchedule(
-                    true,
-                    Objects.requireNonNullElse(intervalSeconds, now.intervalSeconds()),
-                    Objects.requireNonNullElse(offsetSeconds, now.offsetSeconds()),
-                    Objects.requireNonNullElse(keepCount, now.keepCount()),
-                    Objects.requireNonNullElse(keepDays, now.keepDays()));
-        }
-    }
-
-    /**
-     * @param backups the newest of {@code total} backups, the newest first
-     * @param progress a line for each backup that this node is creating or verifying
-     */
-    record BackupList(
-            String node,
-            String destination,
-            Schedule schedule,
-            int total,
-            List<StoredBackup> backups,
-            List<String> progress) {}
-
     /** @param node the node that created the backup */
     record Verified(String name, String node, String version, String created, List<Group> groups, String words) {}
 
@@ -132,26 +82,32 @@ public final class BackupResource {
                 new Route<>(AdminOperation.BACKUP_CREATE, BackupRequest.class, Backup.class, this::create, 201)
                         .describedAs(_ -> "Write a backup of all tokens to a file on node "
                                 + Wording.quote(access.self().node())),
-                new Route<>(AdminOperation.BACKUP_LIST, Nothing.class, BackupList.class, _ -> run(this::list)),
+                Route.of(BackupApi.LIST, _ -> run(this::list)),
                 new Route<>(AdminOperation.BACKUP_DOWNLOAD, FilePart.From.class, FilePart.class, this::download),
                 new Route<>(AdminOperation.BACKUP_VERIFY, Nothing.class, Verified.class, this::verify),
                 new Route<>(AdminOperation.BACKUP_EXPIRE, ExpireRequest.class, Expired.class, this::expire)
                         .describedBy(this::describeExpiry),
-                new Route<>(
-                                AdminOperation.BACKUP_SCHEDULE_SET,
-                                ScheduleRequest.class,
-                                Schedule.class,
-                                call -> schedule(checked(call.request())))
+                Route.of(BackupApi.SET_SCHEDULE, call -> schedule(checked(call.request())))
                         .describedBy(call -> describeSchedule(checked(call.request()))));
     }
 
+    /** @throws IllegalArgumentException if a value is out of range */
+    private static BackupSchedule changed(ScheduleRequest request, BackupSchedule now) {
+        return new BackupSchedule(
+                true,
+                Objects.requireNonNullElse(request.intervalSeconds(), now.intervalSeconds()),
+                Objects.requireNonNullElse(request.offsetSeconds(), now.offsetSeconds()),
+                Objects.requireNonNullElse(request.keepCount(), now.keepCount()),
+                Objects.requireNonNullElse(request.keepDays(), now.keepDays()));
+    }
+
     private Schedule schedule(ScheduleRequest request) {
-        return run(service -> view(service, service.change(request::appliedTo)));
+        return run(service -> view(service, service.change(now -> changed(request, now))));
     }
 
     private static ScheduleRequest checked(ScheduleRequest request) {
         try {
-            var _ = request.appliedTo(BackupSchedule.NONE);
+            var _ = changed(request, BackupSchedule.NONE);
             return request;
         } catch (IllegalArgumentException e) {
             throw Refusal.malformed(String.valueOf(e.getMessage()));
@@ -162,7 +118,7 @@ public final class BackupResource {
         return run(service -> {
             BackupSchedule now = service.schedule();
             return ChangeSummary.of("Change the backup schedule from (" + now.words() + ") to ("
-                    + request.appliedTo(now).words() + ")");
+                    + changed(request, now).words() + ")");
         });
     }
 

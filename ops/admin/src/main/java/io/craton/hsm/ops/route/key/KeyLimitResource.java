@@ -21,7 +21,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Shows, sets and removes the usage limits of keys. */
@@ -113,7 +112,7 @@ final class KeyLimitResource {
         }
         try {
             return new LimitChange.SetLimits(
-                    operation(request.operation()),
+                    LimitRequest.operationNamed(request.operation()),
                     Optional.ofNullable(request.total()),
                     Optional.ofNullable(request.perDay()),
                     Optional.ofNullable(request.used()),
@@ -129,15 +128,6 @@ final class KeyLimitResource {
         if (request.period() != null && total && daily) {
             throw Refusal.malformed("The period must be total or day.");
         }
-        return new LimitChange.RemoveLimits(operation(request.operation()), total, daily);
-    }
-
-    private static LimitedOperation operation(String label) {
-        return LimitedOperation.labelled(label)
-                .orElseThrow(() -> Refusal.malformed("The operation must be one of "
-                        + Stream.of(LimitedOperation.values())
-                                .map(LimitedOperation::label)
-                                .collect(Collectors.joining(", "))
-                        + "."));
+        return new LimitChange.RemoveLimits(LimitRequest.operationNamed(request.operation()), total, daily);
     }
 }

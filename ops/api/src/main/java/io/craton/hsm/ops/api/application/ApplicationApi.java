@@ -5,13 +5,14 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.NotCached;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.ResultOnRecord;
 import io.craton.hsm.ops.api.Unrecorded;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The operations on one registered application. All but {@link #CREATE} have the path variable {@code name}. */
+/** The operations on registered applications. All but {@link #CREATE} and {@link #LIST} have the path variable {@code name}. */
 public final class ApplicationApi {
     public static final Endpoint<ApplicationQuery, ApplicationEntry> SHOW =
             new Endpoint<>(AdminOperation.APPLICATION_SHOW, ApplicationQuery.class, ApplicationEntry.class);
@@ -21,6 +22,12 @@ public final class ApplicationApi {
             new Endpoint<>(AdminOperation.APPLICATION_SET, ApplicationChange.class, ApplicationChanged.class);
     public static final Endpoint<GrantRequest, ApplicationChanged> GRANT =
             new Endpoint<>(AdminOperation.APPLICATION_GRANT, GrantRequest.class, ApplicationChanged.class);
+    public static final Endpoint<GrantRequest, ApplicationChanged> UNGRANT =
+            new Endpoint<>(AdminOperation.APPLICATION_UNGRANT, GrantRequest.class, ApplicationChanged.class);
+    public static final Endpoint<Nothing, ApplicationChanged> REVOKE =
+            new Endpoint<>(AdminOperation.APPLICATION_REVOKE, Nothing.class, ApplicationChanged.class);
+    public static final Endpoint<KeyFilter, RegisteredApplications> LIST =
+            new Endpoint<>(AdminOperation.APPLICATION_LIST_REGISTERED, KeyFilter.class, RegisteredApplications.class);
 
     /** In place of the credentials of a new application that has none yet. */
     public static final List<String> NO_CREDENTIAL = List.of("none");
@@ -89,6 +96,20 @@ public final class ApplicationApi {
             return "(secret)";
         }
     }
+
+    /**
+     * With any field, only grants that may cover such a key are listed. A grant that selects keys by an attribute that
+     * is not given here is listed too.
+     *
+     * @param keyId hexadecimal
+     */
+    public record KeyFilter(
+            @Nullable Integer slot,
+            @Nullable String keyLabel,
+            @Nullable String keyId) {}
+
+    /** @param replicated false while the cluster reads applications from the configuration files */
+    public record RegisteredApplications(boolean replicated, List<ApplicationEntry> applications) {}
 
     private ApplicationApi() {}
 

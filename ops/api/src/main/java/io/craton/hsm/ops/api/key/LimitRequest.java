@@ -1,6 +1,10 @@
 package io.craton.hsm.ops.api.key;
 
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.ops.api.OnRecord;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,4 +21,14 @@ public record LimitRequest(
         @Nullable Long total,
         @Nullable Long perDay,
         @Nullable Long used,
-        @Nullable Long usedToday) implements OnRecord {}
+        @Nullable Long usedToday) implements OnRecord {
+    /** @throws Refusal if no limit can have this operation */
+    public static LimitedOperation operationNamed(String label) {
+        return LimitedOperation.labelled(label)
+                .orElseThrow(() -> Refusal.malformed("The operation must be one of "
+                        + Stream.of(LimitedOperation.values())
+                                .map(LimitedOperation::label)
+                                .collect(Collectors.joining(", "))
+                        + "."));
+    }
+}

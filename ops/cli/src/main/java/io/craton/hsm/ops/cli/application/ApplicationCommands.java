@@ -267,15 +267,11 @@ public final class ApplicationCommands {
             // The stored grant includes the operations of an earlier one for the same keys.
             String words = reply.at("/application/grants")
                     .valueStream()
-                    .filter(rule -> hasSameKeys(Grant.parse(rule.path("text").asText()), grant))
+                    .filter(rule -> Grant.parse(rule.path("text").asText()).hasSameKeys(grant))
                     .map(rule -> rule.path("words").asText())
                     .findFirst()
                     .orElseGet(grant::text);
             return changed(reply, "Granted to " + name + ": " + words + ".");
-        }
-
-        private static boolean hasSameKeys(Grant one, Grant other) {
-            return one.slots().equals(other.slots()) && one.keys().equals(other.keys());
         }
     }
 

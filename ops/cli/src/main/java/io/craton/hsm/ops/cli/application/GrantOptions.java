@@ -93,17 +93,6 @@ final class GrantOptions extends TokenOption {
     }
 
     private List<KeyCondition> keys() {
-        List<KeyCondition> keys = new ArrayList<>();
-        if (owner != null) {
-            keys.add(KeyCondition.parse("owner", owner));
-        }
-        if (label != null) {
-            keys.add(KeyCondition.parse("label", label));
-        }
-        if (id != null) {
-            keys.add(KeyCondition.parse("id", id));
-        }
-        attributes.forEach((name, value) -> keys.add(KeyCondition.parse(name, value)));
-        return keys;
+        return KeyCondition.allOf(owner, label, id, attributes);
     }
 }

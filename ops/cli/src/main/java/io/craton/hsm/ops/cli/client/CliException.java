@@ -22,7 +22,7 @@ public final class CliException extends Exception {
     }
 
     /** The same failure in other words. */
-    CliException withMessage(String message) {
+    public CliException withMessage(String message) {
         return new CliException(exitCode, message, kind);
     }
 

@@ -3,19 +3,20 @@ package io.craton.hsm.ops.cli.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.PeriodText;
+import io.craton.hsm.ops.api.backup.BackupApi;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.PlainText;
 import io.craton.hsm.ops.cli.client.RequestBody;
+import io.craton.hsm.ops.cli.client.Response;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.BackupDownload;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.program.ExitCode;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -120,18 +121,15 @@ public final class BackupCommands {
 
         @Override
         public Integer call() throws CliException {
-            Map<String, Integer> given = new LinkedHashMap<>();
-            Optional.ofNullable(intervalSeconds).ifPresent(it -> given.put("intervalSeconds", it));
-            Optional.ofNullable(offsetSeconds).ifPresent(it -> given.put("offsetSeconds", it));
-            Optional.ofNullable(keepCount).ifPresent(it -> given.put("keepCount", it));
-            Optional.ofNullable(keepDays).ifPresent(it -> given.put("keepDays", it));
-            try (RequestBody body = new RequestBody()) {
-                given.forEach((name, value) -> body.put(name, value));
-                JsonNode schedule = given.isEmpty()
-                        ? client().patient().call(AdminOperation.BACKUP_LIST).path("schedule")
-                        : client().send(AdminOperation.BACKUP_SCHEDULE_SET, body);
-                return done(schedule, schedule.path("words").asText());
-            }
+            var request = new BackupApi.ScheduleRequest(intervalSeconds, offsetSeconds, keepCount, keepDays);
+            return report(
+                    request.equals(new BackupApi.ScheduleRequest(null, null, null, null))
+                            ? Response.of(client().patient()
+                                    .call(BackupApi.LIST, new Nothing())
+                                    .value()
+                                    .schedule())
+                            : client().call(BackupApi.SET_SCHEDULE, request),
+                    BackupApi.Schedule::words);
         }
     }
 

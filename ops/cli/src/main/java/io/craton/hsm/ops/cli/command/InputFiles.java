@@ -32,12 +32,16 @@ public final class InputFiles {
     }
 
     private static String text(Path file, int maxBytes) throws CliException {
+        return new String(bytes(file, maxBytes), StandardCharsets.US_ASCII);
+    }
+
+    public static byte[] bytes(Path file, int maxBytes) throws CliException {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(maxBytes + 1);
             if (bytes.length > maxBytes) {
                 throw new CliException(ExitCode.USAGE, file + " must not be larger than " + maxBytes + " bytes");
             }
-            return new String(bytes, StandardCharsets.US_ASCII);
+            return bytes;
         } catch (IOException e) {
             throw unreadable(file, e);
         }

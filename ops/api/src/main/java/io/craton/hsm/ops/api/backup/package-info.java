@@ -1,0 +1,5 @@
+/** Requests and responses about backups of the cluster. */
+@NullMarked
+package io.craton.hsm.ops.api.backup;
+
+import org.jspecify.annotations.NullMarked;

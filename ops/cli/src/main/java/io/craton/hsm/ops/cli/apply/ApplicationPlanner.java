@@ -1,0 +1,208 @@
+package io.craton.hsm.ops.cli.apply;
+
+import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.application.ApplicationApi;
+import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChange;
+import io.craton.hsm.ops.api.application.ApplicationApi.GrantRequest;
+import io.craton.hsm.ops.api.application.ApplicationApi.NewApplication;
+import io.craton.hsm.ops.api.application.ApplicationEntry;
+import io.craton.hsm.ops.cli.apply.DesiredState.Access;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.program.ExitCode;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plans the changes of one application. Approvals can delay any of them for hours, so their order matters: an outgoing
+ * credential never gets a new grant, an incoming one never gets an outgoing grant, and a grant is added before the one
+ * that it replaces is removed.
+ */
+final class ApplicationPlanner {
+    private final AdminClient client;
+    private final Tokens tokens;
+    private final String name;
+    private final Plan.Subject subject;
+
+    ApplicationPlanner(AdminClient client, Tokens tokens, Plan plan, String name) {
+        this.client = client;
+        this.tokens = tokens;
+        this.name = name;
+        this.subject = plan.subject(Section.applications, "application " + Wording.quote(name));
+    }
+
+    void revoke() {
+        subject.add(Plan.Action.remove, "revoke: this blocks its credentials and ends its sessions", () -> {
+            var revoked =
+                    client.call(ApplicationApi.REVOKE, new Nothing(), name).value();
+            if (!Boolean.TRUE.equals(revoked.sessionsClosed())) {
+                throw new CliException(ExitCode.UNAVAILABLE, revoked.words());
+            }
+            return revoked;
+        });
+    }
+
+    void create(DesiredState.Application wanted) throws CliException {
+        Differences settings = new Differences();
+        List<String> credentials = settings.of("credentials", null, wanted.credentials());
+        ApplicationChange values = settings(settings, null, wanted);
+        var request = new NewApplication(
+                name,
+                values.description(),
+                credentials == null || credentials.isEmpty() ? ApplicationApi.NO_CREDENTIAL : credentials,
+                values.signaturesPerSecond(),
+                values.operationsPerSecond(),
+                values.connections(),
+                values.sessions(),
+                values.requestMegabytes(),
+                null);
+        subject.add(Plan.Action.add, settings.after("register"), () -> client.call(ApplicationApi.CREATE, request));
+        subject.barrier();
+        missing(List.of(), wanted).forEach(this::grant);
+    }
+
+    void change(ApplicationEntry present, DesiredState.Application wanted) throws CliException {
+        if (present.state().equals("revoked")) {
+            subject.conflict("it was revoked; remove it from the file, or first run 'craton-admin application delete "
+                    + name + "'");
+            return;
+        }
+        List<String> held = texts(present.credentials()).stream()
+                .filter(DesiredState.Application::isManaged)
+                .toList();
+        List<String> credentials = Objects.requireNonNullElse(wanted.credentials(), held);
+        List<String> incoming = without(credentials, held);
+        List<String> outgoing = without(held, credentials);
+        incoming.stream()
+                .filter(texts(present.blockedCredentials())::contains)
+                .forEach(it -> subject.conflict("the credential " + it
+                        + " was removed and is blocked; take it out of the file, or first run 'craton-admin application set "
+                        + name + " --add-credential " + Wording.shellWord(it) + "'"));
+        List<Grant> grants = texts(present.grants()).stream().map(Grant::parse).toList();
+        List<Access> missing = missing(grants, wanted);
+        // Without a new grant, one request replaces the credentials, so that the application is never without one.
+        boolean isSwap = missing.isEmpty() && !incoming.isEmpty();
+        credentials(List.of(), isSwap ? List.of() : outgoing);
+        subject.barrier();
+        missing.forEach(this::grant);
+        subject.barrier();
+        if (wanted.grants() != null) {
+            for (Grant grant : grants) {
+                removeSurplus(grant, wanted.grants());
+            }
+        }
+        subject.barrier();
+        credentials(incoming, isSwap ? outgoing : List.of());
+        Differences settings = new Differences();
+        ApplicationChange request = settings(settings, present, wanted);
+        if (settings.exist()) {
+            subject.add(Plan.Action.change, settings.toString(), () -> client.call(ApplicationApi.SET, request, name));
+        }
+    }
+
+    private static ApplicationChange settings(
+            Differences settings, @Nullable ApplicationEntry present, DesiredState.Application wanted) {
+        ApplicationEntry.Limits limits = present == null ? null : present.limits();
+        return new ApplicationChange(
+                settings.of("description", present == null ? null : present.description(), wanted.description()),
+                null,
+                null,
+                settings.of(
+                        "signatures-per-second",
+                        limits == null ? null : limits.signaturesPerSecond(),
+                        wanted.signaturesPerSecond()),
+                settings.of(
+                        "operations-per-second",
+                        limits == null ? null : limits.operationsPerSecond(),
+                        wanted.operationsPerSecond()),
+                settings.of("connections", limits == null ? null : limits.connections(), wanted.connections()),
+                settings.of("sessions", limits == null ? null : limits.sessions(), wanted.sessions()),
+                settings.of(
+                        "request-megabytes",
+                        limits == null ? null : limits.requestMegabytes(),
+                        wanted.requestMegabytes()),
+                null);
+    }
+
+    private void credentials(List<String> added, List<String> removed) {
+        String description = Stream.concat(
+                        added.stream().map(it -> "add the credential " + it),
+                        removed.stream().map(it -> "remove the credential " + it))
+                .collect(Collectors.joining(", "));
+        if (!description.isEmpty()) {
+            var request = new ApplicationChange(null, added, removed, null, null, null, null, null, null);
+            subject.add(
+                    added.isEmpty() ? Plan.Action.remove : Plan.Action.add,
+                    description,
+                    () -> client.call(ApplicationApi.SET, request, name));
+        }
+    }
+
+    /** The wanted grants, without the operations that the application has already. */
+    private List<Access> missing(List<Grant> held, DesiredState.Application wanted) throws CliException {
+        Set<Access> missing = new LinkedHashSet<>();
+        for (Access access : Objects.requireNonNullElse(wanted.grants(), List.<Access>of())) {
+            Set<Right> rights = EnumSet.copyOf(access.rights());
+            for (Grant grant : held) {
+                if (hasSameKeys(grant, access)) {
+                    rights.removeAll(grant.rights());
+                }
+            }
+            if (!rights.isEmpty() && tokens.isAvailable(access.token(), subject)) {
+                missing.add(new Access(access.token(), access.keys(), rights));
+            }
+        }
+        return List.copyOf(missing);
+    }
+
+    private void grant(Access access) {
+        subject.add(
+                        Plan.Action.add,
+                        "grant: " + access.in(0).describe(_ -> Tokens.name(access.token())),
+                        () -> client.call(
+                                ApplicationApi.GRANT,
+                                new GrantRequest(
+                                        access.in(tokens.slot(access.token())).text()),
+                                name))
+                .after(tokens.creation(access.token()));
+    }
+
+    private void removeSurplus(Grant held, List<Access> wanted) throws CliException {
+        Set<Right> rights = EnumSet.copyOf(held.rights());
+        for (Access access : wanted) {
+            if (hasSameKeys(held, access)) {
+                rights.removeAll(access.rights());
+            }
+        }
+        if (!rights.isEmpty()) {
+            Grant surplus = new Grant(held.slots(), held.keys(), rights);
+            subject.add(
+                    Plan.Action.remove,
+                    "ungrant: " + surplus.describe(tokens::name),
+                    () -> client.call(ApplicationApi.UNGRANT, new GrantRequest(surplus.text()), name));
+        }
+    }
+
+    private boolean hasSameKeys(Grant grant, Access access) throws CliException {
+        return tokens.find(access.token())
+                .filter(it -> access.in(it.slot()).hasSameKeys(grant))
+                .isPresent();
+    }
+
+    private static List<String> texts(List<ApplicationEntry.Rule> rules) {
+        return rules.stream().map(ApplicationEntry.Rule::text).toList();
+    }
+
+    private static List<String> without(List<String> all, List<String> others) {
+        return all.stream().filter(it -> !others.contains(it)).toList();
+    }
+}

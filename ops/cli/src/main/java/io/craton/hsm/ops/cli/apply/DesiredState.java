@@ -1,0 +1,187 @@
+package io.craton.hsm.ops.cli.apply;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.access.KeyCondition;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.application.ApplicationMachine;
+import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.core.id.SlotSet;
+import io.craton.hsm.core.key.KeyPurpose;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.RotationSchedule;
+import io.craton.hsm.core.object.KeyTags;
+import io.craton.hsm.ops.api.PeriodText;
+import io.craton.hsm.ops.api.key.LimitRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The content of a file for {@code apply}. Whatever is null is not managed. The constructors refuse what is wrong for
+ * any cluster, with an {@link IllegalArgumentException} or a {@link Refusal}.
+ *
+ * @param cluster the name of the only cluster that the file is for
+ */
+record DesiredState(
+        @Nullable String cluster,
+        @Nullable Map<String, Token> tokens,
+        @Nullable Map<String, Application> applications,
+        @Nullable Backups backups) {
+    DesiredState {
+        orEmpty(applications).keySet().forEach(ApplicationMachine::requireName);
+    }
+
+    record Token(
+            @Nullable Boolean unattended,
+            @Nullable Integer minPinLength,
+            @Nullable String device,
+            @Nullable Map<String, Key> keys) {}
+
+    /** @param limits by operation */
+    record Key(
+            String type,
+            @Nullable List<String> usage,
+            @Nullable Boolean extractable,
+            @Nullable Map<String, String> tags,
+            @Nullable Rotation rotation,
+            @Nullable Map<String, Limit> limits) {
+        Key {
+            require(type != null, "type is missing");
+            List<KeyPurpose> possible = KeySpec.named(type).family().purposes();
+            require(
+                    usage == null || possible.containsAll(KeyPurpose.parse(String.join(",", usage))),
+                    "the usage of this type must be one or more of: " + KeyPurpose.words(possible));
+            require(
+                    KeyTags.parse(text(tags)).equals(orEmpty(tags)),
+                    "a tag cannot contain a comma, or begin or end with a space");
+            require(
+                    KeyTags.settings(text(tags)).isEmpty(),
+                    "tags that begin with " + KeyTags.RESERVED + " are reserved");
+            orEmpty(limits).keySet().forEach(LimitRequest::operationNamed);
+        }
+
+        @Nullable
+        String usageText() {
+            return usage == null ? null : String.join(",", usage);
+        }
+    }
+
+    /** @param every zero for no schedule */
+    record Rotation(
+            Period every,
+            @Nullable Period overlap,
+            @Nullable Boolean stage) {
+        Rotation {
+            require(every != null, "every is missing");
+            require(
+                    every.seconds() == 0 || every.seconds() >= RotationSchedule.MIN_INTERVAL.toSeconds(),
+                    "every must be at least " + PeriodText.of(RotationSchedule.MIN_INTERVAL.toMillis())
+                            + ", or 0 for no schedule");
+        }
+    }
+
+    record Limit(@Nullable Long total, @Nullable Long perDay) {}
+
+    record Application(
+            @Nullable String description,
+            @Nullable List<String> credentials,
+            @Nullable List<Access> grants,
+            @Nullable Integer signaturesPerSecond,
+            @Nullable Integer operationsPerSecond,
+            @Nullable Integer connections,
+            @Nullable Integer sessions,
+            @Nullable Integer requestMegabytes) {
+        Application {
+            if (credentials != null) {
+                credentials = credentials.stream()
+                        .map(it -> Credential.parse(it).text())
+                        .distinct()
+                        .toList();
+                require(
+                        credentials.stream().allMatch(Application::isManaged),
+                        "API tokens, access keys and enrolled certificates cannot be listed; create them with 'craton-admin application onboard'");
+            }
+        }
+
+        /** The other credentials come with a secret, and are renewed without a change of the file. */
+        static boolean isManaged(String text) {
+            Credential credential = Credential.decode(text);
+            return !(credential instanceof Credential.Generated || credential instanceof Credential.Enrolled);
+        }
+    }
+
+    /**
+     * A grant in a token that may not have a slot yet.
+     *
+     * @param keys in the order of {@link Grant#keys}
+     */
+    record Access(String token, List<KeyCondition> keys, Set<Right> rights) {
+        /** The parameters are the options of {@code application grant}. */
+        @JsonCreator
+        static Access of(
+                @JsonProperty("token") String token,
+                @JsonProperty("key") @Nullable String key,
+                @JsonProperty("key-id") @Nullable String keyId,
+                @JsonProperty("owner") @Nullable String owner,
+                @JsonProperty("attributes") @Nullable Map<String, String> attributes,
+                @JsonProperty("all-keys") boolean allKeys,
+                @JsonProperty("allow") @Nullable List<String> allow) {
+            require(token != null, "token is missing");
+            List<KeyCondition> keys = KeyCondition.allOf(owner, key, keyId, orEmpty(attributes));
+            require(allKeys == keys.isEmpty(), "specify either all-keys, or key, key-id, owner or attributes");
+            Grant grant =
+                    new Grant(SlotSet.ALL, keys, allow == null ? Right.USE : Right.parse(String.join(",", allow)));
+            return new Access(token, grant.keys(), grant.rights());
+        }
+
+        Grant in(int slot) {
+            return new Grant(SlotSet.of(List.of(slot)), keys, rights);
+        }
+    }
+
+    /** @param every zero for no scheduled backups */
+    record Backups(
+            @Nullable Period every,
+            @Nullable Period offset,
+            @Nullable Integer keepCount,
+            @Nullable Integer keepDays) {}
+
+    record Period(int seconds) {
+        @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+        static Period of(Object value) {
+            return PeriodText.parse(value.toString())
+                    .filter(it -> it.toMillis() <= RotationSchedule.MAX_MILLIS)
+                    .map(it -> new Period((int) it.toSeconds()))
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            "expected a period of at most ten years, such as 90d, 12h or 30m"));
+        }
+
+        @Override
+        public String toString() {
+            return PeriodText.of(seconds * 1_000L);
+        }
+    }
+
+    static <V> Map<String, V> orEmpty(@Nullable Map<String, V> map) {
+        return map == null ? Map.of() : map;
+    }
+
+    /** In the form of {@link KeyTags}. */
+    static String text(@Nullable Map<String, String> tags) {
+        return new TreeMap<>(orEmpty(tags))
+                .entrySet().stream()
+                        .map(it -> it.getKey() + "=" + it.getValue())
+                        .collect(Collectors.joining(","));
+    }
+
+    private static void require(boolean condition, String problem) {
+        if (!condition) {
+            throw new IllegalArgumentException(problem);
+        }
+    }
+}

@@ -1,0 +1,217 @@
+package io.craton.hsm.ops.cli.apply;
+
+import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.key.KeyProperty;
+import io.craton.hsm.core.key.KeyPurpose;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.object.KeyTags;
+import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.key.GenerateRequest;
+import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.KeyEntry;
+import io.craton.hsm.ops.api.key.KeyLimitView;
+import io.craton.hsm.ops.api.key.LimitRemoval;
+import io.craton.hsm.ops.api.key.LimitRequest;
+import io.craton.hsm.ops.api.key.PropertyChange;
+import io.craton.hsm.ops.api.key.Rotations;
+import io.craton.hsm.ops.api.key.VersionList;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Plans the changes of one key. None of them destroys, replaces or reactivates it. */
+final class KeyPlanner {
+    private final AdminClient client;
+    private final Tokens tokens;
+    private final String token;
+    private final String name;
+    private final Plan.Subject subject;
+
+    KeyPlanner(AdminClient client, Tokens tokens, Plan plan, String token, String name) {
+        this.client = client;
+        this.tokens = tokens;
+        this.token = token;
+        this.name = name;
+        this.subject = plan.subject(Section.keys, "key " + Wording.quote(name) + " in " + Tokens.name(token));
+    }
+
+    /** @param warnings gets a sentence if the key matches but cannot be used */
+    void plan(DesiredState.Key wanted, Consumer<String> warnings) throws CliException {
+        KeyEntry present = tokens.find(token).isEmpty() ? null : find();
+        if (present == null) {
+            generate(wanted);
+        } else if (matchesFixedProperties(present, wanted)) {
+            tags(KeyTags.parse(present.text(KeyProperty.TAGS)), wanted.tags());
+            String state = present.deletionAt() != null
+                    ? "scheduled for deletion"
+                    : Objects.requireNonNullElse(present.unusable(), present.state());
+            if (!state.equals("active")) {
+                warnings.accept(
+                        "Warning: key " + Wording.quote(name) + " in " + Tokens.name(token) + " is " + state + ".");
+            }
+        } else {
+            return;
+        }
+        if (wanted.limits() != null) {
+            limits(present == null ? List.of() : read(KeyApi.SHOW_LIMITS).limits(), wanted.limits());
+        }
+        if (wanted.rotation() != null) {
+            rotation(present == null ? null : read(KeyApi.VERSIONS).schedule(), wanted.rotation());
+        }
+    }
+
+    private @Nullable KeyEntry find() throws CliException {
+        try {
+            return read(KeyApi.SHOW).key();
+        } catch (CliException e) {
+            if (e.hasKind("not-found")) {
+                return null;
+            }
+            throw e.hasKind("ambiguous-name")
+                    ? e.withMessage("several keys in " + Tokens.name(token) + " have the name " + Wording.quote(name)
+                            + "; see 'craton-admin key list'")
+                    : e;
+        }
+    }
+
+    private void generate(DesiredState.Key wanted) {
+        Differences settings = new Differences();
+        String usage = settings.of("usage", null, wanted.usageText());
+        Boolean extractable = settings.of("extractable", null, wanted.extractable());
+        String tags = settings.of(
+                "tags", null, DesiredState.orEmpty(wanted.tags()).isEmpty() ? null : DesiredState.text(wanted.tags()));
+        var request =
+                new GenerateRequest(wanted.type(), name, null, null, null, usage, null, extractable, null, null, tags);
+        subject.add(
+                        Plan.Action.add,
+                        settings.after("generate " + KeySpec.named(wanted.type())),
+                        () -> client.call(KeyApi.GENERATE, request, tokens.session(token)))
+                .after(tokens.creation(token));
+        subject.barrier();
+    }
+
+    private boolean matchesFixedProperties(KeyEntry present, DesiredState.Key wanted) {
+        Differences fixed = new Differences();
+        boolean hasSecret = List.of("key-pair", "private-key", "secret-key").contains(present.kind());
+        fixed.of("name", present.name(), name);
+        fixed.of(
+                "type",
+                hasSecret ? present.algorithm() : present.kind(),
+                KeySpec.named(wanted.type()).toString());
+        fixed.of("extractable", present.extractable() != null, wanted.extractable());
+        if (wanted.usage() != null) {
+            fixed.of(
+                    "usage",
+                    KeyPurpose.words(KeyPurpose.ofUsages(present.usages())),
+                    KeyPurpose.words(KeyPurpose.parse(wanted.usageText())));
+        }
+        if (fixed.exist()) {
+            subject.conflict(fixed + " needs a new key; give it another name in the file");
+        }
+        return !fixed.exist();
+    }
+
+    private void tags(Map<String, String> all, @Nullable Map<String, String> wanted) {
+        // The reserved tags are settings that clients of the key have made.
+        Map<String, String> present = new TreeMap<>(all);
+        present.keySet().removeIf(it -> it.startsWith(KeyTags.RESERVED));
+        if (wanted != null && !wanted.equals(present)) {
+            Differences tags = new Differences();
+            String set = tags.of("tags", DesiredState.text(present), DesiredState.text(wanted));
+            present.keySet().removeAll(wanted.keySet());
+            add(
+                    Plan.Action.change,
+                    tags.toString(),
+                    KeyApi.CHANGE_PROPERTY,
+                    new PropertyChange(KeyProperty.TAGS.field(), set, String.join(",", present.keySet()), null));
+        }
+    }
+
+    /** One after another, because an approval covers all limits of the key. New limits come before removals. */
+    private void limits(List<KeyLimitView.LimitEntry> present, Map<String, DesiredState.Limit> wanted) {
+        wanted.forEach((operation, limit) -> {
+            Differences limits = new Differences();
+            Long total = limits.of("total", max(present, operation, KeyLimitView.TOTAL), limit.total());
+            Long perDay = limits.of("per-day", max(present, operation, KeyLimitView.DAILY), limit.perDay());
+            if (limits.exist()) {
+                add(
+                        Plan.Action.change,
+                        limits.after("limit " + operation),
+                        KeyApi.SET_LIMIT,
+                        new LimitRequest(operation, total, perDay, null, null));
+                subject.barrier();
+            }
+        });
+        for (KeyLimitView.LimitEntry entry : present) {
+            DesiredState.Limit limit = wanted.get(entry.operation());
+            boolean isTotal = entry.period().equals(KeyLimitView.TOTAL);
+            if (limit == null || (isTotal ? limit.total() : limit.perDay()) == null) {
+                add(
+                        Plan.Action.remove,
+                        "remove the " + (isTotal ? "total" : "daily") + " limit of " + entry.max() + " for "
+                                + entry.operation(),
+                        KeyApi.REMOVE_LIMIT,
+                        new LimitRemoval(entry.operation(), entry.period()));
+                subject.barrier();
+            }
+        }
+    }
+
+    private static @Nullable Long max(List<KeyLimitView.LimitEntry> limits, String operation, String period) {
+        return limits.stream()
+                .filter(it -> it.operation().equals(operation) && it.period().equals(period))
+                .map(KeyLimitView.LimitEntry::max)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private void rotation(VersionList.@Nullable ScheduleEntry present, DesiredState.Rotation wanted) {
+        if (wanted.every().seconds() == 0) {
+            if (present != null) {
+                add(
+                        Plan.Action.remove,
+                        "stop rotating every " + present.every(),
+                        KeyApi.UNSCHEDULE_ROTATION,
+                        new Nothing());
+            }
+            return;
+        }
+        Differences schedule = new Differences();
+        schedule.of("every", present == null ? null : DesiredState.Period.of(present.every()), wanted.every());
+        schedule.of("overlap", present == null ? null : DesiredState.Period.of(present.overlap()), wanted.overlap());
+        schedule.of("stage", present == null ? null : present.staged(), wanted.stage());
+        if (schedule.exist()) {
+            boolean isStaged = Objects.requireNonNullElse(wanted.stage(), present != null && present.staged());
+            add(
+                    present == null ? Plan.Action.add : Plan.Action.change,
+                    "rotation: " + schedule + "; the next is in " + wanted.every(),
+                    KeyApi.SCHEDULE_ROTATION,
+                    new Rotations.Schedule(
+                            wanted.every().toString(), Objects.toString(wanted.overlap(), null), null, isStaged));
+        }
+    }
+
+    private <Q extends Record> void add(Plan.Action action, String description, Endpoint<Q, ?> endpoint, Q request) {
+        subject.add(action, description, () -> call(endpoint, request));
+    }
+
+    private <R extends Record> R read(Endpoint<Nothing, R> endpoint) throws CliException {
+        return AdminClient.whileLimited(() -> call(endpoint, new Nothing()));
+    }
+
+    private <Q extends Record, R extends Record> R call(Endpoint<Q, R> endpoint, Q request) throws CliException {
+        return client.call(
+                        endpoint,
+                        request,
+                        tokens.session(token),
+                        KeySelector.name(name).text())
+                .value();
+    }
+}

@@ -1,0 +1,158 @@
+package io.craton.hsm.ops.cli.apply;
+
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.program.ExitCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The differences between a file and the cluster, in the order in which they are resolved. Not thread-safe. */
+final class Plan {
+    enum Action {
+        add('+'),
+        change('~'),
+        remove('-'),
+        /** A difference that {@code apply} must not resolve. It prevents all changes. */
+        conflict('!'),
+        /** The comparison itself waits for approval. */
+        unknown('?');
+
+        private final char sign;
+
+        Action(char sign) {
+            this.sign = sign;
+        }
+    }
+
+    enum State {
+        planned,
+        done,
+        pending,
+        waiting,
+        failed
+    }
+
+    /** A change as {@code -o json} shows it. */
+    record Entry(Section section, String subject, Action action, String description, State state, String detail) {}
+
+    record Report(String cluster, List<Entry> changes) {}
+
+    /** One request to the cluster. */
+    static final class Change {
+        private final Subject subject;
+        private final Action action;
+        private final String description;
+        private final AdminClient.Attempt<?> request;
+        private final List<Change> prerequisites = new ArrayList<>();
+        private State state = State.planned;
+        private String detail = "";
+
+        private Change(Subject subject, Action action, String description, AdminClient.Attempt<?> request) {
+            this.subject = subject;
+            this.action = action;
+            this.description = description;
+            this.request = request;
+        }
+
+        /** Makes this change only after these earlier ones are done. */
+        void after(List<Change> others) {
+            prerequisites.addAll(others);
+        }
+
+        private void execute() throws CliException {
+            if (prerequisites.stream().anyMatch(it -> it.state != State.done)) {
+                state = State.waiting;
+                return;
+            }
+            try {
+                AdminClient.whileLimited(request);
+                state = State.done;
+            } catch (CliException e) {
+                detail = String.valueOf(e.getMessage());
+                state = e.exitCode() == ExitCode.APPROVAL_PENDING ? State.pending : State.failed;
+                if (state == State.failed) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** A token, key, application or schedule, to which a planner adds changes. */
+    final class Subject {
+        private final Section section;
+        private final String name;
+        private final List<Change> own = new ArrayList<>();
+        private final List<Change> prerequisites = new ArrayList<>();
+
+        private Subject(Section section, String name) {
+            this.section = section;
+            this.name = name;
+        }
+
+        Change add(Action action, String description, AdminClient.Attempt<?> request) {
+            Change change = new Change(this, action, description, request);
+            change.after(prerequisites);
+            own.add(change);
+            changes.add(change);
+            return change;
+        }
+
+        /** Its further changes wait for those that it has so far. */
+        void barrier() {
+            prerequisites.addAll(own);
+            own.clear();
+        }
+
+        void conflict(String description) {
+            add(Action.conflict, description, () -> {
+                throw new IllegalStateException("a plan with a conflict is not executed");
+            });
+        }
+    }
+
+    private final List<Change> changes = new ArrayList<>();
+
+    Subject subject(Section section, String name) {
+        return new Subject(section, name);
+    }
+
+    List<Entry> entries() {
+        return changes.stream()
+                .map(it ->
+                        new Entry(it.subject.section, it.subject.name, it.action, it.description, it.state, it.detail))
+                .toList();
+    }
+
+    /** The changes, grouped by their subjects. */
+    List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        Subject previous = null;
+        for (Change change : changes) {
+            if (change.subject != previous) {
+                lines.add(change.subject.name);
+            }
+            lines.add("  " + change.action.sign + " " + change.description);
+            previous = change.subject;
+        }
+        return lines;
+    }
+
+    /**
+     * Continues after a change that needs approval, but stops at the first failure: a wrong PIN must not be tried again.
+     *
+     * @param progress gets a line for each change
+     */
+    void execute(Consumer<String> progress) throws CliException {
+        for (Change change : changes) {
+            try {
+                change.execute();
+            } finally {
+                progress.accept("%-8s %s: %s".formatted(change.state, change.subject.name, change.description));
+            }
+            if (change.state == State.pending) {
+                progress.accept(" ".repeat(9) + change.detail);
+            }
+        }
+    }
+}

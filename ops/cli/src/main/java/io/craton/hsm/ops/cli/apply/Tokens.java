@@ -1,0 +1,229 @@
+package io.craton.hsm.ops.cli.apply;
+
+import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.token.SlotView;
+import io.craton.hsm.ops.api.token.TokenApi;
+import io.craton.hsm.ops.api.token.UnattendedApi;
+import io.craton.hsm.ops.cli.client.AdminClient;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.PlainText;
+import io.craton.hsm.ops.cli.command.AdminCommand;
+import io.craton.hsm.ops.cli.command.SecretSource;
+import io.craton.hsm.ops.cli.command.TokenLogin;
+import io.craton.hsm.ops.program.ExitCode;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The cluster's tokens by label, with their PINs and sessions. Closing ends the sessions and wipes the PINs. */
+final class Tokens implements AutoCloseable {
+    /** Half of what an operator may have on a node. Sessions are kept, because opening one can need approval. */
+    private static final int MAX_SESSIONS = 4;
+
+    private final AdminClient client;
+    private final @Nullable Path pinDirectory;
+    private final List<SlotView> slots;
+    private final Map<String, Plan.Change> creations = new HashMap<>();
+    private final Map<String, Integer> createdSlots = new HashMap<>();
+    private final Map<String, Pin> pins = new HashMap<>();
+    private final List<AdminClient.Attempt<Pin>> neededPins = new ArrayList<>();
+    private final LinkedHashMap<String, String> sessions = new LinkedHashMap<>();
+
+    Tokens(AdminClient client, @Nullable Path pinDirectory) throws CliException {
+        this.client = client;
+        this.pinDirectory = pinDirectory;
+        this.slots = read(client);
+    }
+
+    private static List<SlotView> read(AdminClient client) throws CliException {
+        List<SlotView> slots = AdminClient.whileLimited(() -> client.call(TokenApi.LIST, new Nothing()))
+                .value()
+                .slots();
+        if (!slots.stream().allMatch(SlotView::answers)) {
+            throw new CliException(
+                    ExitCode.UNAVAILABLE, "not all tokens answer, so nothing was changed; see 'craton-admin status'");
+        }
+        return slots.stream().filter(SlotView::hasToken).toList();
+    }
+
+    Optional<SlotView> find(String label) throws CliException {
+        List<SlotView> found =
+                slots.stream().filter(it -> it.label().equals(label)).toList();
+        if (found.size() > 1) {
+            throw new CliException(
+                    ExitCode.FAILED,
+                    "several tokens have the label " + Wording.quote(label) + "; use 'craton-admin token rename'");
+        }
+        return found.stream().findFirst();
+    }
+
+    /** Whether the token exists, or the plan creates it. If not, adds a conflict to the subject that needs it. */
+    boolean isAvailable(String label, Plan.Subject subject) throws CliException {
+        if (find(label).isEmpty() && !creations.containsKey(label)) {
+            subject.conflict("there is no " + name(label) + "; check its label, or apply the section tokens first");
+            return false;
+        }
+        return true;
+    }
+
+    /** The change that creates the token, if any. */
+    List<Plan.Change> creation(String label) {
+        Plan.Change creation = creations.get(label);
+        return creation == null ? List.of() : List.of(creation);
+    }
+
+    /** Of a token that exists by now. */
+    int slot(String label) throws CliException {
+        Integer created = createdSlots.get(label);
+        return created != null ? created : find(label).orElseThrow().slot();
+    }
+
+    static String name(String label) {
+        return "token " + Wording.quote(label);
+    }
+
+    String name(int slot) {
+        return slots.stream()
+                .filter(it -> it.slot() == slot)
+                .findFirst()
+                .map(it -> name(it.label()))
+                .orElse("slot " + slot);
+    }
+
+    /** Adds the changes of one token, without its keys. */
+    void plan(Plan plan, String label, DesiredState.Token wanted) throws CliException {
+        Plan.Subject subject = plan.subject(Section.tokens, name(label));
+        SlotView.Token present = find(label).map(SlotView::token).orElse(null);
+        if (present == null) {
+            planCreation(subject, label, wanted);
+        } else {
+            if (wanted.device() != null
+                    && (present.device() == null || !present.device().name().equals(wanted.device()))) {
+                subject.conflict("its keys are not in the device " + Wording.quote(wanted.device())
+                        + ", and cannot be moved there");
+            }
+            Differences policy = new Differences();
+            Integer length = policy.of("min-pin-length", present.minPinLength(), wanted.minPinLength());
+            if (length != null) {
+                subject.add(
+                        Plan.Action.change,
+                        policy.toString(),
+                        () -> client.call(TokenApi.SET_PIN_POLICY, new TokenApi.PinPolicyRequest(length), slot(label)));
+            }
+        }
+        Boolean unattended = wanted.unattended();
+        if (unattended != null && unattended != (present != null && present.unattended())) {
+            neededPins.add(() -> userPin(label));
+            subject.add(
+                    Plan.Action.change,
+                    unattended
+                            ? "make unattended: the cluster key with a disk or a backup then opens its keys"
+                            : "make attended: this removes the PINs of applications, and only PKCS#11 can use it",
+                    () -> client.call(
+                            UnattendedApi.SET_MODE,
+                            new UnattendedApi.ModeRequest(unattended, userPin(label)),
+                            slot(label)));
+        }
+    }
+
+    private void planCreation(Plan.Subject subject, String label, DesiredState.Token wanted) {
+        Differences settings = new Differences();
+        Integer length = settings.of("min-pin-length", null, wanted.minPinLength());
+        String device = settings.of("device", null, wanted.device());
+        neededPins.addAll(List.of(() -> soPin(label), () -> userPin(label)));
+        creations.put(label, subject.add(Plan.Action.add, settings.after("create"), () -> {
+            var request = new TokenApi.CreateRequest(label, soPin(label), userPin(label), null, length, device);
+            TokenApi.TokenChanged created =
+                    client.call(TokenApi.CREATE, request).value();
+            createdSlots.put(label, created.slot());
+            return created;
+        }));
+        subject.barrier();
+    }
+
+    /** Before the first change: reads the PINs, and checks that no token was replaced while the operator read the plan. */
+    void prepare() throws CliException {
+        for (AdminClient.Attempt<Pin> pin : neededPins) {
+            pin.make();
+        }
+        if (!identities(read(client)).containsAll(identities(slots))) {
+            throw new CliException(
+                    ExitCode.FAILED,
+                    "a token was renamed or replaced in the meantime, so nothing was changed; try again");
+        }
+    }
+
+    private static List<String> identities(List<SlotView> slots) {
+        return slots.stream()
+                .map(it -> it.slot() + " " + Objects.requireNonNull(it.token()).serial() + " " + it.label())
+                .toList();
+    }
+
+    /** The ID of a session that is logged in. It is valid until the next call. */
+    String session(String label) throws CliException {
+        String session = sessions.get(label);
+        if (session == null) {
+            if (sessions.size() == MAX_SESSIONS) {
+                closeSession();
+            }
+            Pin pin = userPin(label);
+            try {
+                session = AdminClient.whileLimited(() -> TokenLogin.open(client, slot(label), pin.copy()));
+            } catch (CliException e) {
+                throw e.withMessage(name(label) + ": " + e.getMessage());
+            }
+            sessions.put(label, session);
+        }
+        return session;
+    }
+
+    private void closeSession() throws CliException {
+        String session = sessions.pollLastEntry().getValue();
+        AdminClient.whileLimited(() -> client.call(AdminOperation.TOKEN_SESSION_CLOSE, session));
+    }
+
+    private Pin userPin(String label) throws CliException {
+        return pin(label, "user");
+    }
+
+    private Pin soPin(String label) throws CliException {
+        return pin(label, "SO");
+    }
+
+    /** The file cannot name the source of a PIN, or its author could choose the PIN. */
+    private Pin pin(String label, String kind) throws CliException {
+        String file = AdminCommand.encoded(label) + "." + kind.toLowerCase(Locale.ROOT) + ".pin";
+        Pin pin = pins.get(file);
+        if (pin == null) {
+            String from = pinDirectory == null
+                    ? null
+                    : pinDirectory.toAbsolutePath().resolve(file).toString();
+            String name = PlainText.of(kind + " PIN of " + name(label));
+            String option = "--pin-directory with a file " + file;
+            pin = new Pin(
+                    creations.containsKey(label)
+                            ? SecretSource.readNew(from, "The new " + name, option)
+                            : SecretSource.read(from, "The " + name, option));
+            pins.put(file, pin);
+        }
+        return pin;
+    }
+
+    @Override
+    public void close() throws CliException {
+        pins.values().forEach(Pin::close);
+        while (!sessions.isEmpty()) {
+            closeSession();
+        }
+    }
+}

@@ -1,0 +1,269 @@
+package io.craton.hsm.ops.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.ops.cluster.AdminProgram.Ended;
+import io.craton.hsm.ops.program.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code craton-admin apply}, starting from the file of its guide. It needs the cluster alone for rules and the schedule. */
+@Tag("faults")
+@Tag("full")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ApplyIT {
+    private final TestCluster cluster = TestCluster.shared();
+    private Path directory;
+    private AdminProgram admin;
+    private String example;
+    private String login;
+    private Ended dryRun;
+    private Ended unconfirmed;
+    private Ended withoutPin;
+    private String tokensBefore;
+
+    @BeforeAll
+    void applyTheExample(@TempDir Path directory) throws IOException {
+        this.directory = directory;
+        admin = AdminProgram.demo(cluster, directory);
+        example = DocumentedPage.blocks("docs/operate/apply.md", "yaml");
+        login = " --token shop --pin-file " + Files.writeString(directory.resolve("shop.user.pin"), "a user PIN");
+        dryRun = apply(example, "--dry-run");
+        withoutPin = apply(example, "--yes");
+        Files.writeString(directory.resolve("shop.so.pin"), "an SO PIN");
+        unconfirmed = apply(example, "");
+        tokensBefore = admin.done("token list");
+        converge(example);
+    }
+
+    @AfterAll
+    void removeEverything() throws IOException {
+        converge("backups: {every: 0, keep-days: 0}");
+        for (String name : admin.json("application list").findValuesAsText("name")) {
+            if (name.startsWith("store")) {
+                admin.doneWhenAvailable("application revoke --yes " + name);
+                admin.doneWhenAvailable("application delete --yes " + name);
+            }
+        }
+        admin.doneApproved(cluster, "token delete --yes --token shop");
+    }
+
+    private Ended apply(String text, String options) throws IOException {
+        return admin.run("apply " + Files.writeString(directory.resolve("hsm.yaml"), text) + " --pin-directory "
+                + directory + " " + options);
+    }
+
+    private static String ended(int exitCode, Ended ended) {
+        assertThat(ended.exitCode()).as("%s%s", ended.out(), ended.err()).isEqualTo(exitCode);
+        return ended.out() + ended.err();
+    }
+
+    private String converge(String text) throws IOException {
+        String output = ended(ExitCode.OK, apply(text, "--yes"));
+        assertThat(ended(ExitCode.OK, apply(text, "--dry-run"))).contains("No changes");
+        return output;
+    }
+
+    private static String keys(String entries) {
+        return "tokens: {shop: {keys: {" + entries + "}}}\n";
+    }
+
+    private static String application(String name, String credential, String key, String allow) {
+        return "applications: {%s: {credentials: ['%s'], grants: [{token: shop, key: %s, allow: [%s]}]}}\n"
+                .formatted(name, credential, key, allow);
+    }
+
+    /** Its credentials and grants, without the slot. */
+    private List<String> access(String name) {
+        JsonNode shown = admin.json("application show " + name);
+        return Stream.of("credentials", "grants")
+                .flatMap(it -> shown.path(it).findValuesAsText("text").stream())
+                .map(it -> it.replaceFirst("slot=\\d+ ", ""))
+                .toList();
+    }
+
+    @Test
+    void showsTheDifferenceBeforeItChangesAnything() {
+        assertThat(ended(ExitCode.DIFFERENT, dryRun))
+                .contains("+ create", "+ generate AES 256", "+ register", "every 0s -> 6h");
+        assertThat(ended(ExitCode.USAGE, unconfirmed)).contains("+ generate AES 256", "--yes");
+        assertThat(ended(ExitCode.USAGE, withoutPin)).contains("shop.so.pin");
+        assertThat(tokensBefore).doesNotContain(" shop ");
+    }
+
+    @Test
+    void createsWhatTheExampleDescribesAndAcceptsARotation() throws IOException {
+        assertThat(access("storefront"))
+                .containsExactly("user:www-data", "label=tls allow=sign", "label=orders allow=encrypt,decrypt");
+        assertThat(admin.json("backup schedule").path("intervalSeconds").asInt())
+                .isEqualTo(6 * 3600);
+        assertThat(admin.json("key versions orders" + login)
+                        .at("/schedule/every")
+                        .asText())
+                .isEqualTo("90d");
+
+        admin.done("key rotate orders --yes" + login);
+
+        assertThat(converge(example)).startsWith("No changes");
+    }
+
+    @Test
+    void recognisesTheKeysThatItHasGenerated() throws IOException {
+        converge(keys(KeySpec.families().stream()
+                .filter(it -> !it.type().isStateful())
+                .map(it -> "'é/%s': {type: %1$s, usage: [%s], extractable: false}"
+                        .formatted(it.name(), it.purposes().getLast().word()))
+                .collect(Collectors.joining(", "))));
+    }
+
+    @Test
+    void neverDestroysReplacesOrReactivatesAKey() throws IOException {
+        converge(keys("kept: {type: aes}"));
+        admin.done("key suspend kept --reason test" + login);
+        JsonNode before = admin.json("key show kept" + login).path("key");
+
+        assertThat(converge(keys("kept: {type: aes}"))).contains("is suspended");
+        converge(keys(""));
+        converge("tokens: {}");
+        for (String other : List.of("type: aes-128", "type: aes, extractable: true", "type: aes, usage: [wrap]")) {
+            assertThat(ended(ExitCode.FAILED, apply(keys("unborn: {type: aes}, kept: {" + other + "}"), "--yes")))
+                    .contains("needs a new key");
+        }
+
+        assertThat(admin.json("key show kept" + login).path("key")).isEqualTo(before);
+        assertThat(admin.done("key list" + login)).doesNotContain("unborn");
+    }
+
+    @Test
+    void changesTagsLimitsAndSchedulesButNotTheSettingsOfClients() throws IOException {
+        converge(
+                keys(
+                        "tuned: {type: ec, tags: {a: b}, limits: {sign: {total: 9, per-day: 5}}, rotation: {every: 48h, stage: true}}"));
+        admin.done("key tags tuned --set kms:client=1" + login);
+
+        converge(keys("tuned: {type: ec, tags: {c: d}, limits: {sign: {total: 7}}, rotation: {every: 3d}}"));
+
+        assertThat(admin.json("key show tuned" + login)
+                        .at("/key/properties/tags")
+                        .asText())
+                .isEqualTo("c=d,kms:client=1");
+        assertThat(admin.json("key limit show tuned" + login).findValuesAsText("max"))
+                .containsExactly("7");
+        assertThat(admin.json("key versions tuned" + login)
+                        .at("/schedule/staged")
+                        .asBoolean())
+                .isTrue();
+        assertThat(converge(keys("tuned: {type: ec, tags: {}, limits: {}, rotation: {every: 0}}")))
+                .contains("stop rotating", "remove the total limit");
+    }
+
+    @Test
+    void removesOtherGrantsButKeepsApiTokensAndUndoesNoRevocation() throws IOException {
+        String first = application("store-a", "cn:store-a", "tls", "use");
+        converge(first);
+        String token =
+                admin.json("application api-token create store-a").path("id").asText();
+        admin.done("application grant store-a --grant \"slot=all keys=all allow=export\"");
+        String second = application("store-a", "cn:store-a2", "tls", "sign");
+
+        converge(second);
+
+        assertThat(access("store-a")).containsExactly("token:" + token, "cn:store-a2", "label=tls allow=sign");
+        assertThat(ended(ExitCode.FAILED, apply(first, "--yes"))).contains("is blocked");
+        String others = admin.json("application list")
+                .path("applications")
+                .valueStream()
+                .filter(it -> it.path("state").asText().equals("active")
+                        && !it.path("name").asText().equals("store-a"))
+                .map(it -> it.path("name") + ": {}")
+                .collect(Collectors.joining(", ", "applications: {", "}"));
+        assertThat(converge(others)).startsWith("No changes");
+        ended(ExitCode.OK, apply(others, "--prune --yes"));
+        assertThat(ended(ExitCode.FAILED, apply(second, "--yes"))).contains("was revoked");
+    }
+
+    @Test
+    void waitsForApprovalsAndNeverMixesOldAndNewAccess() throws IOException {
+        converge(application("store-b", "cn:store-b", "tls", "sign"));
+        String wanted = keys("guarded: {type: aes, rotation: {every: 9d}}")
+                + application("store-b", "cn:store-b2", "guarded", "encrypt");
+        cluster.craton("operator-certificate", "--roles", "approver,security-officer,crypto-officer", "checker");
+        List<String> rules = List.of("application.grant", "key.generate", "token-session.open");
+        rules.forEach(it -> admin.doneApproved(cluster, "approval require " + it + " 1"));
+        try {
+            Ended run = apply(wanted, "--yes -o json");
+            ended(ExitCode.APPROVAL_PENDING, run);
+            assertThat(access("store-b")).containsExactly("label=tls allow=sign");
+            assertThat(apply(wanted, "--yes").out()).contains(requests(run));
+
+            for (int round = 0; round < 3; round++) {
+                ended(ExitCode.APPROVAL_PENDING, run);
+                requests(run)
+                        .forEach(it -> ended(
+                                ExitCode.OK,
+                                admin.run("approval approve " + it.replaceFirst(".*?Request (\\w+):.*", "$1")
+                                        + as("checker"))));
+                run = apply(wanted, "--yes -o json");
+                if (round == 0) {
+                    admin.doneApproved(cluster, "approval require token-session.open 0");
+                }
+            }
+            ended(ExitCode.OK, run);
+        } finally {
+            rules.forEach(it -> admin.runApproved(cluster, "approval require " + it + " 0"));
+        }
+        assertThat(access("store-b")).containsExactly("cn:store-b2", "label=guarded allow=encrypt");
+        assertThat(converge(wanted)).startsWith("No changes");
+    }
+
+    private String as(String operator) {
+        return " --certificate %1$s.pem --private-key %1$s.key"
+                .formatted(cluster.home().resolve("operators/" + operator));
+    }
+
+    private static List<String> requests(Ended run) throws IOException {
+        return new ObjectMapper()
+                .readTree(run.out()).findValuesAsText("detail").stream()
+                        .filter(it -> !it.isEmpty())
+                        .toList();
+    }
+
+    @Test
+    void stopsAtAFailureAndContinuesWhenRepeated() throws IOException {
+        String wanted = keys("one: {type: aes}, two: {type: aes-8}, three: {type: aes}");
+
+        assertThat(new ObjectMapper()
+                        .readTree(apply(wanted, "--yes -o json").out())
+                        .findValuesAsText("state"))
+                .containsExactly("done", "failed", "planned");
+        assertThat(converge(wanted.replace("aes-8", "aes"))).contains("three").doesNotContain("\"one\"");
+    }
+
+    @Test
+    void refusesAnotherClusterAndAMissingRoleBeforeAnyChange() throws IOException {
+        String wanted = application("store-c", "cn:store-c", "tls", "sign") + "backups: {keep-count: 3}\n";
+        String officer = "--yes" + as("applier");
+        cluster.craton("operator-certificate", "--roles", "security-officer", "applier");
+
+        assertThat(ended(ExitCode.USAGE, apply(wanted + "cluster: other", "--yes")))
+                .contains("\"other\"");
+        assertThat(ended(ExitCode.DENIED, apply(wanted, officer)))
+                .contains("cluster-admin", "--only tokens,applications");
+        assertThat(admin.done("application list")).doesNotContain("store-c");
+        ended(ExitCode.OK, apply(wanted, officer + " --only tokens,applications"));
+        assertThat(access("store-c")).hasSize(2);
+    }
+}
