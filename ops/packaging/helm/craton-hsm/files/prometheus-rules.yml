@@ -226,6 +226,14 @@ groups:
           summary: "An API token or access key expires soon or has expired: {{ $labels.subject }}"
           description: "Run 'craton-admin application api-token create' or 'access-key create', and deploy the new one."
           runbook: docs/operate/alerts/credential-expiring.md
+      - alert: CratonKeyCertificateExpiring
+        expr: craton:alert_start_timestamp_seconds:min{id="key-certificate-expiring"}
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The certificate of a key expires soon: {{ $labels.subject }}"
+          description: "Request a new certificate with 'craton-admin key csr', and import it."
+          runbook: docs/operate/alerts/key-certificate-expiring.md
       - alert: CratonKeyScheduleOverdue
         expr: craton:alert_start_timestamp_seconds:min{id="key-schedule-overdue"}
         for: 5m

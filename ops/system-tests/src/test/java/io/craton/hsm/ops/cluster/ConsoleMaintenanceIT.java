@@ -277,13 +277,10 @@ class ConsoleMaintenanceIT {
 
     private String rejection() {
         page.locator("dialog[open] [type=submit]").click();
-        String problem = page.locator(".problem").innerText();
-        shot("rejected" + problem.length());
-        return problem;
+        return page.locator(".problem").innerText();
     }
 
     private void approve(String notice, String subject) {
-        shot("pending");
         assertThat(page.locator("main > .notice.warn").innerText()).contains("Approval required", subject);
         assertThat(admin.approve(cluster, notice).exitCode()).isZero();
         follow(page, "Show open requests");
@@ -314,10 +311,6 @@ class ConsoleMaintenanceIT {
     }
 
     private void check(String kind) {
-        shot(kind);
         checks.check(page, kind, Set.of(Role.values()));
-    }
-
-    private void shot(String n) {
     }
 }

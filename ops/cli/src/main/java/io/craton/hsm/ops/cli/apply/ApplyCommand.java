@@ -67,7 +67,7 @@ public final class ApplyCommand extends AdminCommand {
     @Option(
             names = "--only",
             split = ",",
-            paramLabel = "SECTION",
+            paramLabel = "PART",
             description = "Only these sections: ${COMPLETION-CANDIDATES}.")
     private Set<Section> sections = EnumSet.allOf(Section.class);
 

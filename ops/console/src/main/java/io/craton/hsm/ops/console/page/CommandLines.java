@@ -63,7 +63,7 @@ public final class CommandLines {
         options.forEach((name, value) -> {
             if (!FLAGS.contains(name)) {
                 line.append(" --")
-                        .append(name)
+                        .append(name.equals("object") ? "handle" : name)
                         .append(' ')
                         .append(NUMBERS.contains(name) ? number(value) : quoted(value));
             } else if (Boolean.parseBoolean(value)) {
