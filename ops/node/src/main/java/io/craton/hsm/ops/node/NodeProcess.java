@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.ops.program.ProgramVersion;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.members.RemovalMarker;
 import io.craton.hsm.ops.program.ProgramVersion;
@@ -79,9 +80,10 @@ public final class NodeProcess {
             running = parts;
             notifier.update();
             LOG.info(
-                    "node {} of cluster {} started, gateway {}",
+                    "node {} of cluster {} started, version {}, gateway {}",
                     configuration.node().name(),
                     configuration.cluster().name(),
+                    ProgramVersion.number(),
                     configuration.gateway().socket());
             parts.failure().thenAccept(failure::complete);
             CompletableFuture<String> restart = parts.restart().toCompletableFuture();
