@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 public record DataDirectory(Path root) {
     private static final String CLUSTER = "cluster=";
 
-    /** The first line of {@code identity}. Raise it when a build can no longer read the data of earlier ones. */
+    /** The first line of {@code identity}. The format of every release must stay readable. */
     private static final String FORMAT = "format=6\n";
 
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);

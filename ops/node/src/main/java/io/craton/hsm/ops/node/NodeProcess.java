@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.node;
 
-import io.craton.hsm.ops.program.ProgramVersion;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.members.RemovalMarker;
 import io.craton.hsm.ops.program.ProgramVersion;
