@@ -2,6 +2,7 @@ package io.craton.hsm.ops.cli.application;
 
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.application.SecretKind;
+import io.craton.hsm.core.secret.RandomPin;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.ops.api.Endpoint;
@@ -33,7 +34,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -62,9 +62,6 @@ import picocli.CommandLine.Parameters;
         })
 final class OnboardCommand extends AdminCommand {
     private static final String PIN_FILE = "user.pin";
-
-    /** In hexadecimal, they are 32 characters. */
-    private static final int PIN_BYTES = 16;
 
     /** The values for the help text. */
     static final class Clients implements Iterable<String> {
@@ -258,9 +255,7 @@ final class OnboardCommand extends AdminCommand {
         Path file = files.directory().resolve(PIN_FILE);
         try {
             if (!files.hasOwn(PIN_FILE)) {
-                byte[] random = new byte[PIN_BYTES];
-                new SecureRandom().nextBytes(random);
-                files.replace(PIN_FILE, HexFormat.of().formatHex(random).getBytes(StandardCharsets.US_ASCII));
+                files.replace(PIN_FILE, RandomPin.generate(new SecureRandom()).getBytes(StandardCharsets.US_ASCII));
             }
         } catch (IOException e) {
             throw new CliException(ExitCode.FAILED, "cannot write " + file + ": " + FileErrors.reason(e));

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.setup.guided;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.secret.RandomPin;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import io.craton.hsm.ops.setup.cluster.Installation;
@@ -12,14 +13,12 @@ import io.craton.hsm.ops.setup.files.SetupException;
 import io.craton.hsm.ops.setup.join.AdminApi;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 
 /** The token in slot 0 of a new cluster. Each PIN is on disk before it is set, and no token is initialised twice. */
 final class FirstToken {
     private static final int SLOT = 0;
-    private static final int PIN_BYTES = 16;
 
     /** Deriving keys from PINs can time out on a busy machine. Fewer than the attempts after which a PIN is refused. */
     private static final int MAX_TIMEOUTS = 3;
@@ -102,11 +101,8 @@ final class FirstToken {
 
     private char[] pin(Path file) {
         if (!Files.exists(file)) {
-            byte[] random = new byte[PIN_BYTES];
-            ProfileOption.random().nextBytes(random);
             SafeFiles.directory(directory, Access.PRIVATE);
-            // No line break: programs that read a PIN from a file would take it as part of the PIN.
-            SafeFiles.write(file, HexFormat.of().formatHex(random), Access.PRIVATE);
+            SafeFiles.write(file, RandomPin.generate(ProfileOption.random()), Access.PRIVATE);
         }
         return SafeFiles.readText(file).strip().toCharArray();
     }
