@@ -40,7 +40,10 @@ final class Summary {
               sudo sh -c "$tool --keypairgen --key-type EC:prime256v1 --id 01"
               echo hello | sudo sh -c "$tool --sign --mechanism ECDSA-SHA256 --id 01 -o hello.sig"
 
-            To let an application use a key, register it (see docs/operate/applications.md).
+            To let an application use a key, onboard it (see the examples in docs/tutorials):
+
+              sudo craton-admin --profile security-officer application onboard --help
+
             The token is unattended: each application can have its own PIN, but the cluster key with a disk or
             a backup opens its keys without one (see docs/operate/unattended-tokens.md).
 
