@@ -66,7 +66,7 @@
   @if(profile != ClientProfile.NONE)
     @template.ui.fact(name = "KMIP profile", value = profile.title())
   @endif
-  @template.ui.fact(name = "Changed by", value = application.path("changedBy").asText())
+  @template.ui.fact(name = "Changed by", value = Format.operator(application.path("changedBy").asText()))
   @template.ui.fact(name = "Changed", content = @`@template.ui.time(frame = frame, at = application.path("changedAt").asText(), none = "–")`)
 </dl>
 <section aria-labelledby="access">

@@ -1,6 +1,7 @@
 @import com.fasterxml.jackson.databind.JsonNode
 @import io.craton.hsm.core.admin.AdminOperation
 @import io.craton.hsm.ops.console.approval.ApprovedRequest
+@import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.page.Listing
 @import java.util.List
@@ -24,8 +25,8 @@
         !{List<String> approvers = approval.path("approvedBy").findValuesAsText("operator");}
         <tr>
           <th scope="row">${change} <span class="sub">${due == null || approval.has("failure") ? approval.path("words").asText() : "Approved. Complete it to make the change."} Request ${id}.</span></th>
-          <td data-label="Requested by">${approval.path("operator").asText()} <span class="sub">@template.ui.time(frame = frame, at = approval.path("askedAt").asText())</span></td>
-          <td data-label="Approved by">${approvers.isEmpty() ? "nobody" : String.join(", ", approvers)} <span class="sub">${approvers.size()} of ${approval.path("needed").asInt()}</span></td>
+          <td data-label="Requested by">${Format.operator(approval.path("operator").asText())} <span class="sub">@template.ui.time(frame = frame, at = approval.path("askedAt").asText())</span></td>
+          <td data-label="Approved by">${approvers.isEmpty() ? "nobody" : String.join(", ", approvers.stream().map(Format::operator).toList())} <span class="sub">${approvers.size()} of ${approval.path("needed").asInt()}</span></td>
           @if(closed)
             <td>@template.ui.badge(text = state.equals("pending") || state.equals("approved") ? "expired" : state, tone = state.equals("executed") ? "good" : state.equals("started") ? "warn" : "")</td>
           @else
@@ -39,7 +40,7 @@
                   @if(approvable.contains(id))
                     @template.ui.dialog(frame = frame, label = "Approve", about = "request " + id, action = "/approvals/" + id + "/approve", style = "primary", cli = "craton-admin approval approve " + id, content = @`
                       <p><strong>${change}</strong></p>
-                      <p>Requested by ${approval.path("operator").asText()}. ${approvers.size() + 1 < approval.path("needed").asInt() ? "More approvals are needed after yours." : "Yours is the last approval that this change needs."}</p>
+                      <p>Requested by ${Format.operator(approval.path("operator").asText())}. ${approvers.size() + 1 < approval.path("needed").asInt() ? "More approvals are needed after yours." : "Yours is the last approval that this change needs."}</p>
                       <details><summary>API request</summary><code class="details">${approval.path("request").asText()}</code></details>
                     `)
                   @endif

@@ -56,7 +56,7 @@
   @endif
 `)
 @if(!follows && !paged && !found.records().isEmpty())
-  <div class="chart low" hx-get="${Query.of("/audit/histogram", query, "")}" hx-trigger="load" hx-swap="outerHTML"><p class="muted">Counting…</p></div>
+  <div class="chart low" hx-get="${Query.of("/audit/histogram", query, "")}" hx-trigger="load" hx-swap="outerHTML" hx-select=".chart"><p class="muted">Counting…</p></div>
 @endif
 <section hx-get="${follows ? Query.with("/audit", query, "follow", "yes") : null}" hx-trigger="${follows ? "every 5s" : null}">
   @template.audit-records(frame = frame, found = found, query = query, size = size, paged = paged)

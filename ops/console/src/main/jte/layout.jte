@@ -56,7 +56,7 @@
         @endfor
       </ul>
     @endfor
-    <ul><li><a href="${Documentation.PREFIX}" target="_blank" rel="noopener">Documentation</a></li></ul>
+    <ul class="help"><li><a href="${Documentation.PREFIX}" target="_blank" rel="noopener">@template.ui.icon(name = "documentation")Documentation</a></li></ul>
   </div>
 </nav>
 <main id="main" tabindex="-1">

@@ -36,7 +36,7 @@
         <tr>
           <th scope="row">${row.path("name").asText()}</th>
           <td data-label="Certificates">${row.path("serial").asText().isEmpty() ? "all until then" : "serial number " + Format.shortened(row.path("serial").asText())}</td>
-          <td data-label="Revoked by">${row.path("revokedBy").asText()}</td>
+          <td data-label="Revoked by">${Format.operator(row.path("revokedBy").asText())}</td>
           <td>@template.ui.time(frame = frame, at = row.path("revokedAt").asText())</td>
         </tr>
       @endfor
@@ -53,7 +53,7 @@
           <th scope="row">${name} @if(row.path("state").asText().equals("expired"))@template.ui.badge(text = "expired", tone = "warn")@endif</th>
           <td>${row.path("roles").isEmpty() ? "no roles" : Format.joined(row.path("roles"))}</td>
           <td data-label="Expires">@template.ui.time(frame = frame, at = row.path("expires").asText(), style = "date")</td>
-          <td data-label="Enrolled by">${row.path("createdBy").asText()}</td>
+          <td data-label="Enrolled by">${Format.operator(row.path("createdBy").asText())}</td>
           <td class="wide-only">@template.ui.code(value = serial, what = "serial number", shown = Format.shortened(serial))</td>
           <td class="do">@template.ui.menu(about = "the certificate of " + name, content = @`
             @if(may)

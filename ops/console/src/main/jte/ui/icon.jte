@@ -16,6 +16,7 @@
   case "backups" -> "M1.5 2.5h13v3h-13zM2.7 5.5v8h10.6v-8M6.5 8.5h3";
   case "mechanisms" -> "M4 4h8v8H4zM6.5 1.5V4M9.5 1.5V4M6.5 12v2.5M9.5 12v2.5M1.5 6.5H4M1.5 9.5H4M12 6.5h2.5M12 9.5h2.5";
   case "self_tests" -> "M1.5 8h2.7L6 3l4 10 1.8-5h2.7";
+  case "documentation" -> "M8 4C6.5 2.7 4 2.5 1.8 3v9.5C4 12 6.5 12.2 8 13.5c1.5-1.3 4-1.5 6.2-1V3C12 2.5 9.5 2.7 8 4zv9.5";
   case "search" -> "M11.5 7a4.5 4.5 0 1 1-9 0 4.5 4.5 0 0 1 9 0zM10.3 10.3 14 14";
   case "empty" -> "M2 9l2-5.5h8L14 9v4H2zM2 9h3.5l1 1.5h3l1-1.5H14";
   default -> throw new IllegalArgumentException("unknown icon: " + name);

@@ -37,6 +37,8 @@ class ConsoleIT {
     private static final List<String> PAGES = List.of(
             "/",
             "/alerts",
+            "/counts",
+            "/search?q=demo",
             "/keys",
             "/applications",
             "/jwt-issuers",

@@ -1,7 +1,6 @@
 package io.craton.hsm.ops.cluster;
 
-import static io.craton.hsm.ops.cluster.ConsoleBrowser.DESKTOP;
-import static io.craton.hsm.ops.cluster.ConsoleBrowser.PHONE;
+import static io.craton.hsm.ops.cluster.ConsoleBrowser.field;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.button;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.follow;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.leave;
@@ -12,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
-import com.microsoft.playwright.options.ViewportSize;
 import io.craton.hsm.actors.view.OperationUse;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.ops.admin.Traffic;
@@ -53,19 +51,8 @@ class ConsolePicturesIT {
             List.of("billing", "checkout", "code-signing", "mail", "partner-api", "vpn", "web-shop");
     private static final int LOAD_SECONDS = 900;
 
-    /** The names of pictures that differ from the kind of their page. An empty name means no picture. */
-    private static final Map<String, String> NAMES = Map.ofEntries(
-            Map.entry("/", "dashboard"),
-            Map.entry("/slots", "tokens"),
-            Map.entry("/slots/#", "token"),
-            Map.entry("/slots/#/keys", ""),
-            Map.entry("/slots/#/keys/#", "key"),
-            Map.entry("/slots/#/keys/#?view=certificates", "key-certificates"),
-            Map.entry("/slots/#/keys/#?view=attributes", "key-attributes"),
-            Map.entry("/applications/#", "application"),
-            Map.entry("/alerts", ""),
-            Map.entry("/audit/usage", ""),
-            Map.entry("/audit/usage?slot&handle", "audit-usage"));
+    /** The pictures of the documentation, by the kind of their page. */
+    private static final Map<String, String> NAMES = Map.of("/", "dashboard", "/approvals", "approvals");
 
     private final List<LoopClient> applications = new ArrayList<>();
     private final PageChecks checks = new PageChecks(true);
@@ -114,7 +101,7 @@ class ConsolePicturesIT {
         BrowserContext context = browser.operatorNamed("maria", "n1");
         Page signIn = context.newPage();
         signIn.navigate(browser.url("n1") + "/sign-in");
-        inspect(signIn, "sign-in");
+        checks.checkAppearance(signIn, "sign-in");
         signIn.close();
 
         Page page = browser.signIn(context, "n1");
@@ -128,12 +115,8 @@ class ConsolePicturesIT {
         var _ = checks.crawl(
                 page,
                 ADMINISTRATOR,
-                kind -> pictures(
-                        page,
-                        NAMES.getOrDefault(
-                                kind,
-                                kind.contains("?") ? "" : kind.substring(1).replace('/', '-'))));
-        inspectDialogs(page);
+                kind -> picture(page, NAMES.getOrDefault(kind, "")));
+        inspectKeys(page);
         operateNodes(page);
         inspectAFailure(page);
         assertThat(checks.problems()).isEmpty();
@@ -211,23 +194,24 @@ class ConsolePicturesIT {
         }
     }
 
-    private static void inspectDialogs(Page page) {
+    private void inspectKeys(Page page) {
+        send(page, "/slots/0/keys/name:billing-2026/self-sign", "subject", "CN=billing.example.com", "days", "10");
         follow(page, "Keys");
-        button(page, "Generate key").click();
-        pictures(page, "key-generate");
-        page.keyboard().press("Escape");
+        field(page, "Select billing-archive").check();
+        field(page, "Select checkout-archive").check();
+        inspect(page, "keys");
         follow(page, "billing-2026");
-        button(page, "Destroy").click();
-        pictures(page, "key-destroy");
-        page.keyboard().press("Escape");
+        inspect(page, "key");
+        follow(page, "Audit");
+        follow(page, "Changes only");
+        seen(page.locator("figure.chart"));
+        inspect(page, "audit");
         follow(page, "Applications");
-        follow(page, "billing");
-        button(page, "Grant access").click();
-        pictures(page, "application-grant");
+        button(page, "Onboard application").click();
+        field(page, "Name").fill("invoices");
+        field(page, "Label").fill("billing-*");
+        picture(page, "onboarding");
         page.keyboard().press("Escape");
-        button(page, "Create API token").click();
-        submit(page);
-        pictures(page, "api-token");
     }
 
     private static void operateNodes(Page page) {
@@ -244,18 +228,21 @@ class ConsolePicturesIT {
 
     private void inspectAFailure(Page page) {
         follow(page, "Dashboard");
+        seen(page.locator(".alerts").getByText("is certified until"));
         cluster.craton("kill", "n3");
         seen(page.locator(".alerts").getByText("n3"));
+        seen(page.locator("[data-count='/alerts']"));
         checks.checkAppearance(page, "dashboard with alerts");
         page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
-        pictures(page, "dashboard-dark");
+        picture(page, "dashboard-dark");
         follow(page, "Alerts");
-        inspect(page, "alerts");
+        checks.checkAppearance(page, "alerts");
+        seen(page.locator("a[href='/help/docs/operate/alerts/node-unreachable.html']"));
     }
 
     private void inspect(Page page, String name) {
         checks.checkAppearance(page, name);
-        pictures(page, name);
+        picture(page, name);
     }
 
     private static void post(Page page, String path, String... namesAndValues) {
@@ -272,15 +259,20 @@ class ConsolePicturesIT {
                 }""", List.of(path, List.of(namesAndValues))));
     }
 
-    private static void pictures(Page page, String name) {
+    private static void picture(Page page, String name) {
         if (DIRECTORY == null || name.isEmpty()) {
             return;
         }
-        for (ViewportSize size : List.of(PHONE, DESKTOP)) {
-            page.setViewportSize(size.width, size.height);
-            page.screenshot(new Page.ScreenshotOptions()
-                    .setFullPage(page.locator("dialog[open]").count() == 0)
-                    .setPath(Path.of(DIRECTORY, name + "-" + size.width + ".png")));
-        }
+        seen(page.locator("[data-count='/approvals']"));
+        page.evaluate("""
+                () => {
+                  const label = Object.assign(document.createElement('span'),
+                      {id: 'generated', className: 'pill warn', textContent: 'Generated example data'});
+                  Object.assign(label.style, {position: 'fixed', left: '24px', bottom: '16px'});
+                  document.body.append(label);
+                  scrollTo(0, 0);
+                }""");
+        page.screenshot(new Page.ScreenshotOptions().setPath(Path.of(DIRECTORY, name + ".png")));
+        page.evaluate("document.getElementById('generated').remove()");
     }
 }

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cluster;
 
+import java.util.List;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.button;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.field;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.follow;
@@ -82,6 +83,8 @@ class ConsoleTasksIT {
         assertThat(crawl(auditor, Role.AUDITOR)).contains("/audit/usage").doesNotContain("/keys");
 
         approveTheDeletion(officer);
+        searchEverything(officer);
+        suspendTheSelectedKeysWithApproval(officer, keys);
         destroyTheKey(keys);
         assertThat(checks.problems()).isEmpty();
         assertThat(browser.complaints()).isEmpty();
@@ -223,6 +226,37 @@ class ConsoleTasksIT {
 
         follow(requester, "Tokens");
         assertThat(requester.locator("tbody th").allInnerTexts()).containsExactly(cluster.token());
+    }
+
+    private void searchEverything(Page page) {
+        for (String name : List.of(KEY, "billing", "carol")) {
+            String part = name.substring(1);
+            page.keyboard().press("Control+k");
+            page.keyboard().type(part + "\n");
+            page.waitForURL(url -> url.endsWith("/search?q=" + part));
+            assertThat(page.locator(".hits a").allInnerTexts()).contains(name);
+        }
+        checks.check(page, "/search", Set.of(Role.SECURITY_OFFICER));
+    }
+
+    private void suspendTheSelectedKeysWithApproval(Page officer, Page page) {
+        follow(officer, "Operators");
+        follow(officer, "Rules");
+        button(officer, "Require approval").click();
+        field(officer, "Change").selectOption("key.suspend");
+        submit(officer);
+
+        follow(page, "Keys");
+        field(page, "Select " + KEY).check();
+        button(page, "Suspend").click();
+        seen(page.locator("dialog[open] .picked").getByText(KEY));
+        field(page, "Reason").fill("unused");
+        submit(page);
+        assertThat(page.locator("main").innerText()).contains("0 of 1 done", KEY, "Approval required");
+        seen(page.locator("[data-count='/approvals']"));
+        checks.check(page, "results of a bulk action", Set.of(Role.CRYPTO_OFFICER));
+        follow(page, "Back to the list");
+        seen(page.locator("tbody").getByText("Active"));
     }
 
     private static void destroyTheKey(Page page) {
