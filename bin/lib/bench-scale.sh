@@ -36,7 +36,8 @@ scale_timed() { # TITLE COMMAND...
 # Fails unless the command prints this many of the numbered keys.
 scale_expect() { # KEYS COMMAND...
     local found
-    found=$("${@:2}" | awk '/[ >"]key [0-9]+[ <"]/ { n++ } END { print n + 0 }') || return
+    # In the console, a row's checkbox repeats the label.
+    found=$("${@:2}" | awk '{ gsub(/<input [^>]*>/, "") } /[ >"]key [0-9]+[ <"]/ { n++ } END { print n + 0 }') || return
     [ "$found" = "$1" ] || { echo "$found keys instead of $1" >&2; return 1; }
     echo "$found found"
 }

@@ -65,8 +65,8 @@ class CommandLineIT {
 
     @Test
     void theDemoClusterHasAProfileForEachOperator() {
-        assertThat(shell("bin/craton-admin profile list")).contains("auditor.pem", "demo.pem");
-        assertThat(shell("bin/craton-admin --profile auditor backup create 2>&1 || echo exit $?"))
+        assertThat(shell("craton-admin profile list")).contains("auditor.pem", "demo.pem");
+        assertThat(shell("craton-admin --profile auditor backup create 2>&1 || echo exit $?"))
                 .containsPattern("auditor.pem.*--profile NAME \\(for this cluster: .*demo")
                 .contains("exit 3");
     }
@@ -89,7 +89,7 @@ class CommandLineIT {
         return Pattern.compile("(?s)```\n(.*?)```")
                 .matcher(Files.readString(Repository.resolve("docs/operate/cli.md")))
                 .results()
-                .flatMap(block -> block.group(1).lines())
+                .flatMap(block -> block.group(1).replace("\\\n", "").lines())
                 .filter(line -> line.startsWith("craton-admin "))
                 .map(line -> line.replace("craton-admin ", ""))
                 .toList();
@@ -105,15 +105,15 @@ class CommandLineIT {
                 documented().stream().filter(each -> !movesLeadership(each)).toList();
         assertThat(commands).hasSizeGreaterThan(15);
         Path kept = directory.resolve("of-the-shell.conf");
-        shell("CRATON_ADMIN_CONFIG='" + kept + "' bin/craton-admin login");
+        shell("CRATON_ADMIN_CONFIG='" + kept + "' craton-admin login");
         assertThat(kept).content().contains("endpoint = https://");
-        // Signing in and out modifies the settings file.
+        // Signing in and out and choosing a profile modify the settings.
         AdminProgram signingIn = new AdminProgram(kept);
         for (String command : commands) {
-            if (command.startsWith("log")) {
+            if (command.startsWith("log") || command.startsWith("profile ")) {
                 signingIn.doneWhenAvailable(filled(command));
-            } else if (command.contains("profile ")) {
-                shell("bin/craton-admin " + filled(command));
+            } else if (command.contains("--profile ")) {
+                shell("craton-admin " + filled(command));
             } else if (command.equals("status") || command.equals("alerts")) {
                 awaitQuorum(command);
             } else if (command.matches("(audit search|key usage) .*")) {
@@ -130,7 +130,9 @@ class CommandLineIT {
 
     /** Fills in the page's placeholders and this class's own slots. */
     private static String filled(String command) {
-        String text = command.replace(" auditor.", " " + cluster.home() + "/operators/auditor.")
+        String text = command.replace("crypto-officer.", cluster.home() + "/operators/demo.")
+                .replace("ca.pem", cluster.home() + "/ca/ca.pem")
+                .replaceAll("--endpoint \\S+", "--endpoint " + ApiClient.url(cluster.home(), "n1"))
                 .replace("$CRATON_USER_PIN_FILE", cluster.pinFile().toString())
                 .replace("$CRATON_SO_PIN_FILE", cluster.home().resolve("so.pin").toString())
                 .replace("--slot 1", "--slot SECOND")

@@ -63,7 +63,7 @@ final class DeviceLoad implements AutoCloseable {
                 token, name, admin.done("application api-token create " + name).strip());
         for (String node : NODES) {
             transit.add(new Signer.Transit(Signer.Https.connect(application, node, HttpClient.Version.HTTP_1_1)));
-            kmip.add(KmipApplication.of(token, node, token.home().resolve("applications/" + name + "/client")));
+            kmip.add(KmipApplication.of(token, node, host.root().resolve("client")));
         }
         kmipKey = kmip.getFirst()
                 .call(Operation.LOCATE, Tag.ATTRIBUTES.of(KmipClient.name("nginx"), ObjectType.PRIVATE_KEY.item()))
