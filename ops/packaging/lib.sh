@@ -136,7 +136,7 @@ stage_node_programs() {
 stage_site() {
     local built
     if [ -n "$fast" ]; then
-        built=$(cached "site-$(cat "$repo"/{bin/docs,docs/conf.py,docs/theme/*} | sha256sum | cut -c 1-16)" "$repo/bin/docs" --output)
+        built=$(cached "site-$(cat "$repo"/{bin/docs,docs/conf.py,docs/theme/*.*,docs/theme/*/*} | sha256sum | cut -c 1-16)" "$repo/bin/docs" --output)
     else
         built=$(cache=$scratch cached .site "$repo/bin/docs" --output)
     fi

@@ -22,7 +22,7 @@ public final class BackgroundVerification {
         RUNNING,
         PASSED,
         FAILED,
-        /** The files could not be read. */
+        /** The files could not be read, or have no signed checkpoint, without which anyone can rewrite them. */
         INCOMPLETE
     }
 
@@ -55,7 +55,7 @@ public final class BackgroundVerification {
         try {
             Verification.Result result = check(keys);
             report(
-                    result.isWhole() ? State.PASSED : State.FAILED,
+                    !result.isWhole() ? State.FAILED : result.head().isPresent() ? State.PASSED : State.INCOMPLETE,
                     result.verdict(keys),
                     Stream.concat(
                                     result.findings().stream().map(Object::toString),

@@ -113,6 +113,7 @@ class OnboardingIT {
         admin.done("pin revoke --token " + cluster.token() + " --application " + PREFIX + "web");
         assertThat(admin.run(command).err()).contains("kept (revoked)");
         assertThat(shell("web", tool + " -O 2>&1 || true")).contains("CKR_PIN_LOCKED");
+        assertThat(admin.run(command.replace(PREFIX, PREFIX + "second-") + " --credential cn:second").err()).contains("user.pin exists");
     }
 
     @Test
@@ -127,6 +128,15 @@ class OnboardingIT {
         assertThat(admin.run(command.replace(PREFIX, PREFIX + "not-")).err()).contains("api.token does not belong");
         assertThat(admin.json("application show " + PREFIX + "taken").path("credentials"))
                 .hasSize(1);
+    }
+
+    @Test
+    void neitherWidensNorHandsOverTheGrantsOfAnExistingApplication() {
+        admin.done(onboard("idle", "vault").replaceFirst(" --out .*", " --credential none --all-keys"));
+        admin.done(onboard("single", "vault") + " --key one");
+
+        assertThat(admin.run(onboard("idle", "vault") + " --key one").err()).contains("exists with other grants");
+        assertThat(admin.run(onboard("single", "vault") + " --key o*").err()).contains("The existing grant was kept");
     }
 
     @Test

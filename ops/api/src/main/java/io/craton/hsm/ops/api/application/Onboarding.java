@@ -146,6 +146,11 @@ public final class Onboarding<X extends Exception> {
         if (!Collections.disjoint(texts(application.blockedCredentials()), plan.credentials())) {
             throw api.refusal("this credential of " + subject + " is blocked; use a new one");
         }
+        Grant wanted = plan.grant();
+        if (held.isEmpty() && !texts(application.grants()).stream().map(Grant::parse)
+                .allMatch(it -> wanted != null && it.hasSameKeys(wanted) && wanted.rights().containsAll(it.rights()))) {
+            throw api.refusal(subject + " exists with other grants, which a new credential would get; use another name");
+        }
         if (held.isEmpty() && !plan.credentials().isEmpty()) {
             requireNoSecret();
             enrol(api, plan.name(), plan.credentials());
@@ -167,12 +172,9 @@ public final class Onboarding<X extends Exception> {
 
     /** A repetition must not widen a grant that an operator has narrowed. */
     private void grant(Grant wanted, List<Rule> held) throws X {
-        boolean isDefault =
-                !wanted.keys().isEmpty() && wanted.keys().equals(plan.client().ownKeys(plan.name()));
         List<Grant> earlier = texts(held).stream()
                 .map(Grant::parse)
                 .filter(it -> it.slots().numbers().containsAll(wanted.slots().numbers()))
-                .filter(it -> isDefault || it.keys().equals(wanted.keys()))
                 .toList();
         if (earlier.isEmpty()) {
             hints.add(api.call(ApplicationApi.GRANT, new GrantRequest(wanted.text()), plan.name())

@@ -123,6 +123,10 @@ final class OnboardCommand extends AdminCommand {
         Plan plan;
         try {
             plan = plan(client);
+            if (ownPin && new ApiCalls(client).find().isEmpty()) {
+                // It would be the PIN of another application.
+                files.requireAbsent(List.of(PIN_FILE));
+            }
             plan = credentials.isEmpty() ? withOwnCredential(plan) : plan;
         } catch (IllegalArgumentException e) {
             throw new CliException(ExitCode.USAGE, PlainText.of(String.valueOf(e.getMessage())));

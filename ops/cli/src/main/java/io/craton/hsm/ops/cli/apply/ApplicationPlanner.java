@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli.apply;
 
+import java.util.Optional;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Right;
@@ -24,16 +25,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Plans the changes of one application. Approvals can delay any of them for hours, so their order matters: an outgoing
- * credential never gets a new grant, an incoming one never gets an outgoing grant, and a grant is added before the one
- * that it replaces is removed.
+ * credential never gets a new grant, an incoming one never gets an outgoing grant, and a grant is added after the
+ * limits are set and before the one that it replaces is removed.
  */
 final class ApplicationPlanner {
     private final AdminClient client;
     private final Tokens tokens;
+    private final List<ApplicationEntry> registered;
     private final String name;
     private final Plan.Subject subject;
 
-    ApplicationPlanner(AdminClient client, Tokens tokens, Plan plan, String name) {
+    ApplicationPlanner(AdminClient client, Tokens tokens, Plan plan, List<ApplicationEntry> registered, String name) {
+        this.registered = registered;
         this.client = client;
         this.tokens = tokens;
         this.name = name;
@@ -51,9 +54,19 @@ final class ApplicationPlanner {
         });
     }
 
-    void create(DesiredState.Application wanted) throws CliException {
+    void plan(DesiredState.Application wanted) throws CliException {
+        Optional<ApplicationEntry> present = registered.stream().filter(it -> it.name().equals(name)).findFirst();
+        if (present.isPresent()) {
+            change(present.get(), wanted);
+        } else {
+            create(wanted);
+        }
+    }
+
+    private void create(DesiredState.Application wanted) throws CliException {
         Differences settings = new Differences();
         List<String> credentials = settings.of("credentials", null, wanted.credentials());
+        refuseTaken(Objects.requireNonNullElse(credentials, List.of()));
         ApplicationChange values = settings(settings, null, wanted);
         var request = new NewApplication(
                 name,
@@ -70,7 +83,7 @@ final class ApplicationPlanner {
         missing(List.of(), wanted).forEach(this::grant);
     }
 
-    void change(ApplicationEntry present, DesiredState.Application wanted) throws CliException {
+    private void change(ApplicationEntry present, DesiredState.Application wanted) throws CliException {
         if (present.state().equals("revoked")) {
             subject.conflict("it was revoked; remove it from the file, or first run 'craton-admin application delete "
                     + name + "'");
@@ -82,16 +95,17 @@ final class ApplicationPlanner {
         List<String> credentials = Objects.requireNonNullElse(wanted.credentials(), held);
         List<String> incoming = without(credentials, held);
         List<String> outgoing = without(held, credentials);
-        incoming.stream()
-                .filter(texts(present.blockedCredentials())::contains)
-                .forEach(it -> subject.conflict("the credential " + it
-                        + " was removed and is blocked; take it out of the file, or first run 'craton-admin application set "
-                        + name + " --add-credential " + Wording.shellWord(it) + "'"));
+        refuseTaken(incoming);
         List<Grant> grants = texts(present.grants()).stream().map(Grant::parse).toList();
         List<Access> missing = missing(grants, wanted);
         // Without a new grant, one request replaces the credentials, so that the application is never without one.
         boolean isSwap = missing.isEmpty() && !incoming.isEmpty();
         credentials(List.of(), isSwap ? List.of() : outgoing);
+        Differences settings = new Differences();
+        ApplicationChange request = settings(settings, present, wanted);
+        if (settings.exist()) {
+            subject.add(Plan.Action.change, settings.toString(), () -> client.call(ApplicationApi.SET, request, name));
+        }
         subject.barrier();
         missing.forEach(this::grant);
         subject.barrier();
@@ -102,10 +116,20 @@ final class ApplicationPlanner {
         }
         subject.barrier();
         credentials(incoming, isSwap ? outgoing : List.of());
-        Differences settings = new Differences();
-        ApplicationChange request = settings(settings, present, wanted);
-        if (settings.exist()) {
-            subject.add(Plan.Action.change, settings.toString(), () -> client.call(ApplicationApi.SET, request, name));
+
+    }
+
+    /** Adding a blocked credential would unblock it, although it may have been stolen. */
+    private void refuseTaken(List<String> credentials) {
+        for (String credential : credentials) {
+            for (ApplicationEntry other : registered) {
+                if (texts(other.blockedCredentials()).contains(credential)) {
+                    subject.conflict("the credential " + credential + " is blocked, because it was taken from " + other.name()
+                            + "; only 'craton-admin application set --add-credential' unblocks it");
+                } else if (texts(other.credentials()).contains(credential)) {
+                    subject.conflict("the credential " + credential + " belongs to " + other.name() + "; move it with 'craton-admin application set'");
+                }
+            }
         }
     }
 

@@ -156,7 +156,6 @@ public final class ApplyCommand extends AdminCommand {
         }
     }
 
-    /** Revocations come first and new applications last, so that a credential can move to a new name. */
     private void compareApplications(AdminClient client, Tokens tokens, Map<String, DesiredState.Application> wanted)
             throws CliException {
         List<ApplicationEntry> present = AdminClient.whileLimited(
@@ -165,18 +164,11 @@ public final class ApplyCommand extends AdminCommand {
                 .applications();
         for (ApplicationEntry entry : present) {
             if (prune && !wanted.containsKey(entry.name()) && entry.state().equals("active")) {
-                new ApplicationPlanner(client, tokens, plan, entry.name()).revoke();
+                new ApplicationPlanner(client, tokens, plan, present, entry.name()).revoke();
             }
         }
-        Map<String, DesiredState.Application> absent = new LinkedHashMap<>(wanted);
-        for (ApplicationEntry entry : present) {
-            DesiredState.Application application = absent.remove(entry.name());
-            if (application != null) {
-                new ApplicationPlanner(client, tokens, plan, entry.name()).change(entry, application);
-            }
-        }
-        for (var application : absent.entrySet()) {
-            new ApplicationPlanner(client, tokens, plan, application.getKey()).create(application.getValue());
+        for (var application : wanted.entrySet()) {
+            new ApplicationPlanner(client, tokens, plan, present, application.getKey()).plan(application.getValue());
         }
     }
 

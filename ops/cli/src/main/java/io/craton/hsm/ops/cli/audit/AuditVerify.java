@@ -68,6 +68,9 @@ final class AuditVerify extends AdminCommand {
             note("No audit records were found. Specify the directory that 'audit export' has written.");
         } else if (keyFile == null) {
             note("Signatures were not verified: specify --audit-keys.");
+        } else if (result.head().isEmpty()) {
+            note("Signatures were not verified: the files have no signed checkpoint.");
+            return ExitCode.FAILED;
         }
         return result.isWhole() ? ExitCode.OK : ExitCode.FAILED;
     }

@@ -52,7 +52,7 @@ public final class ClientFiles {
     @Option(
             names = "--readable-by",
             paramLabel = "GROUP",
-            description = "Let this Unix group read the files (default: only you).")
+            description = "Let this Unix group read new files and directories (default: only you).")
     private @Nullable String group;
 
     @Option(
