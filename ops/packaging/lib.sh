@@ -145,9 +145,9 @@ stage_site() {
 }
 
 # Prints the path of the finished client library for this machine. The one in the build tree may contain an OpenSSL that
-# has been upgraded since, or another version number.
+# has been upgraded since.
 native_library() {
-    if [ -n "$fast" ] && [ "$version" = "$source_version" ]; then
+    if [ -n "$fast" ]; then
         finish_library "$repo/pkcs11-gateway/client/target/native/libcraton_hsm.so" strip "$work/native"
     else
         compile_library "$(host_architecture)" gcc strip ""
@@ -159,7 +159,7 @@ native_library() {
 compile_library() {
     local objects=$scratch/.$1-objects
     [ -d "$objects" ] || progress "Compiling the library for $1..."
-    make -s -C "$repo/pkcs11-gateway/client/src/main/native" CC="$2" OPENSSL="$4" OUT="$objects" VERSION="$version" \
+    make -s -C "$repo/pkcs11-gateway/client/src/main/native" CC="$2" OPENSSL="$4" OUT="$objects" \
         "$objects/libcraton_hsm.so" >&2
     finish_library "$objects/libcraton_hsm.so" "$3" "$work/$1"
 }

@@ -48,8 +48,7 @@ build_client_windows() {
     require_cross_build gcc-mingw-w64-x86-64-win32 dpkg-dev zip
     openssl=$(cached_openssl openssl_windows)
     progress "Compiling the library for Windows..."
-    make -s -C "$repo/pkcs11-gateway/client/src/main/native" PLATFORM=windows CC="$MINGW-gcc-win32" OPENSSL="$openssl" OUT="$objects" \
-        VERSION="$version" >&2
+    make -s -C "$repo/pkcs11-gateway/client/src/main/native" PLATFORM=windows CC="$MINGW-gcc-win32" OPENSSL="$openssl" OUT="$objects" >&2
     mkdir "$root"
     for file in craton_hsm.dll craton_ksp.dll craton-cng.exe; do
         "$MINGW-strip" --strip-unneeded -o "$root/$file" "$objects/$file"
