@@ -2,8 +2,16 @@ package io.craton.hsm.ops.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.ops.route.KeyFixture;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +49,27 @@ class KeyCertificateCheckTest {
     void needsNeitherALoginNorTheDateAttribute() {
         String key = keys.generate("ec", "web");
         certify(key, 10);
-        keys.set(keys.show(key).at("/certificates/0/object").asText(), AttributeType.END_DATE, "");
+        JsonNode shown = keys.show(key);
+        ObjectHandle dated = new ObjectHandle(shown.at("/certificates/0/object").asLong());
+        Attributes undated = Attributes.builder()
+                .put(ObjectClass.CERTIFICATE)
+                .put(AttributeType.TOKEN, true)
+                .put(AttributeType.CERTIFICATE_TYPE, 0)
+                .put(AttributeType.ID, Octets.ofHex(shown.at("/key/id").asText()))
+                .put(AttributeType.SUBJECT, Octets.ofHex("3000"))
+                .put(
+                        AttributeType.VALUE,
+                        Octets.wrap(PemText.read(
+                                        "CERTIFICATE",
+                                        shown.at("/certificates/0/pem").asText())
+                                .orElseThrow()))
+                .build();
+        assertThat(keys.ask(session -> new HsmRequest.DestroyObject(session, dated))
+                        .isDone())
+                .isTrue();
+        assertThat(keys.ask(session -> new HsmRequest.CreateObject(session, Template.of(undated)))
+                        .isDone())
+                .isTrue();
         keys.logOut();
 
         assertThat(findings()).hasSize(1);

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -74,6 +75,23 @@ class VerifiedUsageTest {
         assertThat(checked.signers()).isGreaterThan(1);
         assertThat(checked.report().uses()).extracting(UseCount::succeeded).containsExactly(2L);
         assertThat(checked.report().nodes().getLast().answered()).isFalse();
+    }
+
+    @Test
+    void aLogDoesNotPassWithoutItsSignedTree(@TempDir Path copy) throws IOException {
+        for (Path file : SegmentFiles.log(cluster.directory("n1"))) {
+            Files.copy(file, copy.resolve(file.getFileName()));
+        }
+
+        assertThat(verified(cluster.directory("n1"))).isEqualTo(BackgroundVerification.State.PASSED);
+        assertThat(verified(copy)).isEqualTo(BackgroundVerification.State.INCOMPLETE);
+    }
+
+    private BackgroundVerification.State verified(Path directory) {
+        BackgroundVerification verification = new BackgroundVerification(directory);
+        verification.start(cluster.keys());
+        return Awaitility.await()
+                .until(() -> verification.status().state(), it -> it != BackgroundVerification.State.RUNNING);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.program;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -13,6 +14,9 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** Formats the help of a command as a manual page, with the macros of man(7). */
 record ManualPage(int section, String version, LocalDate date) {
+    /** The order in which reflection finds options differs from run to run. */
+    static final Comparator<OptionSpec> BY_NAME = Comparator.comparing(OptionSpec::longestName);
+
     String fileName(CommandSpec command) {
         return command.qualifiedName("-") + "." + section;
     }
@@ -83,6 +87,7 @@ record ManualPage(int section, String version, LocalDate date) {
         return command.options().stream()
                 .filter(option -> !option.hidden() && !option.inherited())
                 .filter(option -> command.parent() == null || !(option.usageHelp() || option.versionHelp()))
+                .sorted(BY_NAME)
                 .toList();
     }
 

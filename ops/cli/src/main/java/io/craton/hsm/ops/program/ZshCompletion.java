@@ -22,11 +22,14 @@ final class ZshCompletion {
 
     private static String functions(CommandSpec command) {
         List<String> specifications = new ArrayList<>();
-        command.options().stream().filter(option -> !option.hidden()).forEach(option -> {
-            for (String name : option.names()) {
-                specifications.add(option(option, name));
-            }
-        });
+        command.options().stream()
+                .filter(option -> !option.hidden())
+                .sorted(ManualPage.BY_NAME)
+                .forEach(option -> {
+                    for (String name : option.names()) {
+                        specifications.add(option(option, name));
+                    }
+                });
         List<CommandSpec> subcommands = ManualPage.subcommands(command);
         if (subcommands.isEmpty()) {
             command.positionalParameters()

@@ -193,8 +193,10 @@ class ApplyIT {
         assertThat(converge(others)).startsWith("No changes");
         ended(ExitCode.OK, apply(others, "--prune --yes"));
         assertThat(ended(ExitCode.FAILED, apply(second, "--yes"))).contains("was revoked");
-        assertThat(ended(ExitCode.FAILED, apply(application("store-z", "cn:store-a2", "tls", "sign"), "--yes"))).contains("is blocked");
-        assertThat(ended(ExitCode.FAILED, apply(application("store-z", "user:www-data", "tls", "sign"), "--yes"))).contains("belongs to storefront");
+        assertThat(ended(ExitCode.FAILED, apply(application("store-z", "cn:store-a2", "tls", "sign"), "--yes")))
+                .contains("is blocked");
+        assertThat(ended(ExitCode.FAILED, apply(application("store-z", "user:www-data", "tls", "sign"), "--yes")))
+                .contains("belongs to storefront");
     }
 
     @Test

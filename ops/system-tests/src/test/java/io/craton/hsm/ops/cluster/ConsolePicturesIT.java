@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.cluster;
 
-import static io.craton.hsm.ops.cluster.ConsoleBrowser.field;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.button;
+import static io.craton.hsm.ops.cluster.ConsoleBrowser.field;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.follow;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.leave;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.seen;
@@ -112,10 +112,7 @@ class ConsolePicturesIT {
         follow(page, "Dashboard");
         seen(page.locator("[aria-labelledby=busiest-keys] li").nth(2));
 
-        var _ = checks.crawl(
-                page,
-                ADMINISTRATOR,
-                kind -> picture(page, NAMES.getOrDefault(kind, "")));
+        var _ = checks.crawl(page, ADMINISTRATOR, kind -> picture(page, NAMES.getOrDefault(kind, "")));
         inspectKeys(page);
         operateNodes(page);
         inspectAFailure(page);

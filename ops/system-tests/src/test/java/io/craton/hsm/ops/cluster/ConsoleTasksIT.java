@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.cluster;
 
-import java.util.List;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.button;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.field;
 import static io.craton.hsm.ops.cluster.ConsoleBrowser.follow;
@@ -15,6 +14,7 @@ import io.craton.hsm.auth.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;

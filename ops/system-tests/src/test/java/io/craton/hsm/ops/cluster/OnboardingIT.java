@@ -113,7 +113,9 @@ class OnboardingIT {
         admin.done("pin revoke --token " + cluster.token() + " --application " + PREFIX + "web");
         assertThat(admin.run(command).err()).contains("kept (revoked)");
         assertThat(shell("web", tool + " -O 2>&1 || true")).contains("CKR_PIN_LOCKED");
-        assertThat(admin.run(command.replace(PREFIX, PREFIX + "second-") + " --credential cn:second").err()).contains("user.pin exists");
+        assertThat(admin.run(command.replace(PREFIX, PREFIX + "second-") + " --credential cn:second")
+                        .err())
+                .contains("user.pin exists");
     }
 
     @Test

@@ -147,9 +147,14 @@ public final class Onboarding<X extends Exception> {
             throw api.refusal("this credential of " + subject + " is blocked; use a new one");
         }
         Grant wanted = plan.grant();
-        if (held.isEmpty() && !texts(application.grants()).stream().map(Grant::parse)
-                .allMatch(it -> wanted != null && it.hasSameKeys(wanted) && wanted.rights().containsAll(it.rights()))) {
-            throw api.refusal(subject + " exists with other grants, which a new credential would get; use another name");
+        if (held.isEmpty()
+                && !texts(application.grants()).stream()
+                        .map(Grant::parse)
+                        .allMatch(it -> wanted != null
+                                && it.hasSameKeys(wanted)
+                                && wanted.rights().containsAll(it.rights()))) {
+            throw api.refusal(
+                    subject + " exists with other grants, which a new credential would get; use another name");
         }
         if (held.isEmpty() && !plan.credentials().isEmpty()) {
             requireNoSecret();

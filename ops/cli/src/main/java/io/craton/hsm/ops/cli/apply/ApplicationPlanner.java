@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.cli.apply;
 
-import java.util.Optional;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Right;
@@ -18,6 +17,7 @@ import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,7 +55,8 @@ final class ApplicationPlanner {
     }
 
     void plan(DesiredState.Application wanted) throws CliException {
-        Optional<ApplicationEntry> present = registered.stream().filter(it -> it.name().equals(name)).findFirst();
+        Optional<ApplicationEntry> present =
+                registered.stream().filter(it -> it.name().equals(name)).findFirst();
         if (present.isPresent()) {
             change(present.get(), wanted);
         } else {
@@ -116,7 +117,6 @@ final class ApplicationPlanner {
         }
         subject.barrier();
         credentials(incoming, isSwap ? outgoing : List.of());
-
     }
 
     /** Adding a blocked credential would unblock it, although it may have been stolen. */
@@ -124,10 +124,11 @@ final class ApplicationPlanner {
         for (String credential : credentials) {
             for (ApplicationEntry other : registered) {
                 if (texts(other.blockedCredentials()).contains(credential)) {
-                    subject.conflict("the credential " + credential + " is blocked, because it was taken from " + other.name()
-                            + "; only 'craton-admin application set --add-credential' unblocks it");
+                    subject.conflict("the credential " + credential + " is blocked, because it was taken from "
+                            + other.name() + "; only 'craton-admin application set --add-credential' unblocks it");
                 } else if (texts(other.credentials()).contains(credential)) {
-                    subject.conflict("the credential " + credential + " belongs to " + other.name() + "; move it with 'craton-admin application set'");
+                    subject.conflict("the credential " + credential + " belongs to " + other.name()
+                            + "; move it with 'craton-admin application set'");
                 }
             }
         }

@@ -17,7 +17,6 @@ import io.craton.hsm.ops.cli.command.OutputFormat;
 import io.craton.hsm.ops.program.ExitCode;
 import java.nio.file.Path;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

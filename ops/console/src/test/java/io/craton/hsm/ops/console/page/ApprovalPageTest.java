@@ -62,6 +62,6 @@ class ApprovalPageTest {
         assertThat(page(Role.APPROVER))
                 .contains("/approvals/b2/approve", "/approvals/b2/deny", "/approvals/a1/deny", "Delete &lt;x")
                 .doesNotContain("/approvals/a1/approve", "/approvals/c3/approve");
-        assertThat(page(Role.VIEWER)).contains("ldap:carol").doesNotContain("/approve\"");
+        assertThat(page(Role.VIEWER)).contains("carol (ldap)").doesNotContain("/approve\"");
     }
 }
