@@ -16,22 +16,19 @@ installed_openssl() {
     dpkg-query --show --showformat '${Version}' "libssl-dev:$(host_architecture)"
 }
 
-# The Debian versions that this machine knows, newest first, without those that are older than the installed one.
+# The Debian versions that this machine knows, newest first. Those that are older than the installed one need
+# --allow-outdated-openssl: a mirror can have the binary package of a security update, but not its source.
 available_openssl() {
     local candidate
     for candidate in $(apt-cache show libssl-dev | sed -n 's/^Version: //p'); do
-        if dpkg --compare-versions "$candidate" ge "$(installed_openssl)"; then
+        if [ -n "$any_openssl" ] || dpkg --compare-versions "$candidate" ge "$(installed_openssl)"; then
             echo "$candidate"
         fi
     done
 }
 
-newest_openssl() {
-    available_openssl | sed -n 1p
-}
-
-# The library contains OpenSSL, so it gets security updates only by being built with them. Other platforms never get an
-# older version than the installed one. This machine's package lists may be old, so new ones are fetched.
+# The library contains OpenSSL, so it gets security updates only by being built with them. This machine's package lists
+# may be old, so new ones are fetched.
 require_current_openssl() {
     local options offered candidate otherwise="or use --allow-outdated-openssl"
     require_packages libssl-dev || exit 1
@@ -50,8 +47,8 @@ require_current_openssl() {
 # Compiling takes minutes, so the result is kept where cleaning the source tree does not delete it.
 cached_openssl() {
     local cache=${CRATON_PACKAGE_CACHE:-${XDG_CACHE_HOME:-${HOME:-$repo/target}/.cache}/craton-hsm} recipe
-    recipe=$({ declare -f "$1" compile_openssl; echo "$OPENSSL_OMITTED"; gcc -dumpfullversion; } | sha256sum | cut -c 1-12)
-    cached "$1-$(installed_openssl)-$(newest_openssl)-$recipe" "$1"
+    recipe=$({ declare -f "$1" compile_openssl; echo "$OPENSSL_OMITTED"; gcc -dumpfullversion; available_openssl; } | sha256sum)
+    cached "$1-${recipe:0:16}" "$1"
 }
 
 # Fetches Debian's package lists for the entry type $1 and the architecture $2 into $work/apt. Sets the array "options",
@@ -82,7 +79,7 @@ download_openssl() {
             return
         fi
     done
-    die "cannot download $package for $architecture (run apt-get update and try again)"
+    die "cannot download $package for $architecture (run apt-get update, or use --allow-outdated-openssl)"
 }
 
 # Unpacks libssl-dev for arm64 into directory $1.
