@@ -264,7 +264,7 @@ function moveFocus(items, current, step) {
 function moveToRow(step) {
   const rows = visible(byId("main"), "tbody tr");
   rows.forEach((row) => (row.tabIndex = -1));
-  const targets = rows.map((row) => visible(row, "a, button")[0] ?? row);
+  const targets = rows.map((row) => visible(row, "a, button:not([data-copy])")[0] ?? row);
   moveFocus(targets, rows.findIndex((row) => row.contains(document.activeElement)), step);
 }
 
