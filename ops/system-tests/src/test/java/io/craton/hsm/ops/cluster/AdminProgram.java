@@ -111,6 +111,12 @@ record AdminProgram(Path settings) {
         return run("approval approve " + request + " --certificate " + files + ".pem --private-key " + files + ".key");
     }
 
+    /** The options, after a space, with which a command runs as another operator of the cluster. */
+    static String as(TestCluster cluster, String operator) {
+        return " --certificate %1$s.pem --private-key %1$s.key"
+                .formatted(cluster.home().resolve("operators/" + operator));
+    }
+
     JsonNode json(String command) {
         try {
             return new ObjectMapper().readTree(done(command + " -o json"));

@@ -219,7 +219,7 @@ class ApplyIT {
                         .forEach(it -> ended(
                                 ExitCode.OK,
                                 admin.run("approval approve " + it.replaceFirst(".*?Request (\\w+):.*", "$1")
-                                        + as("checker"))));
+                                        + AdminProgram.as(cluster, "checker"))));
                 run = apply(wanted, "--yes -o json");
                 if (round == 0) {
                     admin.doneApproved(cluster, "approval require token-session.open 0");
@@ -231,11 +231,6 @@ class ApplyIT {
         }
         assertThat(access("store-b")).containsExactly("cn:store-b2", "label=guarded allow=encrypt");
         assertThat(converge(wanted)).startsWith("No changes");
-    }
-
-    private String as(String operator) {
-        return " --certificate %1$s.pem --private-key %1$s.key"
-                .formatted(cluster.home().resolve("operators/" + operator));
     }
 
     private static List<String> requests(Ended run) throws IOException {
@@ -259,7 +254,7 @@ class ApplyIT {
     @Test
     void refusesAnotherClusterAndAMissingRoleBeforeAnyChange() throws IOException {
         String wanted = application("store-c", "cn:store-c", "tls", "sign") + "backups: {keep-count: 3}\n";
-        String officer = "--yes" + as("applier");
+        String officer = "--yes" + AdminProgram.as(cluster, "applier");
         cluster.craton("operator-certificate", "--roles", "security-officer", "applier");
 
         assertThat(ended(ExitCode.USAGE, apply(wanted + "cluster: other", "--yes")))

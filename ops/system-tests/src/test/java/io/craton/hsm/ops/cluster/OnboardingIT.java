@@ -280,6 +280,9 @@ class OnboardingIT {
     void continuesAfterEachApproval() throws Exception {
         String command = onboard("approved", "percona");
         String[] ruled = {"application.create", "application.grant"};
+        // An operator cannot repeat a request for five minutes, and other classes remove the same rules.
+        cluster.craton("operator-certificate", "--roles", "security-officer", "onboarder");
+        String officer = AdminProgram.as(cluster, "onboarder");
         try {
             for (String operation : ruled) {
                 admin.doneApproved(cluster, "approval require " + operation + " 1");
@@ -303,7 +306,7 @@ class OnboardingIT {
             assertThat(shell("approved-vault", ENCRYPT + "approved")).contains("vault:v1:");
         } finally {
             for (String operation : ruled) {
-                admin.doneApproved(cluster, "approval require " + operation + " 0");
+                admin.doneApproved(cluster, "approval require " + operation + " 0" + officer);
             }
         }
         assertThat(client("approved").locate("nothing")).isEmpty();

@@ -128,7 +128,7 @@ final class RegistryWords {
 
     private static String holders(RegisteredApplication application) {
         List<Credential> all = application.credentials();
-        return all.size() <= 3
+        return !all.isEmpty() && all.size() <= 3
                 ? all.stream().map(Credential::describe).collect(Collectors.joining(", "))
                 : Wording.count(all.size(), "credential");
     }
