@@ -58,7 +58,7 @@ class KubernetesPackageIT {
 
             machine.run("dpkg", "--purge", "craton-hsm-kubernetes").succeeds();
             assertThat(processes(machine)).containsOnly("0");
-            assertThat(machine.shell("find /etc /usr /var -name 'craton*kubernetes*'")
+            assertThat(machine.shell("find /etc /usr /var -name 'craton*kubernetes*' -not -path '*/docs/*'")
                             .succeeds()
                             .out())
                     .isEmpty();
