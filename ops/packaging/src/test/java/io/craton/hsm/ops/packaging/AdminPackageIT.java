@@ -111,7 +111,7 @@ class AdminPackageIT {
     private static void checkManualPages(RootFileSystem machine) {
         assertThat(machine.run("man", "craton-admin").succeeds().out())
                 .contains("craton-admin-support-bundle(1)", "--endpoint", "CRATON_ADMIN_CONFIG", "Exit codes");
-        assertThat(machine.run("man", "craton-admin-token-init").succeeds().out())
+        assertThat(machine.run("man", "craton-admin-token-create").succeeds().out())
                 .contains("--so-pin-file");
         Result all = machine.shell("LC_ALL=C.UTF-8 MANWIDTH=80 man --warnings -l /usr/share/man/man1/craton-admin*");
         assertThat(all.succeeds().err()).isEmpty();
