@@ -43,6 +43,7 @@ class ApplicationFaultsIT {
                     .noneMatch(Operation::succeeded);
             cluster.awaitService();
 
+            admin.done("application delete me --yes");
             register(admin);
             String killed = signWhileTheLeaderOfMetaIsKilled(cluster);
             assertThat(revoke(admin).path("unconfirmedNodes").toString()).contains(killed);
