@@ -23,7 +23,7 @@ EOF
         print_own_notices "$name $number" "$file"
     done <<<"$others"
     texts=$(cached "licences-${LICENCE_LIST##*:}" unpack_artifact "$LICENCE_LIST" 'licenses/*.txt')
-    for identifier in $(cut -d '|' -f 4 <<<"$others" | tr ' ' '\n' | grep -vxE 'AND|OR|WITH' | sort -u); do
+    for identifier in $(cut -d '|' -f 4 <<<"$others" | tr -d '()' | tr ' ' '\n' | grep -vxE 'AND|OR|WITH' | sort -u); do
         print_text "Licence $identifier" "$texts/licenses/$identifier.txt"
     done
 }
@@ -37,6 +37,10 @@ print_own_notices() {
                 unzip -p "$2" "$entry" >"$work/.notice"
                 print_text "$1: $entry" "$work/.notice"
             done < <(unzip -Z1 "$2" | grep -iE '(licen[cs]e|notice|copying)[^/]*$' | grep -v '\.class$' | sort)
+            # Fails after an upgrade, until someone has checked what the new version embeds.
+            if compgen -G "$packaging/embedded/${1% *}-[0-9]*.txt" >/dev/null; then
+                print_text "$1: embedded software" "$packaging/embedded/${1/ /-}.txt"
+            fi
             ;;
         */legal)
             while read -r entry; do

@@ -93,7 +93,8 @@ class ReleaseFilesIT {
     void archivesCarryTheLicenceTextsOfWhatTheyContain() {
         assertThat(notices("client")).contains("======== openssl", "TERMS AND CONDITIONS FOR USE");
         assertThat(notices("node"))
-                .contains("Apache Pekko\nCopyright", "CLASSPATH", "The OpenLDAP Public License", "======== furo");
+                .contains("Apache Pekko\nCopyright", "CLASSPATH", "The OpenLDAP Public License", "======== furo")
+                .contains("The LevelDB Authors", "the fiat-crypto authors", "Mike Bostock");
         assertThat(notices("device")).contains("no third-party software");
     }
 
