@@ -88,9 +88,12 @@ build_sources() {
 # it was built with. picocli comes first among them, because its classes are too old for the start-up cache and every jar
 # before it would be searched for them.
 class_path() {
-    local target=${2:-$repo}/ops/$1/target jars
-    [ "$1" != kubernetes ] || target=${2:-$repo}/pkcs11-gateway/$1/target
-    # [!s] excludes the jar of tests.
-    jars=("$target"/*-"$1"-*[!s].jar "$target"/lib/picocli-*.jar)
-    echo "${jars[0]}:${jars[1]}:$(sed "s|lib/|$target/lib/|g" "$target/classpath")"
+    local target=${2:-$repo}/ops/$1/target name=ops-$1 jars version picocli
+    [ "$1" != kubernetes ] || target=${2:-$repo}/pkcs11-gateway/$1/target name=gateway-$1
+    # target/ keeps the jars of earlier versions, so all names come from the list that the last build wrote.
+    jars=$(<"$target/classpath") || return
+    version=${jars#*lib/cluster-core-}
+    picocli=${jars#*lib/picocli-}
+    jars=$name-${version%%:*}:lib/picocli-${picocli%%:*}:$jars
+    echo "$target/${jars//:/:"$target"/}"
 }

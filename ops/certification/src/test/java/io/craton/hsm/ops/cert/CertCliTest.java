@@ -192,8 +192,9 @@ class CertCliTest {
                 Files.newOutputStream(repository.resolve("ops/node/target/ops-node-1.jar")), new Manifest())) {
             jar.finish();
         }
-        Files.writeString(repository.resolve("ops/node/target/classpath"), "lib/one.jar");
-        Files.writeString(repository.resolve("ops/node/target/lib/one.jar"), "one");
+        Files.writeString(repository.resolve("ops/node/target/ops-node-0.jar"), "of an earlier build");
+        Files.writeString(repository.resolve("ops/node/target/classpath"), "lib/cluster-core-1.jar");
+        Files.writeString(repository.resolve("ops/node/target/lib/cluster-core-1.jar"), "one");
         Files.writeString(
                 repository.resolve("ops/node/target/bom.json"), "{\"bomFormat\":\"CycloneDX\",\"components\":[]}");
         Files.copy(

@@ -3,7 +3,6 @@ package io.craton.hsm.ops.cert.evidence;
 import io.craton.hsm.formats.file.FileDigest;
 import io.craton.hsm.ops.program.ProgramVersion;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -22,6 +21,7 @@ import java.util.stream.Stream;
  */
 public record BuildRecord(String certificate, String version, String jdk, List<Entry> files) {
     private static final String PROGRAM = "ops/node/target";
+    private static final String CORE = "lib/cluster-core";
     static final String PROVIDER = "provider.jar";
     static final String LIBRARY = "pkcs11-gateway/client/target/native/libcraton_hsm.so";
 
@@ -30,11 +30,9 @@ public record BuildRecord(String certificate, String version, String jdk, List<E
     /** @throws IOException if the repository has not been built */
     public static BuildRecord of(Path repository, Validation validation) throws IOException {
         Path program = repository.resolve(PROGRAM);
-        // [!s] excludes the jar of tests.
-        Path jar = only(program, "ops-node-*[!s].jar");
+        Path jar = ownJar(repository, "ops-node");
         List<Path> files = new ArrayList<>(List.of(jar, repository.resolve(LIBRARY)));
-        for (String library :
-                Files.readString(program.resolve("classpath")).strip().split(":")) {
+        for (String library : libraries(program)) {
             files.add(program.resolve(library));
         }
         backends(repository).forEach(backend -> files.add(backend.resolve(PROVIDER)));
@@ -52,13 +50,22 @@ public record BuildRecord(String certificate, String version, String jdk, List<E
         }
     }
 
-    static Path only(Path directory, String pattern) throws IOException {
-        try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, pattern)) {
-            for (Path file : found) {
-                return file;
-            }
-        }
-        throw new NoSuchFileException(directory.resolve(pattern).toString());
+    /**
+     * The jar of a module in the version of the last build. Those of earlier versions can still be next to it.
+     *
+     * @param name relative to the node's build directory, such as {@code lib/crypto-backend}
+     */
+    static Path ownJar(Path repository, String name) throws IOException {
+        Path program = repository.resolve(PROGRAM);
+        return libraries(program).stream()
+                .filter(library -> library.startsWith(CORE))
+                .map(library -> program.resolve(name + library.substring(CORE.length())))
+                .findFirst()
+                .orElseThrow(() -> new NoSuchFileException(program.resolve(CORE).toString()));
+    }
+
+    private static List<String> libraries(Path program) throws IOException {
+        return List.of(Files.readString(program.resolve("classpath")).strip().split(":"));
     }
 
     private static String jdk(Path jar) throws IOException {

@@ -45,8 +45,7 @@ public final class ComponentList {
     /** The package URL of each provider, as recorded by the build. A provider added later has none. */
     private static Attributes origins(Path repository) throws IOException {
         try (JarFile jar =
-                new JarFile(BuildRecord.only(repository.resolve("ops/node/target/lib"), "crypto-backend-*.jar")
-                        .toFile())) {
+                new JarFile(BuildRecord.ownJar(repository, "lib/crypto-backend").toFile())) {
             return jar.getManifest().getMainAttributes();
         }
     }
