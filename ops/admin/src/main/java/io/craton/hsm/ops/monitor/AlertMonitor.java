@@ -120,6 +120,7 @@ public final class AlertMonitor implements AutoCloseable {
                         .daemon()
                         .name("craton-key-certificates")
                         .start(task),
+                System::nanoTime,
                 nanos);
         this.rejections = new RejectionCheck(self, settings);
         this.nodes = List.of(new NodeAnswer.Silent(self, Optional.empty()));

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.monitor;
 
+import java.util.function.LongSupplier;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.Call;
@@ -48,7 +49,7 @@ final class KeyCertificateCheck {
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
     private static final Duration MIN_PAUSE = Duration.ofMinutes(1);
 
-    /** The pause in multiples of the time for the tokens that answered, so large tokens are read less often. */
+    /** The pause in multiples of the time spent reading, so large tokens are read less often. */
     private static final int PAUSE_FACTOR = 100;
 
     /** Keystores have certificates that nobody checks, and their alert must end. */
@@ -71,6 +72,7 @@ final class KeyCertificateCheck {
     private final NodeAccess node;
     private final Duration notice;
     private final Executor executor;
+    private final LongSupplier clock;
     private final AtomicBoolean isRunning = new AtomicBoolean();
 
     /** A token that does not answer keeps its entry. */
@@ -81,10 +83,11 @@ final class KeyCertificateCheck {
     /** What the last complete round began with. */
     private volatile Optional<Seen> seen = Optional.empty();
 
-    KeyCertificateCheck(NodeAccess node, Duration notice, Executor executor, long nanos) {
+    KeyCertificateCheck(NodeAccess node, Duration notice, Executor executor, LongSupplier clock, long nanos) {
         this.node = node;
         this.notice = notice;
         this.executor = executor;
+        this.clock = clock;
         this.nextNanos = nanos;
     }
 
@@ -121,12 +124,14 @@ final class KeyCertificateCheck {
         boolean isComplete = slots.isComplete();
         long spentNanos = 0;
         for (SlotId slot : slots.found()) {
-            long from = System.nanoTime();
+            long from = clock.getAsLong();
             try {
                 check(new KeyService(hsm, admin.time(), new NodeCaller(KeyScope.of(slot))));
-                spentNanos += System.nanoTime() - from;
+                spentNanos += clock.getAsLong() - from;
             } catch (Refusal e) {
                 LOG.debug("cannot read the certificates in slot {}: {}", slot.value(), e.getMessage());
+                // A large token can fail on its last page. Only the final wait for an answer was no work.
+                spentNanos += Math.max(0, clock.getAsLong() - from - TIMEOUT.toNanos());
                 isComplete = false;
             }
         }

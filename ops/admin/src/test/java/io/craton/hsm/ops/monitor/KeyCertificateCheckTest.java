@@ -1,5 +1,15 @@
 package io.craton.hsm.ops.monitor;
 
+import io.craton.hsm.ops.route.FakeNode;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.ForwardingHsm;
+import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.ops.route.NodeAccess;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -22,7 +32,7 @@ import org.junit.jupiter.api.Test;
 class KeyCertificateCheckTest {
     private final KeyFixture keys = new KeyFixture().withAllSlots();
     private final KeyCertificateCheck check =
-            new KeyCertificateCheck(keys.node(), Duration.ofDays(30), Runnable::run, 0);
+            new KeyCertificateCheck(keys.node(), Duration.ofDays(30), Runnable::run, () -> 0, 0);
     private long changes;
 
     @AfterEach
@@ -95,6 +105,33 @@ class KeyCertificateCheckTest {
 
         assertThat(check.findings()).isEmpty();
         assertThat(findings()).hasSize(1);
+    }
+
+    @Test
+    void pausesLongerAfterALongScanEvenIfItFails() {
+        NodeAccess node = keys.node();
+        HsmService failing = new ForwardingHsm(node.hsm().orElseThrow()) {
+            @Override
+            public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
+                return Outcome.refused(Fault.DEVICE_ERROR);
+            }
+        };
+        AtomicLong nanos = new AtomicLong();
+        AtomicInteger rounds = new AtomicInteger();
+        KeyCertificateCheck slow = new KeyCertificateCheck(
+                new FakeNode(node.admin(), Optional.of(failing), Optional.empty(), node.self(), node.audit()),
+                Duration.ofDays(30),
+                round -> {
+                    rounds.incrementAndGet();
+                    round.run();
+                },
+                () -> nanos.getAndAdd(Duration.ofMinutes(1).toNanos()),
+                0);
+
+        slow.poll(1, 0);
+        slow.poll(2, Duration.ofHours(1).toNanos());
+
+        assertThat(rounds).hasValue(1);
     }
 
     private void certify(String key, int days) {
