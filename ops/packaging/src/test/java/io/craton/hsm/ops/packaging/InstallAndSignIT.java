@@ -45,6 +45,7 @@ class InstallAndSignIT {
                     .content()
                     .contains("tls://127.0.0.1:7106");
             Signing.withClientPackage(application, node).generateKey().signs();
+            appliesAFile(node);
             assumingThat(Files.exists(Path.of("/usr/lib/python3/dist-packages/kmip")), () -> fetchesAKeyOverKmip(node));
 
             // Only root can read a downloaded backup, but the check runs as the user of the service.
@@ -53,6 +54,16 @@ class InstallAndSignIT {
                     craton-hsm restore --config /etc/craton-hsm/node.conf --check "$PWD/b.backup"
                     """).succeeds();
         }
+    }
+
+    private static void appliesAFile(RootFileSystem node) {
+        assertThat(node.shell("""
+                        cd /etc/craton-hsm/ca/operators
+                        officer='--certificate security-officer.pem --private-key security-officer.key'
+                        echo 'applications: {web: {sessions: 50}}' >/root/hsm.yaml
+                        craton-admin apply /root/hsm.yaml --yes $officer &&
+                        craton-admin apply /root/hsm.yaml --dry-run $officer
+                        """).succeeds().out()).containsSubsequence("done", "sessions", "No changes.");
     }
 
     /** A new node has an alert, because its key file is not protected. */

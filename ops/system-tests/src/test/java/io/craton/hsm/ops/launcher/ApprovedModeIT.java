@@ -119,6 +119,7 @@ class ApprovedModeIT {
         appliesToTheKmsListener();
         appliesToTheCloudProtocols();
         appliesToOperators();
+        appliesToAFileOfKeys();
         assertThat(shell(IMPORT).err()).contains("created in standard mode", "import it again");
         ApprovedGuides.follow(directory, hosts);
         assertThat(shell("for i in 1 2 3 4; do pkcs11-tool --module $0/" + LIBRARY
@@ -159,13 +160,12 @@ class ApprovedModeIT {
      * Corrupts a known answer in the program, as a hardware fault would, and then regenerates the file's integrity MAC.
      */
     private void refusesAWrongKnownAnswer() throws IOException, InterruptedException {
-        Path jar;
-        try (Stream<Path> libraries = Files.list(program.resolve("ops/node/target/lib"))) {
-            jar = libraries
-                    .filter(file -> file.getFileName().toString().matches("crypto-backend-.*\\.jar"))
-                    .findFirst()
-                    .orElseThrow();
-        }
+        Path target = program.resolve("ops/node/target");
+        Path jar = Stream.of(Files.readString(target.resolve("classpath")).split(":"))
+                .filter(name -> name.startsWith("lib/crypto-backend-"))
+                .map(target::resolve)
+                .findFirst()
+                .orElseThrow();
         byte[] whole = Files.readAllBytes(jar);
         try (FileSystem classes = FileSystems.newFileSystem(jar)) {
             Path answers = classes.getPath("io/craton/hsm/crypto/selftest/KnownAnswers.class");
@@ -316,6 +316,18 @@ class ApprovedModeIT {
         assertThat(curl(script, api, "{'type':'ed25519','label':'edwards'}"))
                 .contains("approved mode")
                 .endsWith("false");
+    }
+
+    private void appliesToAFileOfKeys() throws IOException, InterruptedException {
+        String apply = """
+                eval "$($0/bin/craton env)"
+                cp -p user.pin craton-demo.user.pin
+                echo 'tokens: {craton-demo: {keys: {applied-TYPE: {type: TYPE}}}}' >hsm.yaml
+                $0/bin/craton-admin apply hsm.yaml --only keys --pin-directory . --yes
+                """;
+
+        assertThat(shell(apply.replace("TYPE", "ec-p-256")).succeeds().out()).contains("applied-", "matches hsm.yaml");
+        assertThat(shell(apply.replace("TYPE", "ed25519")).err()).contains("approved mode");
     }
 
     private void appliesToGrpc() throws IOException {

@@ -44,9 +44,12 @@ final class ClientSettingsReader {
     /** Blocks for a few seconds at most. Nodes and tokens that do not answer are left out. */
     static ClientSettings read(NodeAccess node, RegisteredApplication application) {
         List<NodeDescription> nodes = new ArrayList<>(List.of(node.self()));
+        List<String> silent = new ArrayList<>();
         for (NodeAnswer answer : node.admin().map(AdminService::lastKnown).orElse(List.of())) {
             if (answer instanceof NodeAnswer.Described(NodeDescription other, Instant _)) {
                 nodes.add(other);
+            } else if (!answer.node().equals(nodes.getFirst().node())) {
+                silent.add(answer.node());
             }
         }
         return of(
@@ -62,7 +65,8 @@ final class ClientSettingsReader {
                 nodes.stream()
                         .flatMap(it -> it.kmipAddress().stream())
                         .distinct()
-                        .toList());
+                        .toList(),
+                silent);
     }
 
     private static Token token(TokenDetails details) {
@@ -77,7 +81,8 @@ final class ClientSettingsReader {
             List<Token> tokens,
             List<String> gateways,
             List<String> urls,
-            List<String> kmip) {
+            List<String> kmip,
+            List<String> silentNodes) {
         List<String> labels = tokens.stream()
                 .sorted(Comparator.comparing(it -> !it.isUnattended()))
                 .map(Token::label)
@@ -93,7 +98,9 @@ final class ClientSettingsReader {
         long nowMillis = System.currentTimeMillis();
         return new ClientSettings(
                 authorities,
-                hints(profile, tokens, urls, kmip),
+                Stream.concat(ClientSettings.hintsAbout(silentNodes).stream(), hints(profile, tokens, urls, kmip).stream())
+                        .toList(),
+                silentNodes,
                 Stream.of(ClientInterface.values())
                         .map(it -> new ClientSettings.InterfaceSettings(
                                 it.text(),

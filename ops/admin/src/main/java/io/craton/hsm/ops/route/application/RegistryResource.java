@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.route.application;
 
+import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Grant;
@@ -22,7 +23,6 @@ import io.craton.hsm.ops.api.application.ApplicationApi;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChange;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChanged;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationQuery;
-import io.craton.hsm.ops.api.application.ApplicationApi.GrantRequest;
 import io.craton.hsm.ops.api.application.ApplicationApi.KeyFilter;
 import io.craton.hsm.ops.api.application.ApplicationApi.NewApplication;
 import io.craton.hsm.ops.api.application.ApplicationApi.RegisteredApplications;
@@ -65,31 +65,23 @@ public final class RegistryResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(
-                        AdminOperation.APPLICATION_LIST_REGISTERED,
-                        KeyFilter.class,
-                        RegisteredApplications.class,
-                        call -> list(call.request())),
+                Route.of(ApplicationApi.LIST, call -> list(call.request())),
                 Route.of(ApplicationApi.SHOW, this::show),
-                change(AdminOperation.APPLICATION_CREATE, NewApplication.class, call -> create(call.request())),
+                change(ApplicationApi.CREATE, call -> create(call.request())),
                 change(
-                        AdminOperation.APPLICATION_SET,
-                        ApplicationChange.class,
+                        ApplicationApi.SET,
                         call -> new ApplicationCommand.Change(call.parameter(NAME), settings(call.request()))),
                 change(
-                        AdminOperation.APPLICATION_GRANT,
-                        GrantRequest.class,
+                        ApplicationApi.GRANT,
                         call -> new ApplicationCommand.AddGrant(
                                 call.parameter(NAME),
                                 inExistingSlots(Grant.parse(call.request().grant())))),
                 change(
-                        AdminOperation.APPLICATION_UNGRANT,
-                        GrantRequest.class,
+                        ApplicationApi.UNGRANT,
                         call -> new ApplicationCommand.RemoveGrant(
                                 call.parameter(NAME), Grant.parse(call.request().grant()))),
                 change(
-                        AdminOperation.APPLICATION_REVOKE,
-                        Nothing.class,
+                        ApplicationApi.REVOKE,
                         call -> new ApplicationCommand.Revoke(call.parameter(NAME))),
                 change(
                         AdminOperation.APPLICATION_DELETE,
@@ -206,6 +198,11 @@ public final class RegistryResource {
             throw new IllegalArgumentException("the cluster has the slots 0 to " + (slots - 1));
         }
         return grant;
+    }
+
+    private <Q extends Record> Route<Q, ApplicationChanged> change(
+            Endpoint<Q, ApplicationChanged> endpoint, Function<ApiCall<Q>, ApplicationCommand> command) {
+        return change(endpoint.operation(), endpoint.request(), command);
     }
 
     /** @param command throws {@link IllegalArgumentException} if the request is invalid */

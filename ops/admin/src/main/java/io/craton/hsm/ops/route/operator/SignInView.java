@@ -1,5 +1,8 @@
 package io.craton.hsm.ops.route.operator;
 
+import java.util.stream.Stream;
+import io.craton.hsm.core.admin.Permission;
+import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.SessionToken;
@@ -20,13 +23,25 @@ import org.jspecify.annotations.Nullable;
  */
 record SignInView(
         String state, @Nullable String token, @Nullable String pending, SignInView.@Nullable OperatorView operator) {
+    /** @param roles that have it, such as "operator or cluster-admin" */
+    record MissingPermission(String permission, String roles) {}
+
     /** @param secondFactor {@code shown}, {@code not-required} or {@code exempt} */
-    record OperatorView(String provider, String name, List<String> roles, String secondFactor) {
+    record OperatorView(
+            String provider,
+            String name,
+            List<String> roles,
+            List<MissingPermission> missingPermissions,
+            String secondFactor) {
         static OperatorView of(Operator operator) {
             return new OperatorView(
                     operator.id().provider(),
                     operator.id().name(),
                     operator.roles().stream().sorted().map(Role::label).toList(),
+                    Stream.of(Permission.values())
+                            .filter(it -> !PermissionTable.allows(operator.roles(), it))
+                            .map(it -> new MissingPermission(it.name(), PermissionTable.rolesWith(it)))
+                            .toList(),
                     operator.secondFactor().name().toLowerCase(Locale.ROOT).replace('_', '-'));
         }
     }

@@ -26,7 +26,8 @@ class ClientSettingsTest {
                 List.of(tokens),
                 List.of("tls://a:1", "tls://b:1"),
                 List.of("https://a.example:2", "https://b.example:2"),
-                List.of("a:3", "b:3", "c:4"));
+                List.of("a:3", "b:3", "c:4"),
+                List.of());
     }
 
     private static String text(ClientSettings settings, ClientInterface wanted) {
@@ -72,10 +73,10 @@ class ClientSettingsTest {
                 .isEmpty();
         assertThat(usableWith(Credential.parse("user:www"))).containsExactly("PKCS#11 on a node's machine");
         assertThat(ClientSettingsReader.of(
-                                "", List.of(), ClientProfile.VSPHERE, List.of(), List.of(), List.of(), List.of())
+                                "", List.of(), ClientProfile.VSPHERE, List.of(), List.of(), List.of(), List.of(), List.of("n3"))
                         .hints()
                         .toString())
-                .contains("No node has a KMS listener", "No node has a KMIP listener", "No token is granted");
+                .contains("No node has a KMS listener", "No node has a KMIP listener", "No token is granted", "lack node n3");
     }
 
     @Test

@@ -11,8 +11,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param authorities the CA certificates of the nodes, in PEM
  * @param hints sentences about what does not work yet
+ * @param silentNodes the nodes whose addresses are missing, because they do not answer
  */
-public record ClientSettings(String authorities, List<String> hints, List<InterfaceSettings> interfaces) {
+public record ClientSettings(
+        String authorities, List<String> hints, List<String> silentNodes, List<InterfaceSettings> interfaces) {
     /** @param missing for example "needs an access key"; absent if the application has a suitable credential */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record InterfaceSettings(
@@ -26,5 +28,12 @@ public record ClientSettings(String authorities, List<String> hints, List<Interf
                 .filter(it -> it.name().equals(wanted.text()))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    public static List<String> hintsAbout(List<String> silentNodes) {
+        return silentNodes.stream()
+                .map(node -> "The settings lack node " + node
+                        + ", which does not answer. When it is back, copy them from 'craton-admin application show'.")
+                .toList();
     }
 }

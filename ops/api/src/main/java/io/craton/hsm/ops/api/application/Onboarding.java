@@ -216,6 +216,9 @@ public final class Onboarding<X extends Exception> {
         if (application.grants().isEmpty()) {
             hints.add("It has no access until you run 'craton-admin application grant'.");
         }
+        if (used == ClientInterface.PKCS11) {
+            hints.addAll(ClientSettings.hintsAbout(settings.silentNodes()));
+        }
         if (!used.isPkcs11()) {
             hints.addAll(settings.hints());
         } else if (!plan.ownPin()) {

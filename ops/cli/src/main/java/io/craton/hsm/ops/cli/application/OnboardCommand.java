@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli.application;
 
+import java.util.stream.Stream;
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.core.secret.RandomPin;
@@ -228,6 +229,14 @@ final class OnboardCommand extends AdminCommand {
                 "Settings for " + kind.title()
                         + kind.settingsFile().map(it -> " (" + it + "):").orElse(":")));
         settings.lines().forEach(line -> lines.add("  " + line));
+        List<String> unwritten = namedFiles(kind, settings).stream()
+                .filter(it -> !written.contains(it))
+                .toList();
+        if (!unwritten.isEmpty()) {
+            lines.add("");
+            lines.add("Not written: " + String.join(", ", unwritten) + ". Put your own in " + directory()
+                    + ", or change the settings.");
+        }
         if (kind.api() == ClientInterface.PKCS11) {
             lines.addAll(List.of("", "Start the program with CRATON_HSM_CONFIG=" + directory() + "/client.conf."));
         }
@@ -236,6 +245,17 @@ final class OnboardCommand extends AdminCommand {
                 _ -> ApplicationText.plain(lines));
         registered.hints().forEach(this::note);
         return ExitCode.OK;
+    }
+
+    /** The files that the printed settings rely on. */
+    private static List<String> namedFiles(ClientKind kind, String settings) {
+        Stream<String> inSettings = Stream.concat(
+                        kind.profile().files().stream().map(ClientProfile.ClientFile::name),
+                        kind.api().secret().stream().map(SecretKind::fileName))
+                .filter(settings::contains);
+        return Stream.concat(inSettings, kind.settingsFile().stream())
+                .distinct()
+                .toList();
     }
 
     /** The application trusts the CAs with which this command has verified the node. */

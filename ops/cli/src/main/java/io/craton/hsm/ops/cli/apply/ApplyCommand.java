@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli.apply;
 
+import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.craton.hsm.core.Wording;
@@ -84,6 +85,9 @@ public final class ApplyCommand extends AdminCommand {
 
     private final Plan plan = new Plan();
 
+    /** For each permission that the operator lacks, the roles that have it. */
+    private final Map<String, String> missingRoles = new HashMap<>();
+
     @Override
     public Integer call() throws CliException {
         DesiredState wanted = StateFile.read(file);
@@ -98,22 +102,21 @@ public final class ApplyCommand extends AdminCommand {
                     file + " is for the cluster " + Wording.quote(wanted.cluster()) + ", but this is "
                             + Wording.quote(cluster) + "; check --profile");
         }
-        List<String> roles = client.call(AdminOperation.SIGN_IN_SHOW)
-                .path("roles")
-                .valueStream()
-                .map(JsonNode::asText)
-                .toList();
+        for (JsonNode missing : client.call(AdminOperation.SIGN_IN_SHOW).path("missingPermissions")) {
+            missingRoles.put(
+                    missing.path("permission").asText(), missing.path("roles").asText());
+        }
         try (Tokens tokens = new Tokens(client, pinDirectory)) {
-            compare(client, tokens, wanted, roles);
+            compare(client, tokens, wanted);
             try {
-                return apply(tokens, cluster, roles);
+                return apply(tokens, cluster);
             } finally {
                 print(Response.of(new Plan.Report(cluster, plan.entries())).document(), () -> "");
             }
         }
     }
 
-    private void compare(AdminClient client, Tokens tokens, DesiredState wanted, List<String> roles)
+    private void compare(AdminClient client, Tokens tokens, DesiredState wanted)
             throws CliException {
         for (var token : DesiredState.orEmpty(wanted.tokens()).entrySet()) {
             if (sections.contains(Section.tokens)) {
@@ -122,7 +125,7 @@ public final class ApplyCommand extends AdminCommand {
             Map<String, DesiredState.Key> keys =
                     DesiredState.orEmpty(token.getValue().keys());
             if (sections.contains(Section.keys) && !keys.isEmpty()) {
-                requireRole(Section.keys, roles);
+                requireRole(Section.keys);
                 compareKeys(client, tokens, token.getKey(), keys);
             }
         }
@@ -191,7 +194,7 @@ public final class ApplyCommand extends AdminCommand {
         }
     }
 
-    private int apply(Tokens tokens, String cluster, List<String> roles) throws CliException {
+    private int apply(Tokens tokens, String cluster) throws CliException {
         List<Plan.Entry> changes = plan.entries();
         String matches = "The cluster " + cluster + " matches " + file
                 + (sections.size() < Section.values().length ? " in the selected sections." : ".");
@@ -211,7 +214,7 @@ public final class ApplyCommand extends AdminCommand {
             return ExitCode.DIFFERENT;
         }
         for (Plan.Entry change : changes) {
-            requireRole(change.section(), roles);
+            requireRole(change.section());
         }
         confirmation.require(() -> "This makes " + summary);
         tokens.prepare();
@@ -232,15 +235,16 @@ public final class ApplyCommand extends AdminCommand {
                 .count();
     }
 
-    private void requireRole(Section section, List<String> roles) throws CliException {
-        if (!roles.contains(section.role)) {
+    private void requireRole(Section section) throws CliException {
+        String role = missingRoles.get(section.permission.name());
+        if (role != null) {
             String permitted = sections.stream()
-                    .filter(it -> roles.contains(it.role))
+                    .filter(it -> !missingRoles.containsKey(it.permission.name()))
                     .map(Section::name)
                     .collect(Collectors.joining(","));
             throw new CliException(
                     ExitCode.DENIED,
-                    "the section " + section + " needs the role " + section.role
+                    "the section " + section + " needs the role " + role
                             + ", so nothing was changed. Use another --profile, or leave it out with "
                             + ("--only " + permitted).strip() + ".");
         }

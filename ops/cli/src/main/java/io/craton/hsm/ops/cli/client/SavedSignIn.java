@@ -1,18 +1,13 @@
 package io.craton.hsm.ops.cli.client;
 
+import io.craton.hsm.formats.file.FileDigest;
 import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -75,16 +70,12 @@ public record SavedSignIn(Path file) {
     }
 
     private static List<String> audience(ConnectionSettings settings) throws CliException {
-        try (InputStream authorities = Files.newInputStream(settings.authorities())) {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            new DigestInputStream(authorities, digest).transferTo(OutputStream.nullOutputStream());
+        try {
             List<String> lines = new ArrayList<>(settings.endpoints());
-            lines.add("ca-sha256:" + HexFormat.of().formatHex(digest.digest()));
+            lines.add("ca-sha256:" + FileDigest.sha256(settings.authorities()));
             return lines;
         } catch (IOException e) {
             throw new CliException(ExitCode.USAGE, settings.authorities() + " cannot be read: " + FileErrors.reason(e));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
         }
     }
 }
