@@ -4,7 +4,7 @@
 # Unpacks the tarball of craton-admin into the new directory $1.
 install_admin() {
     local tarball
-    tarball=$("$repo/bin/package" --fast --output "$work" admin-tarball)
+    tarball=$("$repo/bin/package" --fast --out "$work" admin-tarball)
     mkdir "$1"
     tar -C "$1" --strip-components=1 -xf "$tarball"
 }

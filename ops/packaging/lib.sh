@@ -136,9 +136,9 @@ stage_node_programs() {
 stage_site() {
     local built
     if [ -n "$fast" ]; then
-        built=$(cached "site-$(cat "$repo"/{bin/docs,docs/conf.py,docs/theme/*.*,docs/theme/*/*} | sha256sum | cut -c 1-16)" "$repo/bin/docs" --output)
+        built=$(cached "site-$(cat "$repo"/{bin/docs,docs/conf.py,docs/theme/*.*,docs/theme/*/*} | sha256sum | cut -c 1-16)" "$repo/bin/docs" --out)
     else
-        built=$(cache=$scratch cached .site "$repo/bin/docs" --output)
+        built=$(cache=$scratch cached .site "$repo/bin/docs" --out)
     fi
     cp -R "$built" "$1/site"
     cp "$repo"/docs/operate/alerts/*.md "$1/site/docs/operate/alerts"
@@ -201,7 +201,7 @@ packaging_program() {
 stage_command_reference() {
     local share=$1 zsh=$2 section=$3 generated file name
     generated=$(mktemp -d "$work/reference.XXXX")
-    packaging_program "$4" io.craton.hsm.ops.program.CommandReference --output "$generated" --section "$section" \
+    packaging_program "$4" io.craton.hsm.ops.program.CommandReference --out "$generated" --section "$section" \
         --version "$version" --date "$(date -u +%F -d "@$SOURCE_DATE_EPOCH")" "${@:5}"
     for file in "$generated"/*."$section"; do
         stage_manual_page "$file" "$share/man"

@@ -25,7 +25,7 @@ final class SignCommand extends CertCommand {
     private SigningKeyOptions key = new SigningKeyOptions();
 
     @Option(
-            names = "--release",
+            names = "--release-version",
             paramLabel = "VERSION",
             description = "The version of the files; default: the version of this program.")
     private String release = ProgramVersion.number();

@@ -87,7 +87,7 @@ class CertCliTest {
         String key = key("rw-------", 32);
         String program = file("program", "as it was built");
 
-        output("sign", "--key-file", key, "--release", "1.2", "--commit", "4b825dc", "--time", "0", program);
+        output("sign", "--key-file", key, "--release-version", "1.2", "--commit", "4b825dc", "--time", "0", program);
 
         assertThat(output("verify", "--key-file", key, program))
                 .contains("program: signature valid; version 1.2, commit 4b825dc, built 1970-01-01T00:00:00Z, key ");

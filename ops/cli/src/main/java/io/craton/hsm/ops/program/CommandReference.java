@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 /** Generates the manual pages and the completion scripts of a program from its commands. Used by bin/package. */
 @Command(name = "command-reference")
 public final class CommandReference implements Callable<Integer> {
-    @Option(names = "--output", required = true, description = "Directory for NAME*.SECTION, NAME.bash and NAME.zsh.")
+    @Option(names = "--out", required = true, description = "Directory for NAME*.SECTION, NAME.bash and NAME.zsh.")
     private Path output = Path.of("");
 
     @Option(names = "--section", required = true)

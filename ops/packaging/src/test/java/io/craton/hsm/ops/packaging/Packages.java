@@ -47,7 +47,7 @@ final class Packages {
     /** The command that builds into {@code output}. */
     static ProcessBuilder command(Path output, List<String> arguments) {
         ProcessBuilder builder =
-                new ProcessBuilder(Repository.resolve("bin/package").toString(), "--output", output.toString());
+                new ProcessBuilder(Repository.resolve("bin/package").toString(), "--out", output.toString());
         builder.command().addAll(arguments);
         return builder;
     }

@@ -28,6 +28,6 @@ class KeyStatesIT {
                         "\" is suspended on all nodes.",
                         "\" is active on all nodes.",
                         "destroyed; set to compromised",
-                        "by certificate:demo: Incident 42");
+                        "by demo: Incident 42");
     }
 }

@@ -30,7 +30,7 @@ class KeysIT {
 
         String output = DocumentedPage.run("docs/operate/keys.md", cluster, directory);
 
-        assertThat(output).contains("BEGIN CERTIFICATE", "by certificate:demo", "Destroyed ");
+        assertThat(output).contains("BEGIN CERTIFICATE", "by demo", "Destroyed ");
         assertThat(directory.resolve("shop.pub")).content().startsWith("-----BEGIN PUBLIC KEY-----");
     }
 

@@ -142,7 +142,7 @@ class SignInIT {
         Process login = admin(
                 log,
                 "login",
-                "--device",
+                "--device-code",
                 "--endpoint",
                 ApiClient.url(cluster.home(), "n3"),
                 "--ca",

@@ -40,7 +40,7 @@ final class WindowsMachine implements AutoCloseable {
                 BUILD_DEADLINE,
                 build,
                 "--fast",
-                "--output",
+                "--out",
                 output.toString(),
                 "client-windows");
         WindowsMachine machine = new WindowsMachine(directory);

@@ -45,13 +45,7 @@ class CommandVocabularyTest {
 
         labels.values().removeIf(kinds -> kinds.size() == 1);
 
-        assertThat(labels)
-                .isEqualTo(Map.of(
-                        "--out", Set.of("FILE", "DIRECTORY", "FILE|DIRECTORY"),
-                        // The flag belongs to login, where it is OAuth's name for the method.
-                        "--device", Set.of("NAME", "no value"),
-                        // Helm's term, and that of craton-cert.
-                        "--release", Set.of("NAME", "VERSION")));
+        assertThat(labels).isEqualTo(Map.of("--out", Set.of("FILE", "DIRECTORY", "FILE|DIRECTORY")));
     }
 
     @ParameterizedTest

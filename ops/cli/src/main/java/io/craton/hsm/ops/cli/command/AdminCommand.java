@@ -72,7 +72,7 @@ public abstract class AdminCommand implements Callable<Integer> {
             throw new CliException(
                     ExitCode.DENIED,
                     "not signed in" + (options().profile().signIn().exists() ? " with these endpoints and this CA" : "")
-                            + ": run 'craton-admin login' with --name NAME, --device or a certificate, or specify another --profile");
+                            + ": run 'craton-admin login' with --name NAME, --device-code or a certificate, or specify another --profile");
         }
         return new AdminClient(settings, token);
     }

@@ -263,7 +263,8 @@ public final class KeyCommands {
     @Command(
             name = "certificates",
             description = {
-                "Print the certificates of a key as PEM.",
+                "Print a key's own certificates as PEM. With --public, this needs no PIN.",
+                "For a file or keystore with the issuers too, use 'key export --certificates-only'.",
                 "",
                 "Example: craton-admin key certificates --token payments --public signing"
             })

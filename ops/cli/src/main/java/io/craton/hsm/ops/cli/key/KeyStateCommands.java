@@ -31,7 +31,7 @@ final class KeyStateCommands {
         }
         if (record != null && record.changedTo() != null) {
             text.append("; set to %s at %s by %s: %s"
-                    .formatted(record.changedTo(), record.changedAt(), record.changedBy(), record.reason()));
+                    .formatted(record.changedTo(), record.changedAt(), KeyText.user(record.changedBy()), record.reason()));
         }
         if (record != null && record.deactivatesAt() != null) {
             text.append("; deactivated from %s: %s".formatted(record.deactivatesAt(), record.deactivationReason()));
@@ -95,7 +95,7 @@ final class KeyStateCommands {
                     state,
                     it.changedTo(),
                     it.changedAt(),
-                    it.changedBy(),
+                    KeyText.user(it.changedBy()),
                     it.reason(),
                     it.deactivatesAt(),
                     it.deactivationReason(),

@@ -54,7 +54,7 @@ final class KeyText {
                     state(it),
                     it.uses(),
                     it.lastUsedAt(),
-                    it.lastUsedBy(),
+                    user(it.lastUsedBy()),
                     it.extractable());
             table.row(Stream.concat(Stream.of(fixed), described.stream().map(it::text))
                     .toArray(String[]::new));
@@ -144,10 +144,10 @@ final class KeyText {
                                 : Objects.toString(key.validFrom(), "any time") + " to "
                                         + Objects.toString(key.validUntil(), "any time"))
                 .row("Deletion", Objects.toString(key.deletionAt(), "not scheduled"))
-                .row("Created", key.createdAt() == null ? "not recorded" : key.createdAt() + " by " + key.createdBy())
+                .row("Created", key.createdAt() == null ? "not recorded" : key.createdAt() + " by " + user(key.createdBy()))
                 .row(
                         "Last used",
-                        key.lastUsedAt() == null ? "no use recorded" : key.lastUsedAt() + " by " + key.lastUsedBy())
+                        key.lastUsedAt() == null ? "no use recorded" : key.lastUsedAt() + " by " + user(key.lastUsedBy()))
                 .row(cells("Uses", key.uses()));
         KeyProperty.descriptions()
                 .forEach(it -> table.row(it.title(), key.text(it).isEmpty() ? "none" : key.text(it)));
@@ -167,7 +167,7 @@ final class KeyText {
                         Objects.toString(it.label(), Wording.SEALED_NAME),
                         it.uses(),
                         it.lastUsedAt(),
-                        it.lastUsedBy())));
+                        user(it.lastUsedBy()))));
         TextTable users = new TextTable("USER", "KIND", "USES");
         usage.applications().forEach(it -> users.row(cells(it.name(), it.kind(), it.uses())));
         return usage.applications().isEmpty()
@@ -179,5 +179,10 @@ final class KeyText {
         TextTable table = new TextTable("TOKEN", "KEY", "TYPE", "HANDLE");
         found.keys().forEach(it -> table.row(cells(it.token(), it.label(), it.algorithm(), it.key())));
         return found.keys().isEmpty() ? "No key was found.%n".formatted() : table.toString();
+    }
+
+    /** An application or an operator, as the console names it. */
+    static String user(@Nullable String id) {
+        return id == null ? "" : Wording.operator(id);
     }
 }

@@ -72,7 +72,7 @@ final class KeyUsageText {
         TextTable table = new TextTable("USER", "OPERATION", "SUCCEEDED", "REFUSED", "FIRST", "LAST", "FROM");
         for (KeyUsageDocument.KeyUser use : uses) {
             table.row(
-                    (use.kind().equals("operator") ? "operator " : "") + use.name(),
+                    use.kind().equals("operator") ? "operator " + Wording.operator(use.name()) : use.name(),
                     use.operation(),
                     Long.toString(use.succeeded()),
                     Long.toString(use.refused()),

@@ -27,9 +27,9 @@ import picocli.CommandLine.Option;
         description = {
             "Sign in and save the connection as a profile for later commands.",
             "There are three methods:",
-            "  --name NAME  Password, plus a one-time code if required.",
-            "  --device     OpenID Connect: enter the displayed code in a browser.",
-            "  neither      Client certificate, plus a one-time code if required.",
+            "  --name NAME    Password, plus a one-time code if required.",
+            "  --device-code  OpenID Connect: enter the displayed code in a browser.",
+            "  neither        Client certificate, plus a one-time code if required.",
             "Use --profile NAME to keep one sign-in for each cluster and role. Without it, the sign-in replaces that of the current profile.",
             "A new profile needs --endpoint and --ca.",
             "For a demo cluster, 'craton-hsm demo env' prints the settings.",
@@ -46,7 +46,7 @@ public final class LoginCommand extends AdminCommand {
     @Option(names = "--name", paramLabel = "NAME", description = "Operator name for a password sign-in.")
     private @Nullable String name;
 
-    @Option(names = "--device", description = "Sign in with an OpenID provider, using a browser on any device.")
+    @Option(names = "--device-code", description = "Sign in with an OpenID provider, using a browser on any device.")
     private boolean device;
 
     @Option(
@@ -66,10 +66,10 @@ public final class LoginCommand extends AdminCommand {
         Profile profile = options().profile();
         ConnectionSettings settings = options().connection(profile);
         if (device && name != null) {
-            throw new CliException(ExitCode.USAGE, "specify --name or --device, not both");
+            throw new CliException(ExitCode.USAGE, "specify --name or --device-code, not both");
         }
         if (!device && name == null && settings.key().isEmpty()) {
-            throw new CliException(ExitCode.USAGE, "specify --name, --device, or --certificate and --private-key");
+            throw new CliException(ExitCode.USAGE, "specify --name, --device-code, or --certificate and --private-key");
         }
         return device || name != null ? withoutCertificate(profile, settings) : withCertificate(profile, settings);
     }

@@ -106,4 +106,14 @@ class CommandTextTest {
         assertThat(exitCode).isEqualTo(ExitCode.FAILED);
         assertThat(text.toString()).contains("VERIFICATION FAILED", "No audit records were found");
     }
+
+    @Test
+    void keyUsageNamesAnOperatorWithoutTheCertificateProvider() throws Exception {
+        KeyUsageDocument report = JSON.readValue("""
+                {"since": "", "until": "", "nodes": [], "warnings": [], "keys": [], "uses": [
+                  {"kind": "operator", "name": "certificate:anne", "operation": "Sign", "first": "", "last": "",
+                   "sources": []}]}""", KeyUsageDocument.class);
+
+        assertThat(KeyUsageText.of(report, null)).contains("operator anne ");
+    }
 }

@@ -17,10 +17,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "client-certificate",
         description = {
-            "Issue, renew or revoke the certificate of an application on another machine.",
+            "Issue, renew or revoke an application's certificate offline, with the key of the CA.",
+            "It needs no running node, and registers no application. To connect an application to a running cluster,"
+                    + " use 'craton-admin application onboard' instead.",
             "Creates a key, a certificate and a client configuration, and prints how to use them. Running it again"
                     + " replaces the files. The old certificate stays valid until it expires, so use --revoke first if"
-                    + " its key may be known to others. Use it if you need a certificate of the CA; 'craton-admin application onboard' needs none."
+                    + " its key may be known to others."
         },
         footer = {
             "%nExamples:",
