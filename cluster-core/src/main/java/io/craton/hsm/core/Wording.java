@@ -1,5 +1,8 @@
 package io.craton.hsm.core;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /**
  * How messages, alerts, approvals and logs name tokens and keys. A slot or handle stands alone only if no name is known.
  * Names are escaped, because others have chosen them.
@@ -8,7 +11,10 @@ public final class Wording {
     /** Stands for the label of a private object while it is sealed. */
     public static final String SEALED_NAME = "(log in to see its name)";
 
-    private static final String CERTIFICATE_PROVIDER = "certificate:";
+    private static final Pattern OPERATOR_ID = Pattern.compile("([a-z][a-z0-9-]*):(.+)", Pattern.DOTALL);
+
+    /** Lists what is allowed, because many characters look like a parenthesis or a comma. */
+    private static final Pattern PLAIN_NAME = Pattern.compile("[\\p{IsLatin}\\w.@-]++(?: [\\p{IsLatin}\\w.@-]++)*+");
 
     private Wording() {}
 
@@ -37,12 +43,21 @@ public final class Wording {
                 : "with ID " + Printable.shortened(id);
     }
 
-    /** An operator's ID for people: {@code maria} with a certificate, else {@code maria (ldap)}. Other names stay. */
+    /**
+     * An operator's ID for people: {@code maria} with a certificate, else {@code maria (ldap)}. A name that could pass
+     * for another operator's is quoted: {@code "maria (ldap)" (certificate)}. Text that is no ID stays.
+     */
     public static String operator(String id) {
-        return Printable.of(
-                id.startsWith(CERTIFICATE_PROVIDER)
-                        ? id.substring(CERTIFICATE_PROVIDER.length())
-                        : id.replaceFirst("^([a-z][a-z0-9-]*):(.+)$", "$2 ($1)"));
+        Matcher parts = OPERATOR_ID.matcher(id);
+        if (!parts.matches()) {
+            return Printable.of(id);
+        }
+        String provider = parts.group(1);
+        String name = parts.group(2);
+        boolean isPlain = PLAIN_NAME.matcher(name).matches();
+        return isPlain && provider.equals("certificate")
+                ? name
+                : (isPlain ? name : quote(name)) + " (" + provider + ")";
     }
 
     /** Encloses a name in quotation marks, so that it cannot be mistaken for a part of the sentence. */

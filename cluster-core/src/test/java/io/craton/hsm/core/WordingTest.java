@@ -6,6 +6,15 @@ import org.junit.jupiter.api.Test;
 
 class WordingTest {
     @Test
+    void anOperatorCannotPassForAnother() {
+        assertThat(Wording.operator("ldap:carol")).isEqualTo("carol (ldap)");
+        assertThat(Wording.operator("certificate:carol (ldap)")).isEqualTo("\"carol (ldap)\" (certificate)");
+        assertThat(Wording.operator("certificate:carol \uff08ldap\uff09")).endsWith("\" (certificate)");
+        assertThat(Wording.operator("certificate:carol ")).isEqualTo("\"carol \" (certificate)");
+        assertThat(Wording.operator("ldap:anne, bob")).isEqualTo("\"anne, bob\" (ldap)");
+    }
+
+    @Test
     void namesATokenByItsLabelIfThatIsKnown() {
         assertThat(Wording.token("payments", 1)).isEqualTo("token \"payments\"");
         assertThat(Wording.tokenAndSlot("payments", 1)).isEqualTo("token \"payments\" (slot 1)");
@@ -28,7 +37,7 @@ class WordingTest {
     @Test
     void namesTheProviderOfAnOperatorUnlessItIsACertificate() {
         assertThat(Wording.operator("certificate:maria")).isEqualTo("maria");
-        assertThat(Wording.operator("ldap:certificate:maria")).isEqualTo("certificate:maria (ldap)");
+        assertThat(Wording.operator("ldap:certificate:maria")).isEqualTo("\"certificate:maria\" (ldap)");
         assertThat(Wording.operator("billing")).isEqualTo("billing");
     }
 }

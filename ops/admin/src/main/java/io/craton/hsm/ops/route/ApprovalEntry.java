@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.route;
 
+import io.craton.hsm.core.Wording;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.auth.approval.ChangeRequest;
 import io.craton.hsm.auth.approval.ChangeRequest.Progress;
@@ -97,11 +98,12 @@ public record ApprovalEntry(
         return switch (request.progress()) {
             case Progress.Open _ ->
                 request.isApproved()
-                        ? "Approved, but not executed yet. To execute it, " + request.requester()
+                        ? "Approved, but not executed yet. To execute it, "
+                                + Wording.operator(request.requester().toString())
                                 + " can repeat the request."
                         : "Waiting for " + missing + (missing == 1 ? " more approval." : " more approvals.");
             case Progress.Denied(var by, long atMillis) ->
-                "Denied by " + by + " at " + OperatorEntry.time(atMillis) + ".";
+                "Denied by " + Wording.operator(by.toString()) + " at " + OperatorEntry.time(atMillis) + ".";
             case Progress.Expired _ -> "Expired.";
             case Progress.Begun(String run, long atMillis) ->
                 "Started at " + OperatorEntry.time(atMillis) + " and may have been executed; see request " + run

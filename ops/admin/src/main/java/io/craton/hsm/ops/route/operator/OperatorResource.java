@@ -46,7 +46,7 @@ public final class OperatorResource {
     /** The affected operator, with provider and name as listed. */
     record Subject(String provider, String name) implements OnRecord {
         String quoted() {
-            return Wording.quote(provider + ":" + name);
+            return Wording.quote(name) + " of provider " + Wording.quote(provider);
         }
     }
 

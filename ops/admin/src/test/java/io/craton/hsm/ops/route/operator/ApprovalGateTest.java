@@ -213,11 +213,11 @@ class ApprovalGateTest {
     void aDenialEndsARequestAndIsReportedOnTheNextAttempt() {
         String id = pending(init(ANNE, "x", "1234"));
         assertThat(value(about(BOB, "POST", "/deny", id), ApprovalEntry.class).words())
-                .startsWith("Denied by certificate:bob");
+                .startsWith("Denied by bob");
         assertRefused(about(CAROL, "POST", "/approve", id), 409, null);
 
         RouteResult<Done> again = init(ANNE, "x", "1234");
-        assertThat(((RouteResult.Pending<Done>) again).approval().words()).contains(id + ": Denied by certificate:bob");
+        assertThat(((RouteResult.Pending<Done>) again).approval().words()).contains(id + ": Denied by bob");
     }
 
     @Test
