@@ -122,6 +122,11 @@ public final class RouteCaller {
         return reply(dispatcher.serve(route, request));
     }
 
+    /** Calls an operation that has no parameters. */
+    public Reply get(Caller caller, AdminOperation operation) {
+        return get(caller, operation, Map.of(), Map.of());
+    }
+
     /** Calls a read operation. */
     public Reply get(
             Caller caller, AdminOperation operation, Map<String, String> parameters, Map<String, String> query) {

@@ -157,7 +157,7 @@ final class ApplicationPages implements Area {
 
     /** The JWT issuers as the options of a field. */
     private List<String> issuers(SignedInRequest request) {
-        return api.get(request.caller(), AdminOperation.JWT_ISSUER_LIST, Map.of(), Map.of()).answer().stream()
+        return api.get(request.caller(), AdminOperation.JWT_ISSUER_LIST).answer().stream()
                 .flatMap(found -> found.path("issuers").valueStream())
                 .map(issuer -> issuer.path("name").asText())
                 .flatMap(name -> Stream.of(name, name))

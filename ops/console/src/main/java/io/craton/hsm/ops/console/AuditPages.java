@@ -151,7 +151,7 @@ final class AuditPages implements Area {
 
     /** Returns a missing node if the tree is unavailable, for example without a quorum. The records are still shown. */
     private JsonNode tree(SignedInRequest request) {
-        Reply reply = api.get(request.caller(), AdminOperation.AUDIT_STATUS, Map.of(), Map.of());
+        Reply reply = api.get(request.caller(), AdminOperation.AUDIT_STATUS);
         return reply.answer().orElse(MissingNode.getInstance());
     }
 }

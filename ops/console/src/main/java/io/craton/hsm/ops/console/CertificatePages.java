@@ -43,7 +43,7 @@ final class CertificatePages implements Area {
         boolean revoked =
                 parameters.queryParam("show").filter("revoked"::equals).isPresent();
         return writer.answered(
-                api.get(request.caller(), AdminOperation.OPERATOR_CERTIFICATE_LIST, Map.of(), Map.of()),
+                api.get(request.caller(), AdminOperation.OPERATOR_CERTIFICATE_LIST),
                 frame,
                 found -> {
                     List<JsonNode> rows = found.path(revoked ? "revocations" : "certificates")

@@ -16,7 +16,6 @@ import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
 import java.util.List;
 import java.util.Map;
 
@@ -60,7 +59,7 @@ final class ClusterPages implements Area {
     private Page cluster(SignedInRequest request, String template) {
         Frame frame = writer.frame(request, Section.NODES, "Nodes", CommandLines.CLUSTER);
         return writer.answered(
-                get(request, AdminOperation.CLUSTER_SHOW),
+                api.get(request.caller(), AdminOperation.CLUSTER_SHOW),
                 frame,
                 value -> writer.page(template, frame, Map.of("cluster", value)));
     }
@@ -68,10 +67,10 @@ final class ClusterPages implements Area {
     private Page certificates(SignedInRequest request) {
         Frame frame = writer.frame(request, Section.NODES, "Nodes", CommandLines.CERTIFICATES);
         return writer.answered(
-                get(request, AdminOperation.CLUSTER_SHOW),
+                api.get(request.caller(), AdminOperation.CLUSTER_SHOW),
                 frame,
                 value -> writer.answered(
-                        get(request, AdminOperation.CLIENT_CERTIFICATE_LIST),
+                        api.get(request.caller(), AdminOperation.CLIENT_CERTIFICATE_LIST),
                         frame,
                         clients -> writer.page(
                                 "node-certificates.jte", frame, Map.of("cluster", value, "clients", clients))));
@@ -80,7 +79,7 @@ final class ClusterPages implements Area {
     /** The tests of a backend are listed from the first reachable node, since all nodes run the same tests. */
     private Page selfTests(SignedInRequest request, PageRequest parameters) {
         Frame frame = writer.frame(request, Section.SELF_TESTS, "Self-tests", CommandLines.SELF_TESTS);
-        return writer.answered(get(request, AdminOperation.SELF_TEST_LIST), frame, value -> {
+        return writer.answered(api.get(request.caller(), AdminOperation.SELF_TEST_LIST), frame, value -> {
             JsonNode backends = firstReachable(value.path("nodes")).path("backends");
             JsonNode tests = Format.named(
                             backends, parameters.queryParam("backend").orElse(""))
@@ -105,9 +104,5 @@ final class ClusterPages implements Area {
             }
         }
         return MissingNode.getInstance();
-    }
-
-    private Reply get(SignedInRequest request, AdminOperation operation) {
-        return api.get(request.caller(), operation, Map.of(), Map.of());
     }
 }

@@ -83,7 +83,7 @@ public final class DashboardPages implements Area {
 
     /** Renders the part of the dashboard that {@link LiveStatus} updates. */
     String live(SignedInRequest request) {
-        return switch (api.get(request.caller(), AdminOperation.CLUSTER_SHOW, Map.of(), Map.of())) {
+        return switch (api.get(request.caller(), AdminOperation.CLUSTER_SHOW)) {
             case Reply.Answered(JsonNode cluster) ->
                 writer.part(
                         "live.jte",
@@ -106,7 +106,7 @@ public final class DashboardPages implements Area {
     private Page alerts(SignedInRequest request, PageRequest parameters) {
         Frame frame = writer.frame(request, Section.ALERTS, "Alerts", CommandLines.ALERTS);
         return writer.answered(
-                api.get(request.caller(), AdminOperation.ALERT_LIST, Map.of(), Map.of()),
+                api.get(request.caller(), AdminOperation.ALERT_LIST),
                 frame,
                 value -> writer.page(
                         "alerts.jte",

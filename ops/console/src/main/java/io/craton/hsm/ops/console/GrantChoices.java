@@ -24,7 +24,7 @@ public record GrantChoices(List<String> tokens, List<String> keys) {
         if (!frame.may(AdminOperation.APPLICATION_GRANT)) {
             return new GrantChoices(List.of(), List.of());
         }
-        List<SlotView> slots = api.get(caller, AdminOperation.TOKEN_LIST, Map.of(), Map.of())
+        List<SlotView> slots = api.get(caller, AdminOperation.TOKEN_LIST)
                 .answer()
                 .map(it -> Change.read(TokenApi.LIST, it).slots())
                 .orElse(List.of());

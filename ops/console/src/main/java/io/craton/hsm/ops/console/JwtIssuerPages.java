@@ -47,7 +47,7 @@ final class JwtIssuerPages implements Area {
         Frame frame =
                 writer.frame(request, Section.APPLICATIONS, "JWT issuers", "craton-admin application jwt-issuer list");
         return writer.answered(
-                api.get(request.caller(), AdminOperation.JWT_ISSUER_LIST, Map.of(), Map.of()),
+                api.get(request.caller(), AdminOperation.JWT_ISSUER_LIST),
                 frame,
                 found -> writer.page(
                         "jwt-issuers.jte",

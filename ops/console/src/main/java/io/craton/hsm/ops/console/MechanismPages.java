@@ -43,7 +43,7 @@ final class MechanismPages implements Area {
         Frame frame = writer.frame(
                 request, Section.MECHANISMS, "Mechanisms", CommandLines.MECHANISMS + (inUse ? " --in-use" : ""));
         return writer.answered(
-                api.get(request.caller(), AdminOperation.MECHANISM_LIST, Map.of(), Map.of()), frame, value -> {
+                api.get(request.caller(), AdminOperation.MECHANISM_LIST), frame, value -> {
                     List<JsonNode> all = value.path("mechanisms").valueStream().toList();
                     List<JsonNode> shown = all.stream()
                             .filter(each -> inUse ? !each.path("uses").isEmpty() : matches(each, parameters))

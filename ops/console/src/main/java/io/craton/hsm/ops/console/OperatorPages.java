@@ -141,10 +141,6 @@ final class OperatorPages implements Area {
         return change(operation, PROVIDERS).with(PROVIDER_FIELDS, List.of("maxDepth"));
     }
 
-    private Reply get(SignedInRequest request, AdminOperation operation) {
-        return api.get(request.caller(), operation, Map.of(), Map.of());
-    }
-
     private Frame frame(SignedInRequest request, String command) {
         return writer.frame(request, Section.OPERATORS, "Operators", command);
     }
@@ -153,7 +149,7 @@ final class OperatorPages implements Area {
         Frame frame = frame(request, CommandLines.OPERATORS);
         String part = parameters.queryParam("name").orElse("").toLowerCase(Locale.ROOT);
         return writer.answered(
-                get(request, AdminOperation.PROVIDER_LIST),
+                api.get(request.caller(), AdminOperation.PROVIDER_LIST),
                 frame,
                 providers -> writer.answered(allOperators(request), frame, all -> {
                     List<JsonNode> rows = all.valueStream()
@@ -188,10 +184,10 @@ final class OperatorPages implements Area {
     private Page roles(SignedInRequest request, PageRequest parameters) {
         Frame frame = frame(request, "craton-admin operator roles");
         return writer.answered(
-                get(request, AdminOperation.PROVIDER_LIST),
+                api.get(request.caller(), AdminOperation.PROVIDER_LIST),
                 frame,
                 providers -> writer.answered(
-                        get(request, AdminOperation.ROLE_LIST),
+                        api.get(request.caller(), AdminOperation.ROLE_LIST),
                         frame,
                         roles -> writer.page(
                                 "operator-roles.jte",
@@ -206,7 +202,7 @@ final class OperatorPages implements Area {
     private Page permissions(SignedInRequest request, PageRequest parameters) {
         Frame frame = frame(request, "craton-admin operator roles --permissions");
         return writer.answered(
-                get(request, AdminOperation.ROLE_LIST),
+                api.get(request.caller(), AdminOperation.ROLE_LIST),
                 frame,
                 roles -> writer.page("operator-permissions.jte", frame, Map.of("roles", roles)));
     }
@@ -214,7 +210,7 @@ final class OperatorPages implements Area {
     private Page providers(SignedInRequest request, PageRequest parameters) {
         Frame frame = frame(request, "craton-admin operator provider list");
         return writer.answered(
-                get(request, AdminOperation.PROVIDER_LIST),
+                api.get(request.caller(), AdminOperation.PROVIDER_LIST),
                 frame,
                 found -> writer.page("operator-providers.jte", frame, Map.of("providers", found.path("providers"))));
     }
@@ -222,10 +218,10 @@ final class OperatorPages implements Area {
     private Page rules(SignedInRequest request, PageRequest parameters) {
         Frame frame = frame(request, "craton-admin approval rules");
         return writer.answered(
-                get(request, AdminOperation.SIGN_IN_POLICY_SHOW),
+                api.get(request.caller(), AdminOperation.SIGN_IN_POLICY_SHOW),
                 frame,
                 policy -> writer.answered(
-                        get(request, AdminOperation.APPROVAL_RULE_LIST),
+                        api.get(request.caller(), AdminOperation.APPROVAL_RULE_LIST),
                         frame,
                         rules -> writer.page(
                                 "operator-rules.jte",

@@ -59,7 +59,7 @@ final class SessionPages implements Area {
         Frame frame = writer.frame(
                 request, Section.SESSIONS, "Sessions", CommandLines.of("session applications", Map.of("slot", slot)));
         return writer.answered(
-                api.get(request.caller(), AdminOperation.TOKEN_LIST, Map.of(), Map.of()),
+                api.get(request.caller(), AdminOperation.TOKEN_LIST),
                 frame,
                 slots -> writer.answered(
                         api.get(
@@ -106,7 +106,7 @@ final class SessionPages implements Area {
     }
 
     private Page ofProcess(SignedInRequest request, PageRequest parameters, String slot, String process) {
-        JsonNode tokens = api.get(request.caller(), AdminOperation.TOKEN_LIST, Map.of(), Map.of())
+        JsonNode tokens = api.get(request.caller(), AdminOperation.TOKEN_LIST)
                 .answer()
                 .orElse(MissingNode.getInstance());
         String token = CommandLines.token(tokens, slot);

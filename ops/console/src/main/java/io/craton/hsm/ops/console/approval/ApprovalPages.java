@@ -42,7 +42,7 @@ public final class ApprovalPages implements Area {
         Frame frame = writer.frame(request, Section.APPROVALS, "Approvals", CommandLines.APPROVALS);
         boolean closed = parameters.queryParam("show").filter("closed"::equals).isPresent();
         return writer.answered(
-                api.get(request.caller(), AdminOperation.APPROVAL_LIST, Map.of(), Map.of()), frame, found -> {
+                api.get(request.caller(), AdminOperation.APPROVAL_LIST), frame, found -> {
                     List<JsonNode> shown = found.path("approvals")
                             .valueStream()
                             .filter(approval -> approval.path("open").asBoolean() != closed)

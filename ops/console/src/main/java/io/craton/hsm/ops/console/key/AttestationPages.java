@@ -58,7 +58,7 @@ public final class AttestationPages implements Area {
     private Page page(SignedInRequest request, PageRequest parameters) {
         Frame frame = writer.frame(request, Section.ATTESTATION, "Attestation", "craton-admin attest status");
         return writer.answered(
-                api.get(request.caller(), AttestationApi.SHOW.operation(), Map.of(), Map.of()),
+                api.get(request.caller(), AttestationApi.SHOW.operation()),
                 frame,
                 status -> writer.page(
                         "attestation.jte", frame, Map.of("status", Change.read(AttestationApi.SHOW, status))));

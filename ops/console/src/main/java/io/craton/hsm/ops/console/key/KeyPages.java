@@ -93,7 +93,7 @@ public final class KeyPages implements Area {
                             "Requires the permission \"" + Permission.MANAGE_OBJECTS.meaning() + "\".",
                             ""));
         }
-        return writer.answered(api.get(request.caller(), AdminOperation.TOKEN_LIST, Map.of(), Map.of()), frame, all -> {
+        return writer.answered(api.get(request.caller(), AdminOperation.TOKEN_LIST), frame, all -> {
             List<JsonNode> tokens = all.path("slots")
                     .valueStream()
                     .filter(it -> it.at("/token/initialized").asBoolean())

@@ -56,7 +56,7 @@ public final class AuditIntegrityPages implements Area {
     /** The results are loaded afterwards, because a node that is down delays them. */
     private Page page(SignedInRequest request, PageRequest parameters) {
         if (parameters.part()) {
-            JsonNode results = get(request, AdminOperation.AUDIT_VERIFICATION_SHOW)
+            JsonNode results = api.get(request.caller(), AdminOperation.AUDIT_VERIFICATION_SHOW)
                     .answer()
                     .orElse(MissingNode.getInstance());
             return writer.page(
@@ -66,7 +66,7 @@ public final class AuditIntegrityPages implements Area {
         }
         Frame frame = writer.frame(request, Section.AUDIT, "Audit", CommandLines.AUDIT);
         return writer.answered(
-                get(request, AdminOperation.AUDIT_STATUS),
+                api.get(request.caller(), AdminOperation.AUDIT_STATUS),
                 frame,
                 tree -> writer.page("audit-integrity.jte", frame, Map.of("tree", tree)));
     }
@@ -111,9 +111,5 @@ public final class AuditIntegrityPages implements Area {
             out.write(bytes, 0, (int) Math.min(bytes.length, size - offset));
             offset += bytes.length;
         }
-    }
-
-    private Reply get(SignedInRequest request, AdminOperation operation) {
-        return api.get(request.caller(), operation, Map.of(), Map.of());
     }
 }

@@ -60,7 +60,7 @@ public final class BackupPages implements Area {
     private Page list(SignedInRequest request, PageRequest parameters) {
         Frame frame = writer.frame(request, Section.BACKUPS, "Backups", "craton-admin backup list");
         return writer.answered(
-                api.get(request.caller(), AdminOperation.BACKUP_LIST, Map.of(), Map.of()),
+                api.get(request.caller(), AdminOperation.BACKUP_LIST),
                 frame,
                 value -> writer.page(
                         "backups.jte",

@@ -11,7 +11,6 @@ import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
 import java.util.Map;
 
 /** The protection and the replacement of the cluster key. Thread-safe. */
@@ -50,15 +49,11 @@ public final class ClusterKeyPages implements Area {
     private Page page(SignedInRequest request) {
         Frame frame = writer.frame(request, Section.NODES, "Nodes", CommandLines.KEY_PROTECTION);
         return writer.answered(
-                get(request, AdminOperation.CLUSTER_KEY_PROTECTION_SHOW),
+                api.get(request.caller(), AdminOperation.CLUSTER_KEY_PROTECTION_SHOW),
                 frame,
                 protection -> writer.answered(
-                        get(request, AdminOperation.CLUSTER_KEY_SHOW),
+                        api.get(request.caller(), AdminOperation.CLUSTER_KEY_SHOW),
                         frame,
                         keys -> writer.page("cluster-key.jte", frame, Map.of("protection", protection, "keys", keys))));
-    }
-
-    private Reply get(SignedInRequest request, AdminOperation operation) {
-        return api.get(request.caller(), operation, Map.of(), Map.of());
     }
 }

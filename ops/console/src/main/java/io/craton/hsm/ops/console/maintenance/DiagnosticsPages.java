@@ -20,7 +20,6 @@ import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
 import io.craton.hsm.ops.console.page.TextResult;
 import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.http.RouteCaller.Reply;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -65,13 +64,13 @@ public final class DiagnosticsPages implements Area {
     private Page page(SignedInRequest request) {
         Frame frame = writer.frame(request, Section.NODES, "Nodes", "craton-admin log show");
         JsonNode configuration =
-                get(request, AdminOperation.CONFIGURATION_SHOW).answer().orElse(MissingNode.getInstance());
-        List<DeviceView> devices = get(request, AdminOperation.DEVICE_LIST)
+                api.get(request.caller(), AdminOperation.CONFIGURATION_SHOW).answer().orElse(MissingNode.getInstance());
+        List<DeviceView> devices = api.get(request.caller(), AdminOperation.DEVICE_LIST)
                 .answer()
                 .map(list -> Change.read(DeviceApi.LIST, list).devices())
                 .orElse(List.of());
         return writer.answered(
-                get(request, AdminOperation.LOG_SHOW),
+                api.get(request.caller(), AdminOperation.LOG_SHOW),
                 frame,
                 log -> writer.page(
                         "diagnostics.jte",
@@ -82,7 +81,7 @@ public final class DiagnosticsPages implements Area {
     private FormResult bundle(SignedInRequest request) {
         if (!request.may(AdminOperation.DIAGNOSTICS_COLLECT)) {
             // The API words and records the denial.
-            return FormResult.of(get(request, AdminOperation.DIAGNOSTICS_COLLECT), "", PATH);
+            return FormResult.of(api.get(request.caller(), AdminOperation.DIAGNOSTICS_COLLECT), "", PATH);
         }
         String node = writer.fragment(request, Section.NODES).node();
         return new FormResult.Download(
@@ -90,7 +89,7 @@ public final class DiagnosticsPages implements Area {
                 out -> {
                     BundleArchive archive = new BundleArchive(out);
                     NodeBundle bundle = new NodeBundle(archive, node);
-                    bundle.collect(operation -> Downloads.part(() -> get(request, operation)));
+                    bundle.collect(operation -> Downloads.part(() -> api.get(request.caller(), operation)));
                     if (!bundle.missing().isEmpty()) {
                         archive.add(
                                 "missing.txt",
@@ -108,9 +107,5 @@ public final class DiagnosticsPages implements Area {
                 + checked.tests().stream()
                         .map(it -> "\n" + it.name() + ": " + it.result() + " " + it.detail())
                         .collect(Collectors.joining());
-    }
-
-    private Reply get(SignedInRequest request, AdminOperation operation) {
-        return api.get(request.caller(), operation, Map.of(), Map.of());
     }
 }
