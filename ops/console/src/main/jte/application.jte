@@ -88,17 +88,17 @@
     @template.ui.pager(list = grants)
     !{JsonNode keys = application.path("keys");}
     <h3 id="matching">Matching keys</h3>
-    <p class="row" role="group" aria-labelledby="matching">
+    <ul class="plain hits across" aria-labelledby="matching">
       @for(JsonNode key : keys.path("found"))
         !{String label = key.path("label").asText();}
-        <span>@if(frame.may(Frame.Section.OBJECTS) && !label.isEmpty())<a href="/slots/${key.path("slot").asInt()}/keys?label=${URLEncoder.encode(label, StandardCharsets.UTF_8)}">${label}</a>@else${label.isEmpty() ? "(no label)" : label}@endif <span class="muted small">in ${key.path("token").asText()}</span></span>
+        <li>@template.ui.icon(name = Frame.Section.OBJECTS.icon())@if(frame.may(Frame.Section.OBJECTS) && !label.isEmpty())<a href="/slots/${key.path("slot").asInt()}/keys?label=${URLEncoder.encode(label, StandardCharsets.UTF_8)}">${label}</a>@else${label.isEmpty() ? "(no label)" : label}@endif <span class="muted small">in ${key.path("token").asText()}</span></li>
       @endfor
-      @if(!keys.path("complete").asBoolean())
-        <span class="muted">There may be more: this list is limited, and omits keys that need a PIN.</span>
-      @elseif(keys.path("found").isEmpty())
-        <span class="muted">No key matches these grants yet.</span>
-      @endif
-    </p>
+    </ul>
+    @if(!keys.path("complete").asBoolean())
+      <p class="muted">There may be more: this list is limited, and omits keys that need a PIN.</p>
+    @elseif(keys.path("found").isEmpty())
+      <p class="muted">No key matches these grants yet.</p>
+    @endif
     <p class="muted small">Through PKCS#11, private keys also need a PIN.@if(application.path("imported").asBoolean() || wildcard) If a certificate names slots, it gives access only to those.@endif</p>
   @endif
 </section>

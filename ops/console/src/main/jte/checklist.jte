@@ -14,9 +14,9 @@
           <a class="button quiet" href="/nodes/cluster-key">Show the key files</a>
         @endif
       `)
-      @template.ui.step(title = "Make regular backups", done = checklist.hasBackups(), text = checklist.hasSchedule() ? "The last scheduled backup had a problem." : "No backups are scheduled.", content = @`
+      @template.ui.step(title = "Make regular backups", done = checklist.hasBackups(), text = checklist.hasBackupProblem() ? "The last scheduled backup had a problem." : checklist.hasSchedule() ? "The scheduled backup has not finished yet." : "No backups are scheduled.", content = @`
         @if(checklist.hasSchedule())
-          <a class="button quiet" href="/backups">Show the problem</a>
+          <a class="button quiet" href="/backups">Go to backups</a>
         @else
           @template.ui.needs(frame = frame, operation = AdminOperation.BACKUP_SCHEDULE_SET, content = @`@template.backup-schedule(frame = frame, schedule = checklist.backups().path("schedule"))`)
         @endif

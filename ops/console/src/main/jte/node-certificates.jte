@@ -34,6 +34,7 @@
     @template.ui.step(title = "Renew those of the nodes", text = "Once a year, in a shell on the machine that has the key of the CA.", content = @`@template.ui.code(value = "sudo craton-hsm certificate renew --all", what = "the command that renews the nodes' certificates")`)
     @template.ui.step(title = "Apply the changes on the other machines", text = "Nodes load new files without a restart. This page then shows the new dates, or why the files were rejected.")
   </ol>
+  @template.ui.guide(page = "docs/operate/cluster.md#renewing-certificates", about = "renewing certificates")
   <p>Renew your own certificate on the machine that has its private key:</p>
   @template.ui.cli(command = "craton-admin operator certificate renew")
 </details>

@@ -58,6 +58,7 @@
           @template.ui.step(title = "Restart all nodes", text = "Do not wait for the first one. The cluster is unavailable until a majority has the new profile.", content = @`@template.ui.code(value = "sudo systemctl restart craton-hsm", what = "the command that restarts a node")`)
           @template.ui.step(title = "Replace the stored secrets", text = "They were generated in standard mode. Begin with the cluster key.", content = @`<a class="button quiet" href="/nodes/cluster-key">Go to the cluster key</a>`)
         </ol>
+        @template.ui.guide(page = "docs/fips/approved-mode.md", about = "approved mode")
       </details>
     @endif
   </section>

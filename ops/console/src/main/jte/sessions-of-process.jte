@@ -9,6 +9,8 @@
 @param String token
 @param String process
 @param JsonNode sessions
+@param int size
+!{Map<String, String> query = Map.of("slot", slot, "process", process, "size", Integer.toString(size));}
 @template.layout(frame = frame, actions = @`<a class="button quiet" href="${Query.with("/sessions", Map.of(), "slot", slot)}">All processes</a>`, content = @`
 @if(sessions.path("sessions").isEmpty())
   @template.ui.empty(title = "This process has no open sessions")
@@ -33,6 +35,6 @@
       @endfor
     </tbody>
   </table>
-  @template.ui.pager(next = sessions.hasNonNull("next") ? Query.of("/sessions", Map.of("slot", slot, "process", process), sessions.path("next").asText()) : "")
+  @template.ui.pager(path = "/sessions", query = query, size = size, next = sessions.hasNonNull("next") ? Query.of("/sessions", query, sessions.path("next").asText()) : "")
 @endif
 `)

@@ -36,5 +36,6 @@
       @endif
     `)
   </ol>
+  @template.ui.guide(page = "docs/operate/upgrading.md", about = "upgrades")
 </section>
 `)

@@ -83,15 +83,17 @@ class VerifiedUsageTest {
             Files.copy(file, copy.resolve(file.getFileName()));
         }
 
-        assertThat(verified(cluster.directory("n1"))).isEqualTo(BackgroundVerification.State.PASSED);
-        assertThat(verified(copy)).isEqualTo(BackgroundVerification.State.INCOMPLETE);
+        BackgroundVerification.Status whole = verified(cluster.directory("n1"));
+        assertThat(whole.state()).isEqualTo(BackgroundVerification.State.PASSED);
+        assertThat(whole.words()).endsWith("The log of n1 begins at record 1.");
+        assertThat(verified(copy).state()).isEqualTo(BackgroundVerification.State.INCOMPLETE);
     }
 
-    private BackgroundVerification.State verified(Path directory) {
+    private BackgroundVerification.Status verified(Path directory) {
         BackgroundVerification verification = new BackgroundVerification(directory);
         verification.start(cluster.keys());
         return Awaitility.await()
-                .until(() -> verification.status().state(), it -> it != BackgroundVerification.State.RUNNING);
+                .until(verification::status, it -> it.state() != BackgroundVerification.State.RUNNING);
     }
 
     @Test

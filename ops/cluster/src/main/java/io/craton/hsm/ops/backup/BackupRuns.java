@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.backup;
 
+import java.util.Optional;
+import java.time.Instant;
 import io.craton.hsm.actors.agreed.AgreedKind;
 import io.craton.hsm.actors.agreed.AgreedStates;
 import io.craton.hsm.actors.journal.PersistedType;
@@ -54,6 +56,11 @@ public record BackupRuns(
 
     public static AgreedJournal<BackupRuns, Changed> journal(AgreedStates agreed) {
         return new AgreedJournal<>(agreed.state(KIND), KIND, _ -> List.of(), Changed::new);
+    }
+
+    /** When the latest attempt stored its backup; empty if there was none, or it is running or has failed. */
+    public Optional<Instant> completed() {
+        return phase == Phase.DONE && atMillis > 0 ? Optional.of(Instant.ofEpochMilli(atMillis)) : Optional.empty();
     }
 
     /** Whether a node may make the next attempt. After a failure any node with intact data may, not only the leader. */

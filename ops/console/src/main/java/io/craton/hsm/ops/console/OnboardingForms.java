@@ -96,7 +96,7 @@ final class OnboardingForms {
             return new FormResult.Shown(handler.run());
         } catch (Stopped e) {
             return e.isPending()
-                    ? new FormResult.Rejected(
+                    ? new FormResult.Pending(
                             e.reply.title(),
                             e.reply.detail() + " After the approval, send this form again to continue.",
                             ApplicationPages.LIST)

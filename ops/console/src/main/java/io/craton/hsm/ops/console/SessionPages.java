@@ -112,7 +112,8 @@ final class SessionPages implements Area {
         String token = CommandLines.token(tokens, slot);
         String command = "craton-admin session list" + token + " --process " + CommandLines.quoted(process);
         Frame frame = writer.frame(request, Section.SESSIONS, "Sessions of a process", command);
-        Map<String, String> query = new HashMap<>(Map.of("application", process, "limit", Integer.toString(ROWS)));
+        int size = Listing.size(parameters, ROWS);
+        Map<String, String> query = new HashMap<>(Map.of("application", process, "limit", Integer.toString(size)));
         parameters.queryParam("cursor").ifPresent(cursor -> query.put("cursor", cursor));
         return writer.answered(
                 api.get(request.caller(), AdminOperation.SESSION_LIST, Map.of("slot", slot), query),
@@ -120,6 +121,6 @@ final class SessionPages implements Area {
                 sessions -> writer.page(
                         "sessions-of-process.jte",
                         frame,
-                        Map.of("slot", slot, "token", token, "process", process, "sessions", sessions)));
+                        Map.of("slot", slot, "token", token, "process", process, "sessions", sessions, "size", size)));
     }
 }

@@ -1,5 +1,6 @@
 package io.craton.hsm.formats.log;
 
+import java.util.stream.Collectors;
 import io.craton.hsm.core.audit.NoteKey;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -56,7 +57,11 @@ public final class BackgroundVerification {
             Verification.Result result = check(keys);
             report(
                     !result.isWhole() ? State.FAILED : result.head().isPresent() ? State.PASSED : State.INCOMPLETE,
-                    result.verdict(keys),
+                    result.verdict(keys)
+                            + result.logs().stream()
+                                    .limit(MAX_FINDINGS)
+                                    .map(BackgroundVerification::beginning)
+                                    .collect(Collectors.joining()),
                     Stream.concat(
                                     result.findings().stream().map(Object::toString),
                                     result.others().stream().map(file -> file.getFileName() + ": not an audit log"))
@@ -65,6 +70,12 @@ public final class BackgroundVerification {
         } catch (IOException | RuntimeException e) {
             report(State.INCOMPLETE, "The log cannot be read: " + e, List.of());
         }
+    }
+
+    /** A log whose oldest files were deleted still passes. */
+    private static String beginning(Verification.Log log) {
+        return " The log of " + log.node() + " begins at record " + log.first()
+                + (log.first() > 1 ? "; earlier records are no longer on the node and were not checked." : ".");
     }
 
     private Verification.Result check(List<NoteKey> keys) throws IOException {

@@ -106,8 +106,15 @@ class ConsoleMaintenanceIT {
         reloadUntil("up to date");
         open("/");
         assertThat(confirm("Schedule backups")).doesNotContain("No backups are scheduled");
-        open("/");
-        seen(page.getByText("2 of 3 done"));
+        Awaitility.await()
+                .pollInSameThread()
+                .atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> {
+                    open("/");
+                    page.locator("#checklist").waitFor();
+                    return page.getByText("2 of 3 done").isVisible();
+                });
 
         Page second = browser.signIn(browser.operatorNamed("second-officer", "n1"), "n1");
         second.waitForCondition(() -> second.locator("[hx-trigger=load]").count() == 0);

@@ -130,6 +130,7 @@ public final class BackupResource {
                 schedule.keepCount(),
                 schedule.keepDays(),
                 service.next().map(Instant::toString).orElse(null),
+                service.latest().completed().map(Instant::toString).orElse(null),
                 problem.isEmpty() ? null : problem,
                 "Schedule: " + schedule.words() + ".");
     }

@@ -20,6 +20,7 @@ public final class BackupApi {
     /**
      * @param intervalSeconds 0 if no backups are scheduled
      * @param next the start of the next period; absent until the cluster is upgraded
+     * @param completed when the latest scheduled attempt stored its backup, on any node; absent unless it has
      * @param problem why the latest scheduled attempt failed
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -29,6 +30,7 @@ public final class BackupApi {
             int keepCount,
             int keepDays,
             @Nullable String next,
+            @Nullable String completed,
             @Nullable String problem,
             String words) {}
 

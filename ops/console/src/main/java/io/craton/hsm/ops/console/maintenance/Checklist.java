@@ -23,9 +23,16 @@ public record Checklist(JsonNode protection, JsonNode backups, JsonNode rules) {
         return backups.at("/schedule/intervalSeconds").asLong() > 0;
     }
 
-    /** The files may be on another node, so the latest attempt counts. */
+    public boolean hasBackupProblem() {
+        return backups.path("schedule").has("problem");
+    }
+
+    /** The files may be on another node, so the latest attempt counts too. */
     public boolean hasBackups() {
-        return hasSchedule() && !backups.path("schedule").has("problem");
+        return hasSchedule()
+                && !hasBackupProblem()
+                && (backups.path("schedule").has("completed")
+                        || backups.path("total").asInt() > 0);
     }
 
     public boolean hasSecondApprover() {

@@ -18,6 +18,9 @@ public sealed interface FormResult {
      */
     record Rejected(String title, String detail, String back) implements FormResult {}
 
+    /** Like {@link Rejected}, but nothing is wrong: the form is to be sent again after an approval. */
+    record Pending(String title, String detail, String back) implements FormResult {}
+
     /** Shows a result that cannot be requested again, such as a new certificate. */
     record Shown(Page page) implements FormResult {}
 

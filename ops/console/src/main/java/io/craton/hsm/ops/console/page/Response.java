@@ -45,6 +45,12 @@ public final class Response {
                 session.setNotice(new Notice(false, title, detail));
                 redirect(context, back);
             }
+            case FormResult.Pending(String title, String detail, String _)
+            when isScripted(context) -> json(context, Map.of("title", title, "detail", detail, "tone", "warn"));
+            case FormResult.Pending(String title, String detail, String back) -> {
+                session.setNotice(new Notice(Notice.Kind.PENDING, title, detail));
+                redirect(context, back);
+            }
             case FormResult.Shown(Page page) -> html(context, page);
             case FormResult.Download download ->
                 Downloads.send(context, download).ifPresent(failure -> result(context, session, failure));

@@ -197,9 +197,9 @@ function showRelevantFields(form) {
   }
 }
 
-function showProblem(form, title, detail) {
+function showProblem(form, title, detail, tone = "bad") {
   form.querySelector(".problem")?.remove();
-  const problem = Object.assign(document.createElement("div"), { className: "notice bad problem", role: "alert", tabIndex: -1 });
+  const problem = Object.assign(document.createElement("div"), { className: `notice ${tone} problem`, role: "alert", tabIndex: -1 });
   problem.append(
     Object.assign(document.createElement("strong"), { textContent: title }),
     Object.assign(document.createElement("p"), { textContent: detail }));
@@ -232,7 +232,7 @@ async function send(form, submitter) {
   if (!type.startsWith("application/json")) return showProblem(form, "The request failed", await response.text());
   const result = await response.json();
   if (result.next) location.assign(result.next);
-  else showProblem(form, result.title, result.detail);
+  else showProblem(form, result.title, result.detail, result.tone);
   return result.next;
 }
 

@@ -1,5 +1,8 @@
 package io.craton.hsm.ops.console.page;
 
+import io.craton.hsm.ops.console.maintenance.Checklist;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -19,6 +22,20 @@ import org.junit.jupiter.api.Test;
 
 /** The logic behind the components that all pages share. */
 class ComponentsTest {
+    @Test
+    void theChecklistNeedsASuccessfulBackupBesidesTheSchedule() {
+        ObjectNode backups = new ObjectMapper().createObjectNode();
+        ObjectNode schedule = backups.putObject("schedule").put("intervalSeconds", 3600);
+        Checklist checklist = new Checklist(MissingNode.getInstance(), backups, MissingNode.getInstance());
+        assertThat(checklist.hasBackups()).isFalse();
+
+        schedule.put("completed", "2026-01-01T11:00:00Z");
+        assertThat(checklist.hasBackups()).isTrue();
+
+        schedule.put("problem", "The disk is full.");
+        assertThat(checklist.hasBackups()).isFalse();
+    }
+
     @Test
     void showsAndReadsTimesInTheChosenZone() {
         Times berlin = Times.in("Europe/Berlin");

@@ -1,5 +1,8 @@
 package io.craton.hsm.ops.console.page;
 
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -32,6 +35,20 @@ class DocumentationTest {
     @AfterEach
     void stop() {
         server.stop();
+    }
+
+    @Test
+    void everyGuideThatAPageLinksToExists() throws IOException {
+        List<String> guides = new ArrayList<>();
+        try (Stream<Path> templates = Files.list(Path.of("src/main/jte"))) {
+            for (Path template : templates.filter(Files::isRegularFile).toList()) {
+                Pattern.compile("ui\\.guide\\(page = \"([^\"#]+)")
+                        .matcher(Files.readString(template))
+                        .results()
+                        .forEach(link -> guides.add(link.group(1)));
+            }
+        }
+        assertThat(guides).isNotEmpty().allMatch(guide -> Files.exists(Path.of("../..", guide)));
     }
 
     @Test
