@@ -57,8 +57,12 @@
     <section aria-labelledby="device">
       <h2 id="device">Device ${token.device().name()}</h2>
       @template.device(device = token.device())
-      <p class="muted">To use a key that is already in the device, a crypto officer adopts it:</p>
-      <div>@template.ui.cli(command = row.cli("device adopt") + " --label LABEL")</div>
+      <p class="muted">To use a key that is already in the device, adopt it.</p>
+      <div>@template.ui.needs(frame = frame, operation = AdminOperation.DEVICE_KEYS, content = @`
+        @template.ui.dialog(frame = frame, label = "Adopt a key", submit = "List the keys", action = "/slots/" + row.slot() + "/open", fields = Map.of("adopt", "true"), cli = row.cli("device keys"), content = @`
+          @template.ui.field(label = "User PIN", name = "pin", type = "password", required = true)
+        `)
+      `)</div>
     </section>
   @endif
   @if(!token.applicationPins().isEmpty())

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.console;
 
+import io.craton.hsm.ops.console.key.AdoptionPages;
 import io.craton.hsm.ops.console.approval.ApprovalPages;
 import io.craton.hsm.ops.console.key.AttestationPages;
 import io.craton.hsm.ops.console.key.InventoryPages;
@@ -37,6 +38,7 @@ public final class Areas {
         new InventoryPages(api, writer).addTo(routes);
         new KeyForms(api, writer).addTo(routes);
         new TransferPages(api, writer).addTo(routes);
+        new AdoptionPages(api, writer).addTo(routes);
         new TokenPages(api, writer).addTo(routes);
         new SessionPages(api, writer).addTo(routes);
 

@@ -26,7 +26,7 @@ class OperationCoverageTest {
             "ceremony\\..*|operator-certificate.renew", "The secrets are generated on the operator's machine.",
             "application.create", "The console calls it through Onboarding.",
             "audit.confirm-export", "Needs a verified copy on the operator's machine.",
-            "migration\\..*|device.(keys|adopt)", "Done once, to take over the keys of another HSM.",
+            "migration\\..*", "Done once, to take over the keys of another HSM.",
             "token.restore|token-backup.(upload|progress)", "Recovery, with an upload of up to 8 GiB.");
 
     @Test

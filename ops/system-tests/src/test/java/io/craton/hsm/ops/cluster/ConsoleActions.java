@@ -27,6 +27,7 @@ final class ConsoleActions {
             entry("/nodes/diagnostics/bundle", AdminOperation.DIAGNOSTICS_COLLECT),
             entry("/nodes/diagnostics/log/*", AdminOperation.LOG_SET_LEVEL),
             entry("/devices/*/check", AdminOperation.DEVICE_CHECK),
+            entry("/slots/*/device-keys/adopt", AdminOperation.DEVICE_ADOPT),
             entry("/audit/verify", AdminOperation.AUDIT_VERIFY),
             entry("/audit/logs/*/download", AdminOperation.AUDIT_READ_FILE),
             entry("/audit/renew", AdminOperation.AUDIT_RENEW),

@@ -150,6 +150,9 @@ public final class KeyForms implements Area {
                         value.path("slot").asText(), value.path("tokenSession").asText(), value.hasNonNull("login")))
                 .flatMap(opened -> request.session().use(Optional.of(opened)))
                 .ifPresent(before -> before.close(api, request.caller()));
+        if (reply.answer().isPresent() && request.form().has("adopt")) {
+            return FormResult.of(reply, OPEN.done(), AdoptionPages.address(parameters.pathParam("slot")));
+        }
         return atKey(OPEN.result(reply, parameters.path()), request.form().text("key"));
     }
 

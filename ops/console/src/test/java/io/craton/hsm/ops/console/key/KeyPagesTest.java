@@ -1,5 +1,11 @@
 package io.craton.hsm.ops.console.key;
 
+import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.http.RouteCaller;
+import io.craton.hsm.ops.api.token.DeviceApi;
+import java.util.ArrayList;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
@@ -58,6 +64,33 @@ class KeyPagesTest {
     @AfterEach
     void close() {
         keys.close();
+    }
+
+    @Test
+    void listsTheKeysOfADeviceAndAdoptsOne() throws IOException {
+        List<DeviceApi.AdoptRequest> adopted = new ArrayList<>();
+        DeviceApi.ExistingKeys existing = new DeviceApi.ExistingKeys(List.of(
+                new DeviceApi.ExistingKey("<root>", "0a", "EC P-256", List.of("sign"), ""),
+                new DeviceApi.ExistingKey("old", "0b", "DES", List.of(), "its type is not supported")));
+        RouteCaller device = new RouteCaller(
+                List.of(Route.of(DeviceApi.KEYS, _ -> existing), Route.of(DeviceApi.ADOPT, call -> {
+                    adopted.add(call.request());
+                    return new DeviceApi.Adopted("7", "Adopted.");
+                })),
+                new MemoryTrail().operators());
+        new AdoptionPages(device, new PageWriter(keys.node(), "test", Assets.load())).addTo(routes);
+
+        assertThat(post("/slots/{slot}/open", "0", "", "pin=1234&adopt=true"))
+                .isInstanceOfSatisfying(
+                        FormResult.Done.class, done -> assertThat(done.next()).isEqualTo("/slots/0/device-keys"));
+        assertThat(page("/slots/{slot}/device-keys", "", Map.of()))
+                .contains("&lt;root&gt;", "Cannot be adopted: its type")
+                .containsOnlyOnce("/slots/0/device-keys/adopt");
+
+        String fields = "label=&id=0a&name=ca&usage=";
+        assertThat(post("/slots/{slot}/device-keys/adopt", "1", "", fields)).isInstanceOf(FormResult.Rejected.class);
+        assertThat(post("/slots/{slot}/device-keys/adopt", "0", "", fields)).isInstanceOf(FormResult.Done.class);
+        assertThat(adopted).containsExactly(new DeviceApi.AdoptRequest(null, "0a", "ca", null));
     }
 
     @Test

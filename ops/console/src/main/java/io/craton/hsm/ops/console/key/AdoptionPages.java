@@ -1,0 +1,67 @@
+package io.craton.hsm.ops.console.key;
+
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.api.token.DeviceApi;
+import io.craton.hsm.ops.console.page.Area;
+import io.craton.hsm.ops.console.page.Change;
+import io.craton.hsm.ops.console.page.CommandLines;
+import io.craton.hsm.ops.console.page.ConsoleSession;
+import io.craton.hsm.ops.console.page.Frame;
+import io.craton.hsm.ops.console.page.Listing;
+import io.craton.hsm.ops.console.page.Page;
+import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageWriter;
+import io.craton.hsm.ops.console.page.Routes;
+import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.RouteCaller;
+import io.craton.hsm.ops.http.RouteCaller.Reply;
+import java.util.List;
+import java.util.Map;
+
+/** The existing keys in the device of the open token, and the form that adopts one. Thread-safe. */
+public final class AdoptionPages implements Area {
+    private static final String PATH = "/slots/{slot}/device-keys";
+    private static final Change ADOPT = Change.of(PATH + "/adopt", DeviceApi.ADOPT, PATH, "");
+
+    private final RouteCaller api;
+    private final PageWriter writer;
+    private final KeyPages keys;
+
+    public AdoptionPages(RouteCaller api, PageWriter writer) {
+        this.api = api;
+        this.writer = writer;
+        this.keys = new KeyPages(api, writer);
+    }
+
+    static String address(String slot) {
+        return PATH.replace("{slot}", slot);
+    }
+
+    @Override
+    public void addTo(Routes routes) {
+        routes.page(
+                PATH,
+                (request, parameters) -> keys.inToken(request, parameters, token -> page(request, parameters, token)));
+        KeyForms.inToken(routes, ADOPT, (request, path) -> ADOPT.make(api, request, path));
+    }
+
+    private Page page(SignedInRequest request, PageRequest parameters, ConsoleSession.OpenToken token) {
+        Reply reply = new KeyReader(api, request.caller(), token.tokenSession()).get(DeviceApi.KEYS, "", Map.of());
+        if (KeyPages.isNotFound(reply)) {
+            return keys.ended(request, parameters.path());
+        }
+        String option = CommandLines.token(
+                api.get(request.caller(), AdminOperation.TOKEN_LIST).answer().orElse(MissingNode.getInstance()),
+                token.slot());
+        Frame frame =
+                writer.frame(request, Frame.Section.OBJECTS, "Keys in the device", "craton-admin device keys" + option);
+        return writer.answered(reply, frame, answer -> {
+            List<DeviceApi.ExistingKey> all = Change.read(DeviceApi.KEYS, answer).keys();
+            return writer.page(
+                    "device-keys.jte",
+                    frame,
+                    Map.of("token", option, "list", Listing.of(address(token.slot()), parameters, all, Map.of(), "")));
+        });
+    }
+}
