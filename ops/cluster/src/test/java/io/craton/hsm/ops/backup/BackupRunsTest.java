@@ -36,6 +36,14 @@ class BackupRunsTest {
     }
 
     @Test
+    void onlyAnAttemptThatStoredItsBackupIsCompleted() {
+        assertThat(BackupRuns.NONE.completed()).isEmpty();
+        assertThat(RUNNING.completed()).isEmpty();
+        assertThat(RUNNING.failed(START, "no space").completed()).isEmpty();
+        assertThat(RUNNING.done(START, "").completed()).isPresent();
+    }
+
+    @Test
     void retriesWithAGrowingDelay() {
         BackupRuns runs = RUNNING;
         for (long seconds : new long[] {10, 20, 40, 80, 160, 320, 640, 900, 900}) {

@@ -110,7 +110,7 @@ class AuditPagesTest {
                         "2026-12-18 12:01:00",
                         "Act60",
                         "Act41<",
-                        "&lt;olga&gt; (local)",
+                        "\"&lt;olga&gt;\" (local)",
                         "&lt;b&gt;\\u202e",
                         "Older",
                         "integrity unknown",
