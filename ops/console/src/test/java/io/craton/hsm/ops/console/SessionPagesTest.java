@@ -1,0 +1,54 @@
+package io.craton.hsm.ops.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.Operator.SecondFactorUse;
+import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.auth.Role;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.audit.MemoryTrail;
+import io.craton.hsm.ops.console.page.Assets;
+import io.craton.hsm.ops.console.page.ConsoleSession;
+import io.craton.hsm.ops.console.page.PageRequest;
+import io.craton.hsm.ops.console.page.PageWriter;
+import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.RouteCaller;
+import io.craton.hsm.ops.route.FakeNode;
+import io.craton.hsm.ops.route.Route;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class SessionPagesTest {
+    public record Question(String application, Integer limit) {}
+
+    public record Session(String session) {}
+
+    public record Sessions(List<Session> sessions, String next) {}
+
+    @Test
+    void keepsTheChosenPageSizeForTheSessionsOfAProcess() throws IOException {
+        Route<Question, Sessions> list = new Route<>(
+                AdminOperation.SESSION_LIST,
+                Question.class,
+                Sessions.class,
+                call -> new Sessions(Collections.nCopies(call.request().limit(), new Session("7")), "more"));
+        RouteCaller api = new RouteCaller(List.of(list), new MemoryTrail().operators());
+        RouteCaller.Caller caller = new RouteCaller.Caller(
+                new Operator(new OperatorId("ldap", "anne"), Set.of(Role.values()), SecondFactorUse.NOT_REQUIRED),
+                "192.0.2.1");
+
+        String page = new SessionPages(api, new PageWriter(FakeNode.AWAY, "test", Assets.load()))
+                .sessions(
+                        new SignedInRequest(new ConsoleSession(caller, "form"), caller),
+                        new PageRequest(Map.of(), Map.of("process", "web", "size", "50"), false))
+                .html();
+
+        assertThat(page).contains("100 per page", "cursor=more&amp;process=web&amp;size=50");
+        assertThat(page.split("<code>7</code>", -1)).hasSize(51);
+    }
+}
