@@ -78,7 +78,7 @@ class CommandLinesTest {
         routes.pages().values().stream()
                 .map(page -> page.render(
                         request(), new PageRequest(Map.of("slot", "1", "key", "42", "name", "web"), Map.of(), false)))
-                .filter(page -> page.fileName().isEmpty() && page.contentType().startsWith("text/html"))
+                .filter(page -> page.html().contains("<main"))
                 .forEach(page -> lines.add(taken(page)));
         lines.add(taken(writer.notFound(request())));
         lines.add(taken(writer.refusedForm(request())));
