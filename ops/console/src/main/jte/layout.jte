@@ -74,7 +74,7 @@
       @if(badges != null)${badges}@endif
     </div>
     @if(actions != null)<div class="row">${actions}</div>@endif
-    @if(!lead.isEmpty())<p class="muted">${lead}</p>@endif
+    @if(!lead.isEmpty())<p class="muted">${lead} <a href="${Documentation.address(frame.section().guide())}" target="_blank" rel="noopener">Learn more</a></p>@endif
   </div>
   @if(frame.notice().isPresent())
     @template.ui.notice(notice = frame.notice().get())

@@ -88,7 +88,12 @@ final class ConsoleBrowser implements AutoCloseable {
     /** Signs in at {@code node} and returns the dashboard page. */
     Page signIn(BrowserContext context, String node) {
         Page page = context.newPage();
-        page.onConsoleMessage(message -> complaints.add(message.text()));
+        page.onConsoleMessage(message -> {
+            // Chromium takes two PINs and a repeated passphrase for a sign-in form and a registration form.
+            if (!message.text().startsWith("[DOM] Multiple forms")) {
+                complaints.add(message.text());
+            }
+        });
         page.onPageError(complaints::add);
         page.navigate(url(node) + "/");
         page.click("text=Sign in as");

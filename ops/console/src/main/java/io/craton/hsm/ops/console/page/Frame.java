@@ -114,6 +114,26 @@ public record Frame(
             return name().toLowerCase(Locale.ROOT);
         }
 
+        /** The page of the documentation that explains it. */
+        public String guide() {
+            return switch (this) {
+                case DASHBOARD, SESSIONS -> "docs/operate/console.md";
+                case ALERTS -> "docs/operate/alerts/README.md";
+                case OBJECTS -> "docs/operate/keys.md";
+                case INVENTORY -> "docs/operate/key-inventory.md";
+                case APPLICATIONS -> "docs/operate/applications.md";
+                case TOKENS -> "docs/operate/tokens.md";
+                case APPROVALS -> "docs/operate/approvals.md";
+                case AUDIT -> "docs/concepts/audit.md";
+                case OPERATORS -> "docs/operate/operators.md";
+                case ATTESTATION -> "docs/operate/attestation.md";
+                case NODES -> "docs/operate/cluster.md";
+                case BACKUPS -> "docs/operate/backups.md";
+                case MECHANISMS -> "docs/reference/mechanisms.md";
+                case SELF_TESTS -> "docs/fips/states.md";
+            };
+        }
+
         /** The key that opens the page when it is pressed after {@code g}. */
         public char key() {
             return key;
