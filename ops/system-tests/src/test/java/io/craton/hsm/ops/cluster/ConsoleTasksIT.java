@@ -84,8 +84,10 @@ class ConsoleTasksIT {
 
         approveTheDeletion(officer);
         searchEverything(officer);
-        suspendTheSelectedKeysWithApproval(officer, keys);
         destroyTheKey(keys);
+        // Last, because a rule for suspending also applies to destroying.
+        generateTheKey(keys);
+        suspendTheSelectedKeysWithApproval(officer, keys);
         assertThat(checks.problems()).isEmpty();
         assertThat(browser.complaints()).isEmpty();
     }
@@ -108,9 +110,7 @@ class ConsoleTasksIT {
         button(page, "Open token " + cluster.token()).click();
         field(page, "User PIN").fill(Files.readString(cluster.pinFile()).strip());
         submit(page);
-        button(page, "Generate key").click();
-        field(page, "Label").fill(KEY);
-        submit(page);
+        generateTheKey(page);
 
         openTheKey(page);
         follow(page, "Public key and certificates");
@@ -120,6 +120,12 @@ class ConsoleTasksIT {
         assertThat(page.waitForDownload(() -> button(page, "Download").click()).path())
                 .content()
                 .startsWith("-----BEGIN CERTIFICATE REQUEST-----");
+    }
+
+    private static void generateTheKey(Page page) {
+        button(page, "Generate key").click();
+        field(page, "Label").fill(KEY);
+        submit(page);
     }
 
     private static void openTheKey(Page page) {

@@ -48,7 +48,9 @@ class DocumentationTest {
                         .forEach(link -> guides.add(link.group(1)));
             }
         }
-        assertThat(guides).isNotEmpty().allMatch(guide -> Files.exists(Path.of("../..", guide)));
+        assertThat(guides).isNotEmpty();
+        Stream.of(Frame.Section.values()).map(Frame.Section::guide).forEach(guides::add);
+        assertThat(guides).allMatch(guide -> Files.exists(Path.of("../..", guide)));
     }
 
     @Test
