@@ -255,7 +255,7 @@ class OnboardingIT {
     }
 
     @Test
-    void aRepetitionRestoresNoAccessThatWasRemoved() {
+    void aRepetitionRestoresNoAccessThatWasRemoved() throws Exception {
         String name = PREFIX + "narrowed";
         String command = onboard("narrowed", "percona");
         admin.done(command);
@@ -274,6 +274,19 @@ class OnboardingIT {
         assertThat(admin.run(command).err()).contains("is blocked");
         admin.done("application revoke --yes " + name);
         assertThat(admin.run(command).err()).contains("is revoked");
+        admin.done("application delete --yes " + name);
+        assertThat(admin.run(command).err()).contains("was used before");
+        Files.writeString(directory.resolve("narrowed/.unfinished"), "staging");
+        assertThat(admin.run(command).err()).contains("another cluster");
+    }
+
+    @Test
+    void aRepetitionKeepsEditedSettings() throws Exception {
+        admin.done(onboard("edited", "pkcs11") + " --key tls");
+        Path settings = Files.writeString(directory.resolve("edited/client.conf"), "# mine");
+
+        assertThat(admin.run(onboard("edited", "pkcs11") + " --key tls").err()).contains("client.conf differs");
+        assertThat(settings).hasContent("# mine");
     }
 
     @Test

@@ -164,6 +164,10 @@ public final class Onboarding<X extends Exception> {
                     + " already has another credential; use another name. If that credential is lost, remove it with 'craton-admin application set "
                     + plan.name() + " --remove-credential " + held.getFirst() + "'");
         }
+        ClientSettings settings = application.settings();
+        if (!held.isEmpty() && settings != null && settings.of(plan.client().api()).missing() != null) {
+            throw api.refusal("the credential of " + subject + " has expired; give it a new one");
+        }
     }
 
     private void requireNoSecret() throws X {

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli.application;
 
+import io.craton.hsm.core.admin.AdminOperation;
 import java.util.stream.Stream;
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.application.SecretKind;
@@ -128,7 +129,7 @@ final class OnboardCommand extends AdminCommand {
                 // It would be the PIN of another application.
                 files.requireAbsent(List.of(PIN_FILE));
             }
-            plan = credentials.isEmpty() ? withOwnCredential(plan) : plan;
+            plan = credentials.isEmpty() ? withOwnCredential(client, plan) : plan;
         } catch (IllegalArgumentException e) {
             throw new CliException(ExitCode.USAGE, PlainText.of(String.valueOf(e.getMessage())));
         }
@@ -179,19 +180,11 @@ final class OnboardCommand extends AdminCommand {
         return files.hasDirectory() ? files.directory().toString() : ClientProfile.DIRECTORY_PLACEHOLDER;
     }
 
-    /** Adds the credential in the directory. A certificate's key is on disk before the cluster trusts it. */
-    private Plan withOwnCredential(Plan plan) throws CliException, IOException, GeneralSecurityException {
+    /** Adds the credential in the directory. */
+    private Plan withOwnCredential(AdminClient client, Plan plan) throws CliException, IOException, GeneralSecurityException {
         Set<String> others = plan.client().files("", "").keySet();
         if (plan.client().getsCertificate()) {
-            NewCertificate.Written certificate =
-                    files.resumeOrWrite(name, plan.client().profile(), others);
-            certificate.files().stream().map(files.directory()::relativize).forEach(it -> written.add(it.toString()));
-            expiresAt = PemFiles.certificates(certificate.files().getFirst())
-                    .getFirst()
-                    .getNotAfter()
-                    .toInstant()
-                    .toString();
-            return plan.with("certificate:" + certificate.fingerprint());
+            return plan.with(certificate(client, plan.client().profile(), others));
         }
         SecretKind kind = plan.client().api().secret().orElseThrow();
         written.add(kind.fileName());
@@ -202,6 +195,29 @@ final class OnboardCommand extends AdminCommand {
         return plan.with(kind.credentialIn(files.read(kind.fileName()))
                 .orElseThrow(() -> new CliException(
                         ExitCode.USAGE, kind.fileName() + " contains no " + kind.noun() + "; use another --out")));
+    }
+
+    /** Returns the credential. Its key is on disk before the cluster trusts it. */
+    private String certificate(AdminClient client, ClientProfile profile, Set<String> others) throws CliException, IOException, GeneralSecurityException {
+        String cluster = client.call(AdminOperation.CLUSTER_SHOW).path("name").asText();
+            NewCertificate.Written certificate =
+                    files.resumeOrWrite(cluster, name, profile, others);
+            certificate.files().stream().map(files.directory()::relativize).forEach(it -> written.add(it.toString()));
+            expiresAt = PemFiles.certificates(certificate.files().getFirst())
+                    .getFirst()
+                    .getNotAfter()
+                    .toInstant()
+                    .toString();
+            String credential = "certificate:" + certificate.fingerprint();
+        boolean isKnown = new ApiCalls(client).find().stream()
+                .flatMap(it -> Stream.concat(it.credentials().stream(), it.blockedCredentials().stream()))
+                .anyMatch(it -> it.text().equals(credential));
+        if (isKnown) {
+            files.markEnrolled();
+        } else {
+            files.requireNeverEnrolled(cluster);
+        }
+        return credential;
     }
 
     private void createSecret(AdminClient client, SecretKind kind) throws CliException, IOException {
@@ -263,12 +279,10 @@ final class OnboardCommand extends AdminCommand {
         String authorities = CertificatesPem.write(
                 PemFiles.certificates(options().connection().authorities()));
         for (Map.Entry<String, String> file : kind.files(authorities, settings).entrySet()) {
-            if (!files.hasOwn(file.getKey()) || !files.read(file.getKey()).equals(file.getValue())) {
-                if (!credentials.isEmpty()) {
-                    // No credential in the directory shows that an earlier run has written the file.
-                    files.requireAbsent(List.of(file.getKey()));
-                }
+            if (!files.hasOwn(file.getKey())) {
                 files.replace(file.getKey(), file.getValue().getBytes(StandardCharsets.UTF_8));
+            } else if (!files.read(file.getKey()).equals(file.getValue())) {
+                note(file.getKey() + " differs, and was kept. To replace it, delete it and repeat this command.");
             }
             written.add(file.getKey());
         }
@@ -298,8 +312,12 @@ final class OnboardCommand extends AdminCommand {
         @Override
         public <Q extends Record, R extends Record> R call(Endpoint<Q, R> endpoint, Q request, Object... path)
                 throws CliException {
-            return AdminClient.whileLimited(() -> client.call(endpoint, request, path))
+            R response = AdminClient.whileLimited(() -> client.call(endpoint, request, path))
                     .value();
+            if (credentials.isEmpty() && (endpoint.equals(ApplicationApi.CREATE) || endpoint.equals(ApplicationApi.SET))) {
+                files.markEnrolled();
+            }
+            return response;
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli.certificate;
 
+import io.craton.hsm.ops.cli.client.FileErrors;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.application.ClientProfile.ClientFile;
@@ -36,6 +37,9 @@ import picocli.CommandLine.Option;
 /** The directory with the files of an application, and the options for its certificate. Other users cannot read them. */
 public final class ClientFiles {
     private static final int MAX_READ_BYTES = 64 * 1024;
+
+    /** Exists until the certificate is enrolled, and names the cluster that it was written for. */
+    private static final String UNFINISHED = ".unfinished";
 
     @Option(
             names = "--days",
@@ -112,13 +116,15 @@ public final class ClientFiles {
      *
      * @param others files that must not exist before the first run
      */
-    public NewCertificate.Written resumeOrWrite(String name, ClientProfile profile, Collection<String> others)
+    public NewCertificate.Written resumeOrWrite(String cluster, String name, ClientProfile profile, Collection<String> others)
             throws CliException, IOException, GeneralSecurityException {
         List<Path> files = paths(names(profile));
         Path file = files.getFirst();
         if (!hasOwn(names(profile).getFirst())) {
             requireAbsent(others);
-            return write(name, profile);
+            NewCertificate.Written written = write(name, profile);
+            replace(UNFINISHED, cluster.getBytes(StandardCharsets.UTF_8));
+            return written;
         }
         X509Certificate earlier = PemFiles.certificates(file).getFirst();
         PublicKey key = earlier.getPublicKey();
@@ -133,6 +139,25 @@ public final class ClientFiles {
                             + " has expired, lacks its key, or is not from your earlier run of this command; use another --out");
         }
         return new NewCertificate.Written(files, Sha256.hex(earlier.getEncoded()));
+    }
+
+    /** Refuses a certificate that was in use before: its key may be stolen, or belong to another cluster. */
+    public void requireNeverEnrolled(String cluster) throws CliException, IOException {
+        if (!hasOwn(UNFINISHED) || !read(UNFINISHED).equals(cluster)) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "the certificate in " + directory()
+                            + " was used before, or is for another cluster; use another --out");
+        }
+    }
+
+    public void markEnrolled() throws CliException {
+        Path file = directory().resolve(UNFINISHED);
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException e) {
+            throw new CliException(ExitCode.FAILED, "cannot delete " + file + ": " + FileErrors.reason(e));
+        }
     }
 
     /** Whether the file exists. Refuses that of another user, who could plant a credential in a shared directory. */
