@@ -43,8 +43,8 @@ final class ApplicationPlanner {
         this.subject = plan.subject(Section.applications, "application " + Wording.quote(name));
     }
 
-    void revoke() {
-        subject.add(Plan.Action.remove, "revoke: this blocks its credentials and ends its sessions", () -> {
+    Plan.Change revoke() {
+        return subject.add(Plan.Action.remove, "revoke: this blocks its credentials and ends its sessions", () -> {
             var revoked =
                     client.call(ApplicationApi.REVOKE, new Nothing(), name).value();
             if (!Boolean.TRUE.equals(revoked.sessionsClosed())) {
@@ -101,6 +101,10 @@ final class ApplicationPlanner {
         List<Access> missing = missing(grants, wanted);
         // Without a new grant, one request replaces the credentials, so that the application is never without one.
         boolean isSwap = missing.isEmpty() && !incoming.isEmpty();
+        if (!isSwap && !incoming.isEmpty() && !outgoing.isEmpty()) {
+            subject.warn("its old credential ends first, and the new one works only after all its changes and their"
+                    + " approvals. To avoid this gap, apply the credentials and the grants in two steps.");
+        }
         credentials(List.of(), isSwap ? List.of() : outgoing);
         Differences settings = new Differences();
         ApplicationChange request = settings(settings, present, wanted);

@@ -164,13 +164,14 @@ public final class ApplyCommand extends AdminCommand {
                         () -> client.call(ApplicationApi.LIST, new ApplicationApi.KeyFilter(null, null, null)))
                 .value()
                 .applications();
-        for (ApplicationEntry entry : present) {
-            if (prune && !wanted.containsKey(entry.name()) && entry.state().equals("active")) {
-                new ApplicationPlanner(client, tokens, plan, present, entry.name()).revoke();
-            }
-        }
         for (var application : wanted.entrySet()) {
             new ApplicationPlanner(client, tokens, plan, present, application.getKey()).plan(application.getValue());
+        }
+        List<Plan.Change> replacements = plan.changes(Section.applications);
+        for (ApplicationEntry entry : present) {
+            if (prune && !wanted.containsKey(entry.name()) && entry.state().equals("active")) {
+                new ApplicationPlanner(client, tokens, plan, present, entry.name()).revoke().after(replacements);
+            }
         }
     }
 

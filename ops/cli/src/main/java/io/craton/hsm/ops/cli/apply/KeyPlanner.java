@@ -71,7 +71,8 @@ final class KeyPlanner {
         try {
             return read(KeyApi.SHOW).key();
         } catch (CliException e) {
-            if (e.hasKind("not-found")) {
+            // A session that was lost in a fail-over has the same kind, but says nothing about the key.
+            if (e.hasKind("not-found") && !String.valueOf(e.getMessage()).contains("token session on this node")) {
                 return null;
             }
             throw e.hasKind("ambiguous-name")

@@ -82,6 +82,7 @@ final class Plan {
     final class Subject {
         private final Section section;
         private final String name;
+        private final List<String> warnings = new ArrayList<>();
         private final List<Change> own = new ArrayList<>();
         private final List<Change> prerequisites = new ArrayList<>();
 
@@ -104,6 +105,11 @@ final class Plan {
             own.clear();
         }
 
+        /** Shown in the plan, above its changes. */
+        void warn(String warning) {
+            warnings.add("  Warning: " + warning);
+        }
+
         void conflict(String description) {
             add(Action.conflict, description, () -> {
                 throw new IllegalStateException("a plan with a conflict is not executed");
@@ -115,6 +121,11 @@ final class Plan {
 
     Subject subject(Section section, String name) {
         return new Subject(section, name);
+    }
+
+    /** The changes that the section has so far. */
+    List<Change> changes(Section section) {
+        return changes.stream().filter(it -> it.subject.section == section).toList();
     }
 
     List<Entry> entries() {
@@ -131,6 +142,7 @@ final class Plan {
         for (Change change : changes) {
             if (change.subject != previous) {
                 lines.add(change.subject.name);
+                lines.addAll(change.subject.warnings);
             }
             lines.add("  " + change.action.sign + " " + change.description);
             previous = change.subject;

@@ -141,13 +141,16 @@ final class Tokens implements AutoCloseable {
         Integer length = settings.of("min-pin-length", null, wanted.minPinLength());
         String device = settings.of("device", null, wanted.device());
         neededPins.addAll(List.of(() -> soPin(label), () -> userPin(label)));
-        creations.put(label, subject.add(Plan.Action.add, settings.after("create"), () -> {
+        Plan.Change creation = subject.add(Plan.Action.add, settings.after("create"), () -> {
             var request = new TokenApi.CreateRequest(label, soPin(label), userPin(label), null, length, device);
             TokenApi.TokenChanged created =
                     client.call(TokenApi.CREATE, request).value();
             createdSlots.put(label, created.slot());
             return created;
-        }));
+        });
+        // Each request is for the first empty slot, so one creation would outdate the approvals of the others.
+        creation.after(List.copyOf(creations.values()));
+        creations.put(label, creation);
         subject.barrier();
     }
 
@@ -189,7 +192,14 @@ final class Tokens implements AutoCloseable {
 
     private void closeSession() throws CliException {
         String session = sessions.pollLastEntry().getValue();
-        AdminClient.whileLimited(() -> client.call(AdminOperation.TOKEN_SESSION_CLOSE, session));
+        try {
+            AdminClient.whileLimited(() -> client.call(AdminOperation.TOKEN_SESSION_CLOSE, session));
+        } catch (CliException e) {
+            // A session that has expired, or was lost with its node, is closed already.
+            if (!e.hasKind("not-found")) {
+                throw e;
+            }
+        }
     }
 
     private Pin userPin(String label) throws CliException {
