@@ -1,10 +1,10 @@
 package io.craton.hsm.ops.route;
 
-import io.craton.hsm.core.Wording;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.auth.approval.ChangeRequest;
 import io.craton.hsm.auth.approval.ChangeRequest.Progress;
 import io.craton.hsm.auth.approval.ChangeText;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.ops.approvals.ApprovalExecutor.Result;
 import io.craton.hsm.ops.approvals.ApprovalService.StoredRequest;
 import java.util.List;

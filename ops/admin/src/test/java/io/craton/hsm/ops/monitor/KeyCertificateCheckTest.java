@@ -1,31 +1,31 @@
 package io.craton.hsm.ops.monitor;
 
-import io.craton.hsm.ops.route.FakeNode;
-import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.core.hsm.Call;
-import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.hsm.ForwardingHsm;
-import io.craton.hsm.core.hsm.HsmService;
-import io.craton.hsm.ops.route.NodeAccess;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.ForwardingHsm;
 import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.tls.PemText;
+import io.craton.hsm.ops.route.FakeNode;
 import io.craton.hsm.ops.route.KeyFixture;
+import io.craton.hsm.ops.route.NodeAccess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

@@ -92,8 +92,7 @@ class VerifiedUsageTest {
     private BackgroundVerification.Status verified(Path directory) {
         BackgroundVerification verification = new BackgroundVerification(directory);
         verification.start(cluster.keys());
-        return Awaitility.await()
-                .until(verification::status, it -> it.state() != BackgroundVerification.State.RUNNING);
+        return Awaitility.await().until(verification::status, it -> it.state() != BackgroundVerification.State.RUNNING);
     }
 
     @Test

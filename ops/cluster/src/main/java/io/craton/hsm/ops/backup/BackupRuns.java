@@ -1,7 +1,5 @@
 package io.craton.hsm.ops.backup;
 
-import java.util.Optional;
-import java.time.Instant;
 import io.craton.hsm.actors.agreed.AgreedKind;
 import io.craton.hsm.actors.agreed.AgreedStates;
 import io.craton.hsm.actors.journal.PersistedType;
@@ -9,7 +7,9 @@ import io.craton.hsm.core.codec.CorruptRecordException;
 import io.craton.hsm.core.codec.SmallRecord;
 import io.craton.hsm.ops.members.AgreedJournal;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**

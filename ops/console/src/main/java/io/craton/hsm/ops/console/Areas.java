@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.console;
 
-import io.craton.hsm.ops.console.key.AdoptionPages;
 import io.craton.hsm.ops.console.approval.ApprovalPages;
+import io.craton.hsm.ops.console.key.AdoptionPages;
 import io.craton.hsm.ops.console.key.AttestationPages;
 import io.craton.hsm.ops.console.key.InventoryPages;
 import io.craton.hsm.ops.console.key.KeyForms;

@@ -42,23 +42,16 @@ final class CertificatePages implements Area {
         Frame frame = writer.frame(request, Section.OPERATORS, "Operators", "craton-admin operator certificate list");
         boolean revoked =
                 parameters.queryParam("show").filter("revoked"::equals).isPresent();
-        return writer.answered(
-                api.get(request.caller(), AdminOperation.OPERATOR_CERTIFICATE_LIST),
-                frame,
-                found -> {
-                    List<JsonNode> rows = found.path(revoked ? "revocations" : "certificates")
-                            .valueStream()
-                            .filter(row -> !row.path("state").asText().equals("revoked"))
-                            .toList()
-                            .reversed();
-                    return writer.page(
-                            "operator-certificates.jte",
-                            frame,
-                            Map.of(
-                                    "revoked",
-                                    revoked,
-                                    "list",
-                                    Listing.of(PATH, parameters, rows, Map.of(), "", PAGE_SIZE)));
-                });
+        return writer.answered(api.get(request.caller(), AdminOperation.OPERATOR_CERTIFICATE_LIST), frame, found -> {
+            List<JsonNode> rows = found.path(revoked ? "revocations" : "certificates")
+                    .valueStream()
+                    .filter(row -> !row.path("state").asText().equals("revoked"))
+                    .toList()
+                    .reversed();
+            return writer.page(
+                    "operator-certificates.jte",
+                    frame,
+                    Map.of("revoked", revoked, "list", Listing.of(PATH, parameters, rows, Map.of(), "", PAGE_SIZE)));
+        });
     }
 }

@@ -42,24 +42,17 @@ final class MechanismPages implements Area {
         boolean inUse = path.equals(IN_USE);
         Frame frame = writer.frame(
                 request, Section.MECHANISMS, "Mechanisms", CommandLines.MECHANISMS + (inUse ? " --in-use" : ""));
-        return writer.answered(
-                api.get(request.caller(), AdminOperation.MECHANISM_LIST), frame, value -> {
-                    List<JsonNode> all = value.path("mechanisms").valueStream().toList();
-                    List<JsonNode> shown = all.stream()
-                            .filter(each -> inUse ? !each.path("uses").isEmpty() : matches(each, parameters))
-                            .sorted(Comparator.comparing(MechanismFamily::of))
-                            .toList();
-                    return writer.page(
-                            "mechanisms.jte",
-                            frame,
-                            Map.of(
-                                    "all",
-                                    all,
-                                    "inUse",
-                                    inUse,
-                                    "list",
-                                    Listing.of(path, parameters, shown, Map.of(), "")));
-                });
+        return writer.answered(api.get(request.caller(), AdminOperation.MECHANISM_LIST), frame, value -> {
+            List<JsonNode> all = value.path("mechanisms").valueStream().toList();
+            List<JsonNode> shown = all.stream()
+                    .filter(each -> inUse ? !each.path("uses").isEmpty() : matches(each, parameters))
+                    .sorted(Comparator.comparing(MechanismFamily::of))
+                    .toList();
+            return writer.page(
+                    "mechanisms.jte",
+                    frame,
+                    Map.of("all", all, "inUse", inUse, "list", Listing.of(path, parameters, shown, Map.of(), "")));
+        });
     }
 
     private static boolean matches(JsonNode mechanism, PageRequest parameters) {

@@ -46,8 +46,6 @@ record NavigationCounts(RouteCaller api) implements Area {
 
     /** A refused request would leave an audit record with every poll. */
     private Optional<JsonNode> read(SignedInRequest request, AdminOperation operation) {
-        return request.may(operation)
-                ? api.get(request.caller(), operation).answer()
-                : Optional.empty();
+        return request.may(operation) ? api.get(request.caller(), operation).answer() : Optional.empty();
     }
 }

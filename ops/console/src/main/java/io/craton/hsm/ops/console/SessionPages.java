@@ -106,9 +106,8 @@ final class SessionPages implements Area {
     }
 
     private Page ofProcess(SignedInRequest request, PageRequest parameters, String slot, String process) {
-        JsonNode tokens = api.get(request.caller(), AdminOperation.TOKEN_LIST)
-                .answer()
-                .orElse(MissingNode.getInstance());
+        JsonNode tokens =
+                api.get(request.caller(), AdminOperation.TOKEN_LIST).answer().orElse(MissingNode.getInstance());
         String token = CommandLines.token(tokens, slot);
         String command = "craton-admin session list" + token + " --process " + CommandLines.quoted(process);
         Frame frame = writer.frame(request, Section.SESSIONS, "Sessions of a process", command);

@@ -70,32 +70,29 @@ final class TokenPages implements Area {
 
     private Page slots(SignedInRequest request, PageRequest parameters) {
         Frame frame = writer.frame(request, Section.TOKENS, "Tokens", CommandLines.TOKENS);
-        return writer.answered(
-                api.get(request.caller(), AdminOperation.TOKEN_LIST), frame, value -> {
-                    List<TokenRow> all = Change.read(TokenApi.LIST, value).slots().stream()
-                            .map(TokenRow::new)
-                            .toList();
-                    List<TokenRow> tokens =
-                            all.stream().filter(row -> !row.isEmpty()).toList();
-                    return writer.page(
-                            "slots.jte",
-                            frame,
-                            Map.of(
-                                    "tokens",
-                                    Listing.of("/slots", parameters, tokens, Map.of(), ""),
-                                    "empty",
-                                    (long) all.size() - tokens.size(),
-                                    "places",
-                                    places(request)));
-                });
+        return writer.answered(api.get(request.caller(), AdminOperation.TOKEN_LIST), frame, value -> {
+            List<TokenRow> all = Change.read(TokenApi.LIST, value).slots().stream()
+                    .map(TokenRow::new)
+                    .toList();
+            List<TokenRow> tokens = all.stream().filter(row -> !row.isEmpty()).toList();
+            return writer.page(
+                    "slots.jte",
+                    frame,
+                    Map.of(
+                            "tokens",
+                            Listing.of("/slots", parameters, tokens, Map.of(), ""),
+                            "empty",
+                            (long) all.size() - tokens.size(),
+                            "places",
+                            places(request)));
+        });
     }
 
     /** Where a new token can keep its keys: values, each followed by its text. */
     private List<String> places(SignedInRequest request) {
-        Stream<String> devices =
-                api.get(request.caller(), AdminOperation.DEVICE_LIST).answer().stream()
-                        .flatMap(value -> Change.read(DeviceApi.LIST, value).devices().stream())
-                        .flatMap(it -> Stream.of(it.name(), "Device " + it.name() + " (" + it.arrangement() + ")"));
+        Stream<String> devices = api.get(request.caller(), AdminOperation.DEVICE_LIST).answer().stream()
+                .flatMap(value -> Change.read(DeviceApi.LIST, value).devices().stream())
+                .flatMap(it -> Stream.of(it.name(), "Device " + it.name() + " (" + it.arrangement() + ")"));
         return Stream.concat(Stream.of("", "The cluster (software)"), devices).toList();
     }
 

@@ -1,12 +1,12 @@
 package io.craton.hsm.formats.log;
 
-import java.util.stream.Collectors;
 import io.craton.hsm.core.audit.NoteKey;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

@@ -117,7 +117,9 @@ class ClusterSetupIT {
                         officer=/etc/craton-hsm/ca/operators/security-officer
                         craton-admin --certificate $officer.pem --private-key $officer.key approval require node.add 1
                         craton-hsm operator-certificate --roles approver,cluster-admin bob
-                        """ + find("(?s)(craton-admin --profile \\S+ application onboard .*?)```", page).replace("sudo ", ""))
+                        """
+                        + find("(?s)(craton-admin --profile \\S+ application onboard .*?)```", page)
+                                .replace("sudo ", ""))
                 .succeeds();
         first.service("craton-hsm").awaitServing();
 

@@ -191,6 +191,12 @@ class ApplyIT {
                 .map(it -> it.path("name") + ": {}")
                 .collect(Collectors.joining(", ", "applications: {", "}"));
         assertThat(converge(others)).startsWith("No changes");
+        assertThat(ended(
+                        ExitCode.DIFFERENT,
+                        apply(
+                                others.replaceFirst("\\{", "{store-new: {credentials: ['cn:store-new']}, "),
+                                "--prune --dry-run")))
+                .containsSubsequence("+ register", "- revoke");
         ended(ExitCode.OK, apply(others, "--prune --yes"));
         assertThat(ended(ExitCode.FAILED, apply(second, "--yes"))).contains("was revoked");
         assertThat(ended(ExitCode.FAILED, apply(application("store-z", "cn:store-a2", "tls", "sign"), "--yes")))
@@ -204,6 +210,7 @@ class ApplyIT {
         converge(application("store-b", "cn:store-b", "tls", "sign"));
         String wanted = keys("guarded: {type: aes, rotation: {every: 9d}}")
                 + application("store-b", "cn:store-b2", "guarded", "encrypt");
+        assertThat(apply(wanted, "--dry-run").out()).contains("its old credential ends first");
         cluster.craton("operator-certificate", "--roles", "approver,security-officer,crypto-officer", "checker");
         List<String> rules = List.of("application.grant", "key.generate", "token-session.open");
         rules.forEach(it -> admin.doneApproved(cluster, "approval require " + it + " 1"));

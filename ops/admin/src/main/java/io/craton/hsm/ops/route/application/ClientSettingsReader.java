@@ -98,7 +98,9 @@ final class ClientSettingsReader {
         long nowMillis = System.currentTimeMillis();
         return new ClientSettings(
                 authorities,
-                Stream.concat(ClientSettings.hintsAbout(silentNodes).stream(), hints(profile, tokens, urls, kmip).stream())
+                Stream.concat(
+                                ClientSettings.hintsAbout(silentNodes).stream(),
+                                hints(profile, tokens, urls, kmip).stream())
                         .toList(),
                 silentNodes,
                 Stream.of(ClientInterface.values())

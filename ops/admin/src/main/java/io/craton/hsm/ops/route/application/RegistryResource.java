@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.route.application;
 
-import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Grant;
@@ -18,6 +17,7 @@ import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.application.ApplicationApi;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChange;
@@ -80,9 +80,7 @@ public final class RegistryResource {
                         ApplicationApi.UNGRANT,
                         call -> new ApplicationCommand.RemoveGrant(
                                 call.parameter(NAME), Grant.parse(call.request().grant()))),
-                change(
-                        ApplicationApi.REVOKE,
-                        call -> new ApplicationCommand.Revoke(call.parameter(NAME))),
+                change(ApplicationApi.REVOKE, call -> new ApplicationCommand.Revoke(call.parameter(NAME))),
                 change(
                         AdminOperation.APPLICATION_DELETE,
                         Nothing.class,

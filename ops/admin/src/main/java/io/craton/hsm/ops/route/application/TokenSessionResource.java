@@ -12,6 +12,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
+import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
@@ -103,9 +104,9 @@ public final class TokenSessionResource {
     }
 
     private Done end(ApiCall<Nothing> call) {
-        sessions.end(sessions.find(
-                        call.parameter("token-session"), call.caller().id())
-                .orElseThrow(() -> Parameters.noSuch("token session on this node, or it belongs to another operator")));
+        sessions.end(
+                sessions.find(call.parameter("token-session"), call.caller().id())
+                        .orElseThrow(() -> Refusal.notFound(TokenApi.NO_SUCH_SESSION)));
         return Done.DONE;
     }
 }

@@ -153,7 +153,8 @@ final class KeyDetailResource {
                 .toList();
         return "It has " + Wording.count(key.uses(), "recorded use") + ", most recently by "
                 + (names.isEmpty()
-                        ? Wording.quote(Wording.operator(String.valueOf(key.lastUsedBy()))) + " (" + minute(key.lastUsedAt()) + ")"
+                        ? Wording.quote(Wording.operator(String.valueOf(key.lastUsedBy()))) + " ("
+                                + minute(key.lastUsedAt()) + ")"
                         : KeyWords.list(names))
                 + ".";
     }

@@ -9,6 +9,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
@@ -108,9 +109,7 @@ public final class KeyRoutes {
         return sessions.find(
                         call.parameter(AdminOperation.TOKEN_SESSION),
                         call.caller().id())
-                .orElseThrow(() -> new Refusal(
-                        ProblemKind.NOT_FOUND,
-                        "There is no such token session on this node, or it belongs to another operator."));
+                .orElseThrow(() -> new Refusal(ProblemKind.NOT_FOUND, TokenApi.NO_SUCH_SESSION));
     }
 
     /** The token asks for the PIN only if a part of the key is private. */

@@ -10,6 +10,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.approvals.ApprovalExecutor.Result;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.approvals.ApprovalService.ApprovalStatus;
@@ -20,7 +21,6 @@ import io.craton.hsm.ops.route.ApprovalEntry;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OptionalServices;
-import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.PendingApproval;
 import io.craton.hsm.ops.route.Problem;
 import io.craton.hsm.ops.route.RequestText;
@@ -151,7 +151,7 @@ public final class ApprovalGate {
             return call.parameters();
         }
         TokenSession found = sessions.find(session, call.caller().id())
-                .orElseThrow(() -> Parameters.noSuch("token session on this node, or it belongs to another operator"));
+                .orElseThrow(() -> Refusal.notFound(TokenApi.NO_SUCH_SESSION));
         Map<String, String> parameters = new HashMap<>(call.parameters());
         parameters.put(
                 AdminOperation.TOKEN_SESSION,

@@ -1,17 +1,17 @@
 package io.craton.hsm.ops.route.operator;
 
-import java.util.stream.Stream;
-import io.craton.hsm.core.admin.Permission;
-import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.Operator;
+import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.SessionToken;
 import io.craton.hsm.auth.SignIn;
 import io.craton.hsm.auth.SignInRefusal;
+import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -73,10 +73,21 @@ class ClientSettingsTest {
                 .isEmpty();
         assertThat(usableWith(Credential.parse("user:www"))).containsExactly("PKCS#11 on a node's machine");
         assertThat(ClientSettingsReader.of(
-                                "", List.of(), ClientProfile.VSPHERE, List.of(), List.of(), List.of(), List.of(), List.of("n3"))
+                                "",
+                                List.of(),
+                                ClientProfile.VSPHERE,
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                List.of("n3"))
                         .hints()
                         .toString())
-                .contains("No node has a KMS listener", "No node has a KMIP listener", "No token is granted", "lack node n3");
+                .contains(
+                        "No node has a KMS listener",
+                        "No node has a KMIP listener",
+                        "No token is granted",
+                        "lack node n3");
     }
 
     @Test

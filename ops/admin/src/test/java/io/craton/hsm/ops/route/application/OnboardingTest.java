@@ -21,11 +21,30 @@ class OnboardingTest {
     @Test
     void aRepetitionReportsAnExpiredCredential() {
         Credential expired = new Credential.Generated(SecretKind.ACCESS_KEY, "A".repeat(20), Octets.EMPTY, 1);
-        ClientSettings settings = ClientSettingsReader.of("", List.of(expired), ClientProfile.NONE, List.of(), List.of(), List.of(), List.of(), List.of());
-        ApplicationEntry shop = new ApplicationEntry("shop", "", ClientProfile.NONE.text(), "active", false, false, List.of(new ApplicationEntry.Rule(expired.text(), "")), List.of(), List.of(), List.of(), List.of(), new ApplicationEntry.Limits(0, 0, 0, 0, 0), "", null, settings, null);
-        Onboarding.Plan plan = new Onboarding.Plan("shop", ClientKind.parse("aws"), null, List.of(expired.text()), null, false);
+        ClientSettings settings = ClientSettingsReader.of(
+                "", List.of(expired), ClientProfile.NONE, List.of(), List.of(), List.of(), List.of(), List.of());
+        ApplicationEntry shop = new ApplicationEntry(
+                "shop",
+                "",
+                ClientProfile.NONE.text(),
+                "active",
+                false,
+                false,
+                List.of(new ApplicationEntry.Rule(expired.text(), "")),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                new ApplicationEntry.Limits(0, 0, 0, 0, 0),
+                "",
+                null,
+                settings,
+                null);
+        Onboarding.Plan plan =
+                new Onboarding.Plan("shop", ClientKind.parse("aws"), null, List.of(expired.text()), null, false);
 
-        assertThatThrownBy(() -> new Onboarding<>(new Unchangeable(shop), plan).register("shop")).hasMessageContaining("has expired");
+        assertThatThrownBy(() -> new Onboarding<>(new Unchangeable(shop), plan).register("shop"))
+                .hasMessageContaining("has expired");
     }
 
     private record Unchangeable(ApplicationEntry application) implements Onboarding.Calls<IOException> {
@@ -35,7 +54,8 @@ class OnboardingTest {
         }
 
         @Override
-        public <Q extends Record, R extends Record> R call(Endpoint<Q, R> endpoint, Q request, Object... path) throws IOException {
+        public <Q extends Record, R extends Record> R call(Endpoint<Q, R> endpoint, Q request, Object... path)
+                throws IOException {
             throw refusal("unexpected call");
         }
 

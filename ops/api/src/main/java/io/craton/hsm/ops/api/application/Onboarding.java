@@ -165,7 +165,9 @@ public final class Onboarding<X extends Exception> {
                     + plan.name() + " --remove-credential " + held.getFirst() + "'");
         }
         ClientSettings settings = application.settings();
-        if (!held.isEmpty() && settings != null && settings.of(plan.client().api()).missing() != null) {
+        if (!held.isEmpty()
+                && settings != null
+                && settings.of(plan.client().api()).missing() != null) {
             throw api.refusal("the credential of " + subject + " has expired; give it a new one");
         }
     }

@@ -1,7 +1,6 @@
 package io.craton.hsm.ops.cli.application;
 
 import io.craton.hsm.core.admin.AdminOperation;
-import java.util.stream.Stream;
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.core.secret.RandomPin;
@@ -41,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -181,7 +181,8 @@ final class OnboardCommand extends AdminCommand {
     }
 
     /** Adds the credential in the directory. */
-    private Plan withOwnCredential(AdminClient client, Plan plan) throws CliException, IOException, GeneralSecurityException {
+    private Plan withOwnCredential(AdminClient client, Plan plan)
+            throws CliException, IOException, GeneralSecurityException {
         Set<String> others = plan.client().files("", "").keySet();
         if (plan.client().getsCertificate()) {
             return plan.with(certificate(client, plan.client().profile(), others));
@@ -198,20 +199,21 @@ final class OnboardCommand extends AdminCommand {
     }
 
     /** Returns the credential. Its key is on disk before the cluster trusts it. */
-    private String certificate(AdminClient client, ClientProfile profile, Set<String> others) throws CliException, IOException, GeneralSecurityException {
+    private String certificate(AdminClient client, ClientProfile profile, Set<String> others)
+            throws CliException, IOException, GeneralSecurityException {
         String cluster = client.call(AdminOperation.CLUSTER_SHOW).path("name").asText();
-            NewCertificate.Written certificate =
-                    files.resumeOrWrite(cluster, name, profile, others);
-            certificate.files().stream().map(files.directory()::relativize).forEach(it -> written.add(it.toString()));
-            expiresAt = PemFiles.certificates(certificate.files().getFirst())
-                    .getFirst()
-                    .getNotAfter()
-                    .toInstant()
-                    .toString();
-            String credential = "certificate:" + certificate.fingerprint();
-        boolean isKnown = new ApiCalls(client).find().stream()
-                .flatMap(it -> Stream.concat(it.credentials().stream(), it.blockedCredentials().stream()))
-                .anyMatch(it -> it.text().equals(credential));
+        NewCertificate.Written certificate = files.resumeOrWrite(cluster, name, profile, others);
+        certificate.files().stream().map(files.directory()::relativize).forEach(it -> written.add(it.toString()));
+        expiresAt = PemFiles.certificates(certificate.files().getFirst())
+                .getFirst()
+                .getNotAfter()
+                .toInstant()
+                .toString();
+        String credential = "certificate:" + certificate.fingerprint();
+        boolean isKnown = new ApiCalls(client)
+                .find().stream()
+                        .flatMap(it -> Stream.concat(it.credentials().stream(), it.blockedCredentials().stream()))
+                        .anyMatch(it -> it.text().equals(credential));
         if (isKnown) {
             files.markEnrolled();
         } else {
@@ -314,7 +316,8 @@ final class OnboardCommand extends AdminCommand {
                 throws CliException {
             R response = AdminClient.whileLimited(() -> client.call(endpoint, request, path))
                     .value();
-            if (credentials.isEmpty() && (endpoint.equals(ApplicationApi.CREATE) || endpoint.equals(ApplicationApi.SET))) {
+            if (credentials.isEmpty()
+                    && (endpoint.equals(ApplicationApi.CREATE) || endpoint.equals(ApplicationApi.SET))) {
                 files.markEnrolled();
             }
             return response;

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.cli.apply;
 
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.craton.hsm.core.Wording;
@@ -18,6 +17,7 @@ import io.craton.hsm.ops.cli.command.OutputFormat;
 import io.craton.hsm.ops.program.ExitCode;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -116,8 +116,7 @@ public final class ApplyCommand extends AdminCommand {
         }
     }
 
-    private void compare(AdminClient client, Tokens tokens, DesiredState wanted)
-            throws CliException {
+    private void compare(AdminClient client, Tokens tokens, DesiredState wanted) throws CliException {
         for (var token : DesiredState.orEmpty(wanted.tokens()).entrySet()) {
             if (sections.contains(Section.tokens)) {
                 tokens.plan(plan, token.getKey(), token.getValue());
@@ -170,7 +169,9 @@ public final class ApplyCommand extends AdminCommand {
         List<Plan.Change> replacements = plan.changes(Section.applications);
         for (ApplicationEntry entry : present) {
             if (prune && !wanted.containsKey(entry.name()) && entry.state().equals("active")) {
-                new ApplicationPlanner(client, tokens, plan, present, entry.name()).revoke().after(replacements);
+                new ApplicationPlanner(client, tokens, plan, present, entry.name())
+                        .revoke()
+                        .after(replacements);
             }
         }
     }

@@ -17,6 +17,7 @@ import io.craton.hsm.ops.api.key.LimitRequest;
 import io.craton.hsm.ops.api.key.PropertyChange;
 import io.craton.hsm.ops.api.key.Rotations;
 import io.craton.hsm.ops.api.key.VersionList;
+import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import java.util.List;
@@ -71,8 +72,7 @@ final class KeyPlanner {
         try {
             return read(KeyApi.SHOW).key();
         } catch (CliException e) {
-            // A session that was lost in a fail-over has the same kind, but says nothing about the key.
-            if (e.hasKind("not-found") && !String.valueOf(e.getMessage()).contains("token session on this node")) {
+            if (e.hasKind("not-found") && !String.valueOf(e.getMessage()).contains(TokenApi.NO_SUCH_SESSION)) {
                 return null;
             }
             throw e.hasKind("ambiguous-name")

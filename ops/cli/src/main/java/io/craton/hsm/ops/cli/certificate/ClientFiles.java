@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.cli.certificate;
 
-import io.craton.hsm.ops.cli.client.FileErrors;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.application.ClientProfile.ClientFile;
@@ -10,6 +9,7 @@ import io.craton.hsm.formats.certificate.ApplicationCertificate;
 import io.craton.hsm.formats.certificate.RequestedKey;
 import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.FileErrors;
 import io.craton.hsm.ops.cli.command.SecretSource;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
@@ -116,7 +116,8 @@ public final class ClientFiles {
      *
      * @param others files that must not exist before the first run
      */
-    public NewCertificate.Written resumeOrWrite(String cluster, String name, ClientProfile profile, Collection<String> others)
+    public NewCertificate.Written resumeOrWrite(
+            String cluster, String name, ClientProfile profile, Collection<String> others)
             throws CliException, IOException, GeneralSecurityException {
         List<Path> files = paths(names(profile));
         Path file = files.getFirst();

@@ -31,7 +31,8 @@ final class KeyStateCommands {
         }
         if (record != null && record.changedTo() != null) {
             text.append("; set to %s at %s by %s: %s"
-                    .formatted(record.changedTo(), record.changedAt(), KeyText.user(record.changedBy()), record.reason()));
+                    .formatted(
+                            record.changedTo(), record.changedAt(), KeyText.user(record.changedBy()), record.reason()));
         }
         if (record != null && record.deactivatesAt() != null) {
             text.append("; deactivated from %s: %s".formatted(record.deactivatesAt(), record.deactivationReason()));

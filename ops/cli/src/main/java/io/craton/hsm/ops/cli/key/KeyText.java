@@ -144,10 +144,14 @@ final class KeyText {
                                 : Objects.toString(key.validFrom(), "any time") + " to "
                                         + Objects.toString(key.validUntil(), "any time"))
                 .row("Deletion", Objects.toString(key.deletionAt(), "not scheduled"))
-                .row("Created", key.createdAt() == null ? "not recorded" : key.createdAt() + " by " + user(key.createdBy()))
+                .row(
+                        "Created",
+                        key.createdAt() == null ? "not recorded" : key.createdAt() + " by " + user(key.createdBy()))
                 .row(
                         "Last used",
-                        key.lastUsedAt() == null ? "no use recorded" : key.lastUsedAt() + " by " + user(key.lastUsedBy()))
+                        key.lastUsedAt() == null
+                                ? "no use recorded"
+                                : key.lastUsedAt() + " by " + user(key.lastUsedBy()))
                 .row(cells("Uses", key.uses()));
         KeyProperty.descriptions()
                 .forEach(it -> table.row(it.title(), key.text(it).isEmpty() ? "none" : key.text(it)));

@@ -22,7 +22,9 @@ class PlanTest {
 
         plan.execute(_ -> {});
 
-        assertThat(plan.entries()).extracting(Plan.Entry::state).containsExactly(Plan.State.pending, Plan.State.waiting);
+        assertThat(plan.entries())
+                .extracting(Plan.Entry::state)
+                .containsExactly(Plan.State.pending, Plan.State.waiting);
     }
 
     @Test

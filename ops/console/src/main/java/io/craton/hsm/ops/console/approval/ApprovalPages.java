@@ -41,26 +41,25 @@ public final class ApprovalPages implements Area {
     private Page approvals(SignedInRequest request, PageRequest parameters) {
         Frame frame = writer.frame(request, Section.APPROVALS, "Approvals", CommandLines.APPROVALS);
         boolean closed = parameters.queryParam("show").filter("closed"::equals).isPresent();
-        return writer.answered(
-                api.get(request.caller(), AdminOperation.APPROVAL_LIST), frame, found -> {
-                    List<JsonNode> shown = found.path("approvals")
-                            .valueStream()
-                            .filter(approval -> approval.path("open").asBoolean() != closed)
-                            .sorted(Listing.byText("askedAt").reversed())
-                            .toList();
-                    return writer.page(
-                            "approvals.jte",
-                            frame,
-                            Map.of(
-                                    "closed",
-                                    closed,
-                                    "approvable",
-                                    found.path("approvable")
-                                            .valueStream()
-                                            .map(JsonNode::asText)
-                                            .toList(),
-                                    "approvals",
-                                    Listing.of("/approvals", parameters, shown, Map.of(), "", PAGE_SIZE)));
-                });
+        return writer.answered(api.get(request.caller(), AdminOperation.APPROVAL_LIST), frame, found -> {
+            List<JsonNode> shown = found.path("approvals")
+                    .valueStream()
+                    .filter(approval -> approval.path("open").asBoolean() != closed)
+                    .sorted(Listing.byText("askedAt").reversed())
+                    .toList();
+            return writer.page(
+                    "approvals.jte",
+                    frame,
+                    Map.of(
+                            "closed",
+                            closed,
+                            "approvable",
+                            found.path("approvable")
+                                    .valueStream()
+                                    .map(JsonNode::asText)
+                                    .toList(),
+                            "approvals",
+                            Listing.of("/approvals", parameters, shown, Map.of(), "", PAGE_SIZE)));
+        });
     }
 }

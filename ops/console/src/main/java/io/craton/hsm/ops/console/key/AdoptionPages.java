@@ -57,7 +57,8 @@ public final class AdoptionPages implements Area {
         Frame frame =
                 writer.frame(request, Frame.Section.OBJECTS, "Keys in the device", "craton-admin device keys" + option);
         return writer.answered(reply, frame, answer -> {
-            List<DeviceApi.ExistingKey> all = Change.read(DeviceApi.KEYS, answer).keys();
+            List<DeviceApi.ExistingKey> all =
+                    Change.read(DeviceApi.KEYS, answer).keys();
             return writer.page(
                     "device-keys.jte",
                     frame,

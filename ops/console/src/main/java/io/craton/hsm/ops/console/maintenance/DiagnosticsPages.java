@@ -63,8 +63,9 @@ public final class DiagnosticsPages implements Area {
     /** Needed most without a majority, so it leaves out what it cannot get. */
     private Page page(SignedInRequest request) {
         Frame frame = writer.frame(request, Section.NODES, "Nodes", "craton-admin log show");
-        JsonNode configuration =
-                api.get(request.caller(), AdminOperation.CONFIGURATION_SHOW).answer().orElse(MissingNode.getInstance());
+        JsonNode configuration = api.get(request.caller(), AdminOperation.CONFIGURATION_SHOW)
+                .answer()
+                .orElse(MissingNode.getInstance());
         List<DeviceView> devices = api.get(request.caller(), AdminOperation.DEVICE_LIST)
                 .answer()
                 .map(list -> Change.read(DeviceApi.LIST, list).devices())

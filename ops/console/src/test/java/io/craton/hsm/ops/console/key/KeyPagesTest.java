@@ -1,11 +1,5 @@
 package io.craton.hsm.ops.console.key;
 
-import io.craton.hsm.ops.audit.MemoryTrail;
-import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.http.RouteCaller;
-import io.craton.hsm.ops.api.token.DeviceApi;
-import java.util.ArrayList;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
@@ -24,6 +18,8 @@ import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.token.DeviceApi;
+import io.craton.hsm.ops.audit.MemoryTrail;
 import io.craton.hsm.ops.console.page.Assets;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.ConsoleSession;
@@ -33,9 +29,13 @@ import io.craton.hsm.ops.console.page.PageRequest;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.KeyFixture;
+import io.craton.hsm.ops.route.Route;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;

@@ -1,14 +1,14 @@
 package io.craton.hsm.ops.console.page;
 
-import io.craton.hsm.ops.console.maintenance.Checklist;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.ops.console.MechanismFamily;
 import io.craton.hsm.ops.console.TokenProblem;
+import io.craton.hsm.ops.console.maintenance.Checklist;
 import io.craton.hsm.ops.console.page.Chart.Series;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
