@@ -106,7 +106,7 @@ public final class TokenSessionResource {
     private Done end(ApiCall<Nothing> call) {
         sessions.end(
                 sessions.find(call.parameter("token-session"), call.caller().id())
-                        .orElseThrow(() -> Refusal.notFound(TokenApi.NO_SUCH_SESSION)));
+                        .orElseThrow(() -> new Refusal(ProblemKind.NOT_FOUND, TokenApi.NO_SUCH_SESSION)));
         return Done.DONE;
     }
 }

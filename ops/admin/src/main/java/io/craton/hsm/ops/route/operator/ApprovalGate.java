@@ -151,7 +151,7 @@ public final class ApprovalGate {
             return call.parameters();
         }
         TokenSession found = sessions.find(session, call.caller().id())
-                .orElseThrow(() -> Refusal.notFound(TokenApi.NO_SUCH_SESSION));
+                .orElseThrow(() -> new Refusal(ProblemKind.NOT_FOUND, TokenApi.NO_SUCH_SESSION));
         Map<String, String> parameters = new HashMap<>(call.parameters());
         parameters.put(
                 AdminOperation.TOKEN_SESSION,
