@@ -33,6 +33,8 @@ class RegistryAuthenticatorTest {
     private static X509Certificate ofWeb;
 
     private final TestRegistry registry = new TestRegistry();
+
+    @SuppressWarnings("NullAway") // JUnit creates instances after @BeforeAll
     private final Proof certificate = new Proof.Certificate(List.of(ofWeb));
 
     @BeforeAll

@@ -1,5 +1,7 @@
 package io.craton.hsm.kms;
 
+import static java.util.Objects.requireNonNull;
+
 import io.craton.hsm.actors.admin.TokenManager;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.auth.application.ApplicationAuthenticator;
@@ -153,7 +155,7 @@ public final class KmsFixture {
 
     /** The owner's view of {@link #TOKEN}. */
     public KeyService keys() {
-        return access.keys(request("GET", "/", Map.of(), new byte[0]), applications.get(OWNER), TOKEN);
+        return access.keys(request("GET", "/", Map.of(), new byte[0]), requireNonNull(applications.get(OWNER)), TOKEN);
     }
 
     /** An operator's view of {@link #TOKEN} without a session, which is enough to change states. */

@@ -1,6 +1,7 @@
 package io.craton.hsm.kms;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -90,7 +91,8 @@ class KmsListenerTest {
         @Override
         public KmsResponse refused(KmsRequest request, Refusal refusal) {
             return KmsResponse.json(
-                    refusal.kind().httpStatus(), refusal.getMessage().getBytes(US_ASCII));
+                    refusal.kind().httpStatus(),
+                    requireNonNull(refusal.getMessage()).getBytes(US_ASCII));
         }
     }
 

@@ -44,7 +44,9 @@ abstract class CsiProviderCases {
     @AutoClose
     private static ListeningToken token;
 
+    @SuppressWarnings("NullAway") // JUnit creates instances after @BeforeAll
     private final CsiProvider provider = new CsiProvider(token.client, "craton");
+
     private final MountRequest.Builder request =
             MountRequest.newBuilder().setSecrets("null").setPermission("420");
     private final ObjectNode attributes = JsonNodeFactory.instance

@@ -1,6 +1,7 @@
 package io.craton.hsm.kubernetes;
 
 import static io.craton.hsm.kubernetes.ListeningToken.ask;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -167,7 +168,7 @@ abstract class TokenSignerCases {
         JWSHeader header = jwt.getHeader();
         PublicKey key = KeyFactory.getInstance(header.getAlgorithm().equals(JWSAlgorithm.RS256) ? "RSA" : "EC")
                 .generatePublic(new X509EncodedKeySpec(
-                        published(signer).get(header.getKeyID()).toByteArray()));
+                        requireNonNull(published(signer).get(header.getKeyID())).toByteArray()));
         assertThat(jwt.verify(new DefaultJWSVerifierFactory().createJWSVerifier(header, key)))
                 .isTrue();
         return header;

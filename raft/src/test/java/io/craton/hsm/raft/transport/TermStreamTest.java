@@ -22,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The test supplies the time, and decides when the voter answers. Its answers are 1, 2, 3, and so on. */
+@SuppressWarnings("NullAway.Init")
 class TermStreamTest {
     private static final long LATE = TermStream.LATE.toNanos();
     private static final long TIMEOUT = TermStream.TIMEOUT.toNanos();

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests the AES modes that only the JDK's provider supports against Wycheproof and NIST ACVP. */
 @ParameterizedClass(autoCloseArguments = false)
 @MethodSource("io.craton.hsm.crypto.Modules#complete")
+@SuppressWarnings("NullAway.Init")
 class AesModesConformanceTest {
     private static final MechanismParameters NONE = MechanismParameters.None.NONE;
 

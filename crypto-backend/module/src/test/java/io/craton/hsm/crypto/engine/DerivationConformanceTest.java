@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @ParameterizedClass(autoCloseArguments = false)
 @MethodSource("io.craton.hsm.crypto.Modules#complete")
+@SuppressWarnings("NullAway.Init")
 class DerivationConformanceTest {
 
     @Parameter

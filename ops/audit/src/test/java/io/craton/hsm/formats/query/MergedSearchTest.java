@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Pages through the logs of three nodes, which have one record per second between them. */
+@SuppressWarnings("NullAway.Init")
 class MergedSearchTest {
     private static final int LAST = 300;
     private static final Search ALL = named(Search.Names.ANY);

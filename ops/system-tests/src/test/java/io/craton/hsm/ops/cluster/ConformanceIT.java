@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cluster;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Repository;
@@ -31,7 +32,7 @@ class ConformanceIT {
 
     @Test
     void alsoWithTheTypesOfWindowsUnderTheSanitizers() {
-        Path built = cluster.module().getParent();
+        Path built = requireNonNull(cluster.module().getParent());
         Path sources = Repository.resolve("pkcs11-gateway/client/src/main/native");
         String library = "libcraton_hsm_narrow.so";
         Shell.run("flock", built.toString(), "make", "-s", "-C", sources.toString(), library);

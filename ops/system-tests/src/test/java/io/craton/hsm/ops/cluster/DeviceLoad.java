@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.awaitility.Awaitility;
 
 /** nginx, a Transit client and a KMIP client that sign with the keys of one token until this is closed. */
+@SuppressWarnings("NullAway.Init")
 final class DeviceLoad implements AutoCloseable {
 
     static final Signer.Key ROTATED = new Signer.Key("rotated", "ec");

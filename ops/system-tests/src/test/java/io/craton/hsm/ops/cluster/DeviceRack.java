@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cluster;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -36,6 +37,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /** The stand-ins for devices that {@link DevicesIT} gives to a cluster of three nodes. */
+@SuppressWarnings("NullAway.Init")
 final class DeviceRack implements AutoCloseable {
 
     static final List<String> NODES = List.of("n1", "n2", "n3");
@@ -138,7 +140,7 @@ final class DeviceRack implements AutoCloseable {
     /** Adds the devices to the configuration files of a cluster. */
     void connect(Path home) throws IOException {
         for (String node : NODES) {
-            TestModule replica = replicas.get(node);
+            TestModule replica = replica(node);
             append(
                     home,
                     node,
@@ -146,7 +148,7 @@ final class DeviceRack implements AutoCloseable {
                             + section(
                                     "shared",
                                     "shared, profile = softhsm",
-                                    links.get(node).module(),
+                                    link(node).module(),
                                     SoftHsm.LABEL,
                                     shared.pinFile(),
                                     shared.environment())
@@ -249,6 +251,14 @@ final class DeviceRack implements AutoCloseable {
 
     private static long number(String name) {
         return Pkcs11Names.number(name).orElseThrow();
+    }
+
+    TestModule link(String node) {
+        return requireNonNull(links.get(node));
+    }
+
+    TestModule replica(String node) {
+        return requireNonNull(replicas.get(node));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cluster;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -96,10 +97,10 @@ class DevicesIT {
         assertThat(tool(cluster, "n2", "-M")).contains("AES-GCM", "EDDSA");
         for (String device : List.of("tpm", "board")) {
             eventually()
-                    .untilAsserted(() -> assertThat(tool(TOKENS.get(device), "n2", "-M"))
+                    .untilAsserted(() -> assertThat(tool(tokenIn(device), "n2", "-M"))
                             .contains("ECDSA")
                             .doesNotContain("AES-GCM", "EDDSA")
-                            .isEqualTo(tool(TOKENS.get(device), "n1", "-M")));
+                            .isEqualTo(tool(tokenIn(device), "n1", "-M")));
             assertThat(admin.run("key generate --type ed25519 --label edwards" + in(device))
                             .err())
                     .contains("device check");
@@ -111,8 +112,8 @@ class DevicesIT {
     void applicationsSignWhileHelpersDevicesAndANodeAreKilled() throws Exception {
         try {
             for (String device : List.of("shared", "replicated", "tpm")) {
-                applications.put(device, new DeviceLoad(TOKENS.get(device), root.resolve("host-" + device)));
-                applications.get(device).prepare(admin);
+                applications.put(device, new DeviceLoad(tokenIn(device), root.resolve("host-" + device)));
+                requireNonNull(applications.get(device)).prepare(admin);
             }
             begin("all run");
             applications.values().forEach(DeviceLoad::start);
@@ -141,7 +142,7 @@ class DevicesIT {
         helpers.forEach(ProcessHandle::destroyForcibly);
         awaitAnswers();
         awaitRecovery("crashes in C_Sign");
-        for (TestModule module : List.of(rack.links.get("n2"), rack.replicas.get("n2"))) {
+        for (TestModule module : List.of(rack.link("n2"), rack.replica("n2"))) {
             module.once("C_Sign", TestModule.Fault.CRASH);
             eventually().until(() -> !module.isPending("C_Sign"));
         }
@@ -151,22 +152,22 @@ class DevicesIT {
     /** A node loses its connection to the shared device. The replica is replaced by an empty one. */
     private void killDevices() throws Exception {
         beginOutageOfSingleDevices("devices killed");
-        rack.links.get("n1").unplug();
-        rack.replicas.get("n1").unplug();
+        rack.link("n1").unplug();
+        rack.replica("n1").unplug();
         rack.tpm.stop();
         awaitPromptRefusals();
         rotate(DeviceRack.REDUNDANT);
         admin.done("key generate --type aes --label unused" + in("replicated"));
 
         SoftHsm replacement = rack.emptyReplica("n1");
-        rack.replicas.get("n1").plugIn();
-        rack.links.get("n1").plugIn();
+        rack.replica("n1").plugIn();
+        rack.link("n1").plugIn();
         rack.tpm.start();
         awaitRecovery("devices back");
         eventually()
                 .untilAsserted(() -> assertThat(DeviceRack.labels(replacement))
                         .hasSize(keysIn("replicated"))
-                        .isEqualTo(DeviceRack.labels(rack.replicas.get("n2").store())));
+                        .isEqualTo(DeviceRack.labels(rack.replica("n2").store())));
     }
 
     private void killNode() {
@@ -180,7 +181,9 @@ class DevicesIT {
     private void rotate(List<String> devices) {
         for (String device : devices) {
             admin.done("key rotate " + DeviceLoad.ROTATED.name() + " --yes" + in(device));
-            eventually().until(() -> applications.get(device).versions.equals(Set.of(1, 2)));
+            eventually()
+                    .until(() ->
+                            requireNonNull(applications.get(device)).versions.equals(Set.of(1, 2)));
         }
     }
 
@@ -229,7 +232,7 @@ class DevicesIT {
     private List<ProgramLoad> loads(Collection<String> devices) {
         return devices.stream()
                 .filter(applications::containsKey)
-                .flatMap(it -> applications.get(it).loads.stream())
+                .flatMap(it -> requireNonNull(applications.get(it)).loads.stream())
                 .toList();
     }
 
@@ -240,7 +243,7 @@ class DevicesIT {
     @Test
     @Order(3)
     void aRemoteHelperHidesACrashOfItsModuleAndCanBeRestarted() throws Exception {
-        TestCluster board = TOKENS.get("board");
+        TestCluster board = tokenIn("board");
         // pkcs11-tool repeats a failed signature in several parts. CKM_ECDSA refuses that, so no failure is hidden.
         String sign = "--sign -m ECDSA --id 0d";
         tool(board, "n2", "--keypairgen --key-type EC:prime256v1 --usage-sign --label remote --id 0d");
@@ -328,12 +331,12 @@ class DevicesIT {
     @Order(5)
     void aNodeThatIsKilledDuringAGenerationLeavesNoKeyBehind() throws Exception {
         Set<String> before = DeviceRack.labels(rack.shared);
-        TestModule link = rack.links.get("n1");
+        TestModule link = rack.link("n1");
         ProcessHandle node = ProcessHandle.of(cluster.pid("n1")).orElseThrow();
         // An intent lasts as long as its request may take, which is minutes for PKCS#11.
         String[] credential = {
             "X-Vault-Token",
-            KmsApplication.create(TOKENS.get("shared"), "generator").apiToken()
+            KmsApplication.create(tokenIn("shared"), "generator").apiToken()
         };
         Function<String, Integer> generate = through -> {
             try (ApiClient kms = ApiClient.kms(cluster, through)) {
@@ -366,14 +369,9 @@ class DevicesIT {
         awaitDevices();
         List<byte[]> secrets = new ArrayList<>();
         for (var store : Map.of(
-                        "shared",
-                        rack.shared,
-                        "replicated",
-                        rack.replicas.get("n1").store(),
-                        "board",
-                        rack.nxp.store())
+                        "shared", rack.shared, "replicated", rack.replica("n1").store(), "board", rack.nxp.store())
                 .entrySet()) {
-            generateAndUseKeys(TOKENS.get(store.getKey()));
+            generateAndUseKeys(tokenIn(store.getKey()));
             List<byte[]> found = rack.secrets(store.getValue());
             assertThat(found).hasSizeGreaterThanOrEqualTo(keysIn(store.getKey()));
             secrets.addAll(found);
@@ -492,5 +490,9 @@ class DevicesIT {
 
     private static ConditionFactory eventually() {
         return Awaitility.await().atMost(PATIENCE).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(400));
+    }
+
+    private static TestCluster tokenIn(String device) {
+        return requireNonNull(TOKENS.get(device));
     }
 }

@@ -171,13 +171,14 @@ class OneKeyIT {
             uses.put(name(signer), 1L);
         }
 
-        List<String> refusals = results(inParallel(signer -> catchThrowableOfType(RefusedException.class, () -> {
-                    for (int i = 0; i < LIMIT; i++) {
-                        signer.sign(key, "next");
-                        uses.merge(name(signer), 1L, Long::sum);
-                    }
-                })
-                .getMessage()));
+        List<String> refusals =
+                results(inParallel(signer -> String.valueOf(catchThrowableOfType(RefusedException.class, () -> {
+                            for (int i = 0; i < LIMIT; i++) {
+                                signer.sign(key, "next");
+                                uses.merge(name(signer), 1L, Long::sum);
+                            }
+                        })
+                        .getMessage())));
 
         assertThat(uses.values().stream().mapToLong(Long::longValue).sum()).isEqualTo(LIMIT);
         assertThat(refusals.getFirst()).isEqualTo(Long.toHexString(Ckr.KEY_EXHAUSTED));

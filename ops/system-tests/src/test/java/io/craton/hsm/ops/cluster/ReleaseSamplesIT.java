@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.cluster;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Repository;
@@ -124,7 +125,7 @@ class ReleaseSamplesIT {
         unpack(archive);
         try (TestCluster cluster = TestCluster.up(1, home -> {
             takeSecrets(home);
-            TestCluster.in(home.getParent())
+            TestCluster.in(requireNonNull(home.getParent()))
                     .craton(
                             "restore",
                             "--config",

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cluster;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -99,7 +100,7 @@ final class SampleContent {
     }
 
     private void createSettings(KmsApplication shop) {
-        String accessKey = shop.accessKey().get("AWS_ACCESS_KEY_ID");
+        String accessKey = requireNonNull(shop.accessKey().get("AWS_ACCESS_KEY_ID"));
         admin.done(
                 "application api-token create shop --days " + API_TOKEN_DAYS + " --out " + sample.resolve(API_TOKEN));
         admin.done("application set shop --signatures-per-second 543");

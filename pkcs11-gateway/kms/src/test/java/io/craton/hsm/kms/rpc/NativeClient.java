@@ -1,6 +1,7 @@
 package io.craton.hsm.kms.rpc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -60,7 +61,7 @@ public record NativeClient(KmsFixture fixture, Encoding encoding, String credent
     /** @param members of the request except the token, in single quotes; arrays among the arguments become Base64 */
     public Result call(String method, String members, Object... arguments) {
         ObjectNode request = object("{" + members + "}", arguments).put("token", token);
-        RestRoute route = ROUTES.get(method);
+        RestRoute route = requireNonNull(ROUTES.get(method));
         if (encoding == Encoding.GRPC) {
             return send(
                     method,
@@ -78,7 +79,7 @@ public record NativeClient(KmsFixture fixture, Encoding encoding, String credent
 
     /** Sends a body as it is. A REST route gets the name "key". */
     public Result send(String method, byte[] body) {
-        RestRoute route = ROUTES.get(method);
+        RestRoute route = requireNonNull(ROUTES.get(method));
         return send(
                 route,
                 encoding == Encoding.GRPC
@@ -107,14 +108,15 @@ public record NativeClient(KmsFixture fixture, Encoding encoding, String credent
     private static Result ofGrpc(KmsResponse response, Message type) throws IOException {
         assertThat(response.status()).isEqualTo(200);
         assertThat(response.headers()).containsEntry("content-type", "application/grpc");
-        if (response.trailers().get("grpc-status").equals("0")) {
+        if (requireNonNull(response.trailers().get("grpc-status")).equals("0")) {
             return done(response, type.getParserForType().parseFrom(GrpcFrames.single(response.body())));
         }
         assertThat(response.body()).isEmpty();
         return refused(
                 response,
-                response.trailers().get("craton-problem"),
-                URLDecoder.decode(response.trailers().get("grpc-message").replace("+", "%2B"), UTF_8));
+                requireNonNull(response.trailers().get("craton-problem")),
+                URLDecoder.decode(
+                        requireNonNull(response.trailers().get("grpc-message")).replace("+", "%2B"), UTF_8));
     }
 
     private static Result ofRest(KmsResponse response, Message type) throws IOException {

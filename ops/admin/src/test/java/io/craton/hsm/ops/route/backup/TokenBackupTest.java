@@ -87,6 +87,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.pcollections.TreePMap;
 
 /** Backs up the demo token of a real in-memory node, deletes it, and restores it. */
+@SuppressWarnings("NullAway.Init")
 class TokenBackupTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String PASSPHRASE = "correct horse battery staple";

@@ -62,12 +62,8 @@ class StateFileTest {
 
     @Test
     void keepsTextThatLooksLikeANumberOrAFlag() throws Exception {
-        assertThat(read("tokens: {no: {keys: {1e3: {type: aes, tags: {country: no, version: 1.10}}}}}")
-                        .tokens()
-                        .get("no")
-                        .keys()
-                        .get("1e3")
-                        .tags())
+        assertThat(read("tokens: {no: {keys: {1e3: {type: aes, tags: {country: no, version: 1.10}}}}}"))
+                .extracting("tokens.no.keys.1e3.tags")
                 .isEqualTo(Map.of("country", "no", "version", "1.10"));
     }
 

@@ -26,7 +26,8 @@ class DocumentationTest {
 
     @BeforeEach
     void start(@TempDir Path directory) throws IOException {
-        site = Files.createDirectories(directory.resolve("site/docs")).getParent();
+        site = directory.resolve("site");
+        Files.createDirectories(site.resolve("docs"));
         Files.writeString(directory.resolve("cluster.key"), "the secret");
         Files.writeString(site.resolve("index.html"), "the index");
         server = Javalin.create(new Documentation(site, 2)::addTo).start("127.0.0.1", 0);

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /** Registers known keys, and computes the expected results with the JDK. */
 record CryptoClient(KmipClient kmip) {
@@ -69,7 +70,7 @@ record CryptoClient(KmipClient kmip) {
         return structure.get(Tag.KEY_BLOCK).get(Tag.KEY_VALUE).get(Tag.KEY_MATERIAL);
     }
 
-    static byte[] jdk(String transformation, Key key, AlgorithmParameterSpec parameters, byte[] plaintext)
+    static byte[] jdk(String transformation, Key key, @Nullable AlgorithmParameterSpec parameters, byte[] plaintext)
             throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance(transformation);
         cipher.init(Cipher.ENCRYPT_MODE, key, parameters);
