@@ -31,8 +31,9 @@ class OnboardingIT {
     private static final String PREFIX = "onboarded-";
     private static final String ENCRYPT = """
             . ./vault.env; cd /
-            curl -sS --cacert "$VAULT_CACERT" -H "X-Vault-Token: $VAULT_TOKEN" -d '{"plaintext":"YQ=="}' \
-            $VAULT_ADDR/v1/transit/encrypt/""";
+            post() { curl -sS --cacert "$VAULT_CACERT" -H "X-Vault-Token: $VAULT_TOKEN" -d "$2" $VAULT_ADDR/v1/transit/$1; }
+            encrypt() { post keys/$1 {}; post encrypt/$1 '{"plaintext":"YQ=="}'; }
+            encrypt\s""";
 
     private final TestCluster cluster = TestCluster.shared().withOwnToken("onboarding");
     private Path directory;
@@ -267,7 +268,7 @@ class OnboardingIT {
 
         assertThat(repeated.path("credentials")).hasSize(1);
         assertThat(repeated.path("grants").toString()).contains("create").doesNotContain("export");
-        assertThat(admin.run(onboard("narrowed", "kmip")).err()).contains("another product");
+        assertThat(admin.run(onboard("narrowed", "mongodb")).err()).contains("another product");
         assertThat(admin.run(command.replace(name, PREFIX + "other")).err()).contains("use another --out");
         admin.done("application set " + name + " --remove-credential "
                 + repeated.at("/credentials/0/text").asText());

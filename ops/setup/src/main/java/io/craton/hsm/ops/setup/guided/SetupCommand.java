@@ -117,8 +117,7 @@ public final class SetupCommand extends GuidedCommand {
         if (!Files.isDirectory(installation.secrets())) {
             throw new SetupException("this machine is already configured as " + node);
         }
-        print("This machine is already set up as " + node + ". Nothing was changed.\n"
-                + "To add a node, run \"sudo craton-hsm join-token create\".");
+        print("This machine is already set up as " + node + ". Nothing was changed.");
         return ExitCode.OK;
     }
 

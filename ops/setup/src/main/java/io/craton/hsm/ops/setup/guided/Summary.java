@@ -49,7 +49,7 @@ final class Summary {
 
             Before you store keys that matter (see docs/install/cluster-setup.md):
 
-              1. Add two more nodes. A single node has the only copy of your keys.
+              1. Use three nodes. A single node has the only copy of your keys.
               2. Copy the cluster key to a safe place, apart from your backups. No backup can be restored without it:
                  %s
               3. Move the SO PIN to a safe place, with the break-glass password. It is shown only once:
