@@ -1,7 +1,10 @@
 package io.craton.hsm.ops.route;
 
 import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.crypto.random.ModuleRandom;
+import io.craton.hsm.ops.api.token.TokenApi;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -68,11 +71,12 @@ public final class TokenSessions implements AutoCloseable {
                         < MAX_OPEN_PER_OPERATOR;
     }
 
-    /** Finds a session only for its owner. */
-    public Optional<TokenSession> find(String id, OperatorId operator) {
+    /** @throws Refusal NOT_FOUND if the session has ended, or belongs to another operator */
+    public TokenSession require(String id, OperatorId operator) {
         return Optional.ofNullable(open.get(id))
                 .filter(session -> session.owner().equals(operator))
-                .filter(session -> !session.isOver(System.nanoTime(), IDLE.toNanos(), LONGEST.toNanos()));
+                .filter(session -> !session.isOver(System.nanoTime(), IDLE.toNanos(), LONGEST.toNanos()))
+                .orElseThrow(() -> new Refusal(ProblemKind.NOT_FOUND, TokenApi.NO_SUCH_SESSION));
     }
 
     public void end(TokenSession session) {

@@ -137,8 +137,7 @@ public final class KeyFixture implements AutoCloseable {
 
     /** Sends one request as the user of the operator's session. */
     public <R> Outcome<R> once(Function<SessionHandle, HsmRequest<R>> request) {
-        TokenSession open =
-                fixture.sessions.find(session, caller.operator().id()).orElseThrow();
+        TokenSession open = fixture.sessions.require(session, caller.operator().id());
         return open.use(
                 Principal.operator("test"),
                 System.nanoTime() + TimeUnit.MINUTES.toNanos(1),
@@ -282,8 +281,7 @@ public final class KeyFixture implements AutoCloseable {
 
     /** Sends one request in the operator's token session. */
     public <R> Outcome<R> ask(Function<SessionHandle, HsmRequest<R>> request) {
-        TokenSession open =
-                fixture.sessions.find(session, caller.operator().id()).orElseThrow();
+        TokenSession open = fixture.sessions.require(session, caller.operator().id());
         return open.use(
                 Principal.operator("test"),
                 System.nanoTime() + TimeUnit.MINUTES.toNanos(1),

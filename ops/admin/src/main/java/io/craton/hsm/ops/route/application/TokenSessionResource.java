@@ -12,7 +12,6 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
-import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
@@ -105,8 +104,7 @@ public final class TokenSessionResource {
 
     private Done end(ApiCall<Nothing> call) {
         sessions.end(
-                sessions.find(call.parameter("token-session"), call.caller().id())
-                        .orElseThrow(() -> new Refusal(ProblemKind.NOT_FOUND, TokenApi.NO_SUCH_SESSION)));
+                sessions.require(call.parameter("token-session"), call.caller().id()));
         return Done.DONE;
     }
 }

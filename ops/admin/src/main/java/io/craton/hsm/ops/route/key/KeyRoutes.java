@@ -9,7 +9,6 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
@@ -106,10 +105,8 @@ public final class KeyRoutes {
     }
 
     TokenSession session(ApiCall<?> call) {
-        return sessions.find(
-                        call.parameter(AdminOperation.TOKEN_SESSION),
-                        call.caller().id())
-                .orElseThrow(() -> new Refusal(ProblemKind.NOT_FOUND, TokenApi.NO_SUCH_SESSION));
+        return sessions.require(
+                call.parameter(AdminOperation.TOKEN_SESSION), call.caller().id());
     }
 
     /** The token asks for the PIN only if a part of the key is private. */

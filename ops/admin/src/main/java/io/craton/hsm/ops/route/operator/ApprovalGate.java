@@ -10,7 +10,6 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.approvals.ApprovalExecutor.Result;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.approvals.ApprovalService.ApprovalStatus;
@@ -150,8 +149,7 @@ public final class ApprovalGate {
         if (session == null) {
             return call.parameters();
         }
-        TokenSession found = sessions.find(session, call.caller().id())
-                .orElseThrow(() -> new Refusal(ProblemKind.NOT_FOUND, TokenApi.NO_SUCH_SESSION));
+        TokenSession found = sessions.require(session, call.caller().id());
         Map<String, String> parameters = new HashMap<>(call.parameters());
         parameters.put(
                 AdminOperation.TOKEN_SESSION,
