@@ -25,6 +25,7 @@ import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.Form;
 import io.craton.hsm.ops.console.page.FormResult;
 import io.craton.hsm.ops.console.page.Frame;
+import io.craton.hsm.ops.console.page.Frame.Notice;
 import io.craton.hsm.ops.console.page.Page;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
@@ -96,9 +97,11 @@ final class OnboardingForms {
             return new FormResult.Shown(handler.run());
         } catch (Stopped e) {
             return e.isPending()
-                    ? new FormResult.Pending(
-                            e.reply.title(),
-                            e.reply.detail() + " After the approval, send this form again to continue.",
+                    ? new FormResult.Rejected(
+                            new Notice(
+                                    Notice.Kind.PENDING,
+                                    e.reply.title(),
+                                    e.reply.detail() + " After the approval, send this form again to continue."),
                             ApplicationPages.LIST)
                     : FormResult.of(e.reply, "", ApplicationPages.LIST);
         } catch (IllegalArgumentException e) {

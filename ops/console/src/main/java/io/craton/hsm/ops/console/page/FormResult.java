@@ -12,14 +12,15 @@ public sealed interface FormResult {
     record Done(Notice notice, String next) implements FormResult {}
 
     /**
-     * Stays in the form, keeps its input and shows the problem there.
+     * Stays in the form, keeps its input and shows there what is wrong, or that an approval must come first.
      *
-     * @param back the page that shows the problem if the browser runs no scripts
+     * @param back the page that shows the notice if the browser runs no scripts
      */
-    record Rejected(String title, String detail, String back) implements FormResult {}
-
-    /** Like {@link Rejected}, but nothing is wrong: the form is to be sent again after an approval. */
-    record Pending(String title, String detail, String back) implements FormResult {}
+    record Rejected(Notice notice, String back) implements FormResult {
+        public Rejected(String title, String detail, String back) {
+            this(new Notice(false, title, detail), back);
+        }
+    }
 
     /** Shows a result that cannot be requested again, such as a new certificate. */
     record Shown(Page page) implements FormResult {}

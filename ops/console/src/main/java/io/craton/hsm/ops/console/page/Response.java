@@ -39,16 +39,13 @@ public final class Response {
                 session.setNotice(notice);
                 redirect(context, next);
             }
-            case FormResult.Rejected(String title, String detail, String _)
-            when isScripted(context) -> json(context, Map.of("title", title, "detail", detail));
-            case FormResult.Rejected(String title, String detail, String back) -> {
-                session.setNotice(new Notice(false, title, detail));
-                redirect(context, back);
+            case FormResult.Rejected(Notice notice, String _)
+            when isScripted(context) -> {
+                String tone = notice.kind() == Notice.Kind.PENDING ? "warn" : "bad";
+                json(context, Map.of("title", notice.title(), "detail", notice.detail(), "tone", tone));
             }
-            case FormResult.Pending(String title, String detail, String _)
-            when isScripted(context) -> json(context, Map.of("title", title, "detail", detail, "tone", "warn"));
-            case FormResult.Pending(String title, String detail, String back) -> {
-                session.setNotice(new Notice(Notice.Kind.PENDING, title, detail));
+            case FormResult.Rejected(Notice notice, String back) -> {
+                session.setNotice(notice);
                 redirect(context, back);
             }
             case FormResult.Shown(Page page) -> html(context, page);
