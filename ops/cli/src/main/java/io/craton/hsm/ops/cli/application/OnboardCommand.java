@@ -201,7 +201,9 @@ final class OnboardCommand extends AdminCommand {
     /** Returns the credential. Its key is on disk before the cluster trusts it. */
     private String certificate(AdminClient client, ClientProfile profile, Set<String> others)
             throws CliException, IOException, GeneralSecurityException {
-        String cluster = client.call(AdminOperation.CLUSTER_SHOW).path("name").asText();
+        String cluster = AdminClient.whileLimited(() -> client.call(AdminOperation.CLUSTER_SHOW))
+                .path("name")
+                .asText();
         NewCertificate.Written certificate = files.resumeOrWrite(cluster, name, profile, others);
         certificate.files().stream().map(files.directory()::relativize).forEach(it -> written.add(it.toString()));
         expiresAt = PemFiles.certificates(certificate.files().getFirst())
