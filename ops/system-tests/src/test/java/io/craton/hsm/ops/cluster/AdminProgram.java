@@ -107,14 +107,16 @@ record AdminProgram(Path settings) {
     Ended approve(TestCluster cluster, String message) {
         String request =
                 REQUEST.matcher(message).results().findFirst().orElseThrow().group(1);
-        Path files = cluster.secondOfficer();
-        return run("approval approve " + request + " --certificate " + files + ".pem --private-key " + files + ".key");
+        return run("approval approve " + request + as(cluster.secondOfficer()));
     }
 
     /** The options, after a space, with which a command runs as another operator of the cluster. */
     static String as(TestCluster cluster, String operator) {
-        return " --certificate %1$s.pem --private-key %1$s.key"
-                .formatted(cluster.home().resolve("operators/" + operator));
+        return as(cluster.home().resolve("operators/" + operator));
+    }
+
+    private static String as(Path files) {
+        return " --certificate %1$s.pem --private-key %1$s.key".formatted(files);
     }
 
     JsonNode json(String command) {

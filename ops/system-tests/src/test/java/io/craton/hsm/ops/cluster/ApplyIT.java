@@ -240,6 +240,28 @@ class ApplyIT {
         assertThat(converge(wanted)).startsWith("No changes");
     }
 
+    @Test
+    void createsSeveralTokensThatEachNeedApproval() throws IOException {
+        for (String file : List.of("east.so.pin", "east.user.pin", "west.so.pin", "west.user.pin")) {
+            Files.writeString(directory.resolve(file), "PIN in " + file);
+        }
+        String wanted = "tokens: {east: {}, west: {}}";
+        admin.doneApproved(cluster, "approval require token.create 1");
+        try {
+            for (String label : List.of("east", "west")) {
+                Ended run = apply(wanted, "--yes -o json");
+                ended(ExitCode.APPROVAL_PENDING, run);
+                assertThat(requests(run)).singleElement().asString().contains(label);
+                ended(ExitCode.OK, admin.approve(cluster, run.out()));
+            }
+            converge(wanted);
+        } finally {
+            admin.doneApproved(cluster, "approval require token.create 0");
+        }
+        admin.doneApproved(cluster, "token delete --yes --token east");
+        admin.doneApproved(cluster, "token delete --yes --token west");
+    }
+
     private static List<String> requests(Ended run) throws IOException {
         return new ObjectMapper()
                 .readTree(run.out()).findValuesAsText("detail").stream()

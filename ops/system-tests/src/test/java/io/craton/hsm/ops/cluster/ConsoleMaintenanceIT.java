@@ -81,6 +81,7 @@ class ConsoleMaintenanceIT {
         activateANewClusterKey();
         downloadABackup();
         backUpAToken();
+        adoptAKeyOfTheDevice();
         completeChangesOfAKey();
         replaceTheBreakGlassPassword();
         collectDiagnostics();
@@ -184,6 +185,28 @@ class ConsoleMaintenanceIT {
                                 Files.writeString(directory.resolve("passphrase"), PASSPHRASE),
                                 cluster.pinFile())))
                 .contains("Would restore token \"payments\"");
+    }
+
+    private void adoptAKeyOfTheDevice() throws IOException {
+        admin.done("token create --label signing --device hsm --so-pin-file %1$s --pin-file %1$s"
+                .formatted(cluster.pinFile()));
+        String pin = Files.readString(cluster.pinFile()).strip();
+        open("/slots");
+        follow(page, "signing");
+        button(page, "Adopt a key").click();
+        field(page, "User PIN").fill(pin);
+        submit(page);
+        seen(page.getByText("Cannot be adopted"));
+        check("device-keys");
+
+        button(page, "Adopt root-ca").click();
+        fill(Map.of("Label in the token", "root", "Usage", "sign"));
+        approve(submit(page), "root-ca");
+        button(page, "Complete").click();
+        field(page, "User PIN").fill(pin);
+        assertThat(submit(page)).contains("Request completed");
+        assertThat(admin.done("key show root --token signing --pin-file " + cluster.pinFile()))
+                .containsPattern("Kept in +device hsm");
     }
 
     private void completeChangesOfAKey() throws IOException {
