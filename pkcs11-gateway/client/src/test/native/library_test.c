@@ -2,6 +2,7 @@
  *
  *   library_test --list
  *   library_test MODULE FAKE_GATEWAY [NAME...]   all tests, or those; 77 if all were skipped */
+#include <arpa/inet.h>
 #include <dlfcn.h>
 #include <errno.h>
 #include <pthread.h>
@@ -114,6 +115,17 @@ void name_gateways(unsigned node, const char *list) {
     CHECK(rename(fresh, path) == 0);
 }
 
+/*
+ * Binds the port until the test ends, without listening. Otherwise a concurrent test, which has the same certificates,
+ * can get the port of a killed front and answer in its place.
+ */
+static void reserve(unsigned port) {
+    struct sockaddr_in address = {.sin_family = AF_INET, .sin_port = htons((uint16_t)port), .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
+    int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    CHECK(port != 0 && setsockopt(fd, SOL_SOCKET, SO_REUSEPORT, &(int){1}, sizeof(int)) == 0);
+    CHECK(bind(fd, (struct sockaddr *)&address, sizeof address) == 0);
+}
+
 pid_t start_front(unsigned node, const char *options) {
     char program[512], path[96], port[96], words[64];
     char *arguments[8] = {program, path, directory, port};
@@ -132,7 +144,7 @@ pid_t start_front(unsigned node, const char *options) {
         execv(program, arguments);
         _exit(127);
     }
-    CHECK(port_of(node) != 0);
+    reserve(port_of(node));
     return pid;
 }
 

@@ -80,6 +80,7 @@ int main(int argc, char **argv) {
     int server = socket(AF_INET, SOCK_STREAM, 0);
     answers = argc > 5 ? (unsigned)atoi(argv[5]) : answers;
     if (argc < 5 || !load(argv[2], argv[4]) || bind(server, (struct sockaddr *)&address, size) != 0
+        || setsockopt(server, SOL_SOCKET, SO_REUSEPORT, &(int){1}, sizeof(int)) != 0 /* lets the test reserve the port */
         || listen(server, 64) != 0 || getsockname(server, (struct sockaddr *)&address, &size) != 0) {
         fprintf(stderr, "tls_front cannot start\n");
         return 1;
