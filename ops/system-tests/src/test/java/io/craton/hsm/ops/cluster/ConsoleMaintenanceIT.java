@@ -122,7 +122,7 @@ class ConsoleMaintenanceIT {
         assertThat(second.locator("#checklist").count()).isZero();
         second.close();
 
-        admin.done("status");
+        admin.done("token list");
         open("/operators");
         assertThat(page.locator("tr:has(th:has-text('demo'))").innerText()).contains("security-officer");
         check("operators");
