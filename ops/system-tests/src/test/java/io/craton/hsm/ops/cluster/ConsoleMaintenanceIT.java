@@ -207,6 +207,9 @@ class ConsoleMaintenanceIT {
         assertThat(submit(page)).contains("Request completed");
         assertThat(admin.done("key show root --token signing --pin-file " + cluster.pinFile()))
                 .containsPattern("Kept in +device hsm");
+        open("/keys");
+        button(page, "Close token").click();
+        seen(page.getByText("Token closed."));
     }
 
     private void completeChangesOfAKey() throws IOException {
