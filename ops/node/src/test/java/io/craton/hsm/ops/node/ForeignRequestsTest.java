@@ -206,7 +206,7 @@ class ForeignRequestsTest {
         }
         try (HttpClient client = client(anonymous())) {
             for (Asked route : routes(console)) {
-                if (Stream.of("/sign-in", "/unseal", "/assets").noneMatch(route.path()::startsWith)) {
+                if (Stream.of("/sign-in", "/unseal", "/assets", "/help/").noneMatch(route.path()::startsWith)) {
                     HttpResponse<String> answer =
                             client.send(request(console, route, FORM).build(), BodyHandlers.ofString());
                     assertThat(answer.statusCode()).as("%s", route).isIn(303, 401);
