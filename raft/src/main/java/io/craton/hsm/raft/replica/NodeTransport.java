@@ -8,6 +8,7 @@ import io.craton.hsm.raft.election.LeaderWatch;
 import io.craton.hsm.raft.election.Recoveries;
 import io.craton.hsm.raft.election.SharedHeartbeat;
 import io.craton.hsm.raft.transport.IncomingReplication;
+import io.craton.hsm.raft.transport.OutgoingSnapshots;
 import java.time.Duration;
 import java.util.Objects;
 import org.apache.ratis.conf.Parameters;
@@ -15,12 +16,14 @@ import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.AwaitForSignal;
 import org.jspecify.annotations.Nullable;
 
@@ -85,6 +88,7 @@ final class NodeTransport implements RpcType {
         private final long heartbeatMillis;
         private final HeartbeatCover cover;
         private final LatchedSignal signal;
+        private final OutgoingSnapshots snapshots;
 
         Appender(
                 RaftServer.Division division,
@@ -100,6 +104,13 @@ final class NodeTransport implements RpcType {
                     division.getMemberId().getGroupId().getUuid(),
                     division.getInfo().getCurrentTerm());
             this.cover = node.heartbeats().cover(follower.getId().toString(), term, this);
+            this.snapshots = new OutgoingSnapshots(follower::getLastRpcResponseTime, LogRetention.SILENCE);
+        }
+
+        @Override
+        public Iterable<InstallSnapshotRequestProto> newInstallSnapshotRequests(String id, SnapshotInfo snapshot) {
+            return () -> snapshots.transfer(
+                    super.newInstallSnapshotRequests(id, snapshot).iterator());
         }
 
         @Override

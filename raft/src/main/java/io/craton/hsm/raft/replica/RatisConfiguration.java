@@ -3,6 +3,7 @@ package io.craton.hsm.raft.replica;
 import io.craton.hsm.raft.RaftSettings;
 import io.craton.hsm.raft.election.ElectionTimeouts;
 import io.craton.hsm.raft.storage.LogCheck;
+import io.craton.hsm.raft.transport.OutgoingSnapshots;
 import io.craton.hsm.raft.transport.SingleMemberTransport;
 import io.craton.hsm.raft.transport.TermService;
 import java.io.File;
@@ -117,7 +118,8 @@ final class RatisConfiguration {
         RaftServerConfigKeys.Log.setPurgePreservationLogNum(p, Math.min(PRESERVED_ENTRIES, threshold / 2));
         RaftServerConfigKeys.Log.setPurgeGap(p, (int) Math.min(256, Math.max(1, threshold / 4)));
         RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(p, true);
-        // A chunk waits behind seven others, and one that times out makes the whole transfer begin again.
+        GrpcConfigKeys.Server.setInstallSnapshotRequestElementLimit(p, OutgoingSnapshots.WINDOW);
+        // Ratis multiplies this by the window. A chunk that times out makes the whole transfer begin again.
         GrpcConfigKeys.Server.setInstallSnapshotRequestTimeout(p, millis(LogRetention.SILENCE.toMillis()));
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(p, SizeInBytes.valueOf("4MB"));
     }

@@ -1,5 +1,7 @@
 package io.craton.hsm.raft.replica;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.table.RecordChanges;
 import io.craton.hsm.raft.GroupId;
@@ -7,6 +9,8 @@ import io.craton.hsm.raft.PersistenceIds;
 import io.craton.hsm.raft.membership.MembershipChange;
 import io.craton.hsm.raft.storage.JournalOp;
 import io.craton.hsm.raft.storage.RecordBatch;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LargeReplicaTest {
     private static final GroupId G1 = TestCluster.G1;
     private static final String ID = PersistenceIds.roaming(G1, "large");
+    private static final int RECORD_BYTES = 1024;
     private static final int RECORDS_PER_SNAPSHOT = 480;
     private static final int SNAPSHOTS = 2_000;
 
@@ -40,8 +45,12 @@ class LargeReplicaTest {
                 write(cluster);
             }
 
+            long heapBytes = usedHeapBytes();
             RaftNode back = cluster.start(victim);
             writeUntil(cluster, () -> !back.status(G1).recovering());
+            assertThat(usedHeapBytes() - heapBytes)
+                    .as("the heap that the transfer has left in use")
+                    .isLessThan((long) SNAPSHOTS * RECORDS_PER_SNAPSHOT * RECORD_BYTES / 4);
 
             MembershipChange add = new MembershipChange.AddLearner(cluster.startNew("n4"));
             var added =
@@ -50,6 +59,12 @@ class LargeReplicaTest {
             added.join();
             cluster.awaitEqualReplicas(G1);
         }
+    }
+
+    private static long usedHeapBytes() {
+        MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+        memory.gc();
+        return memory.getHeapMemoryUsage().getUsed();
     }
 
     private void writeUntil(TestCluster cluster, BooleanSupplier isDone) {
@@ -76,7 +91,7 @@ class LargeReplicaTest {
                                     .putLong(next)
                                     .putInt(i)
                                     .array()),
-                            Optional.of(Octets.wrap(new byte[1024])));
+                            Optional.of(Octets.wrap(new byte[RECORD_BYTES])));
         }
         JournalOp piece = new JournalOp.SnapshotChunk(
                 ID,
