@@ -51,7 +51,7 @@ final class RatisConfiguration {
         RaftConfigKeys.Rpc.setType(p, settings.tls() == null ? new SingleMemberTransport() : new NodeTransport());
         GrpcConfigKeys.Server.setHost(p, settings.listener().host());
         GrpcConfigKeys.Server.setPort(p, settings.selfPeer().raftPort());
-        // Well above the 16 MB that a leader's chunk can have.
+        // Well above the largest batch of entries.
         GrpcConfigKeys.setMessageSizeMax(p, SizeInBytes.valueOf("32MB"));
         elections(p, settings);
         log(p);
@@ -121,7 +121,8 @@ final class RatisConfiguration {
         GrpcConfigKeys.Server.setInstallSnapshotRequestElementLimit(p, OutgoingSnapshots.WINDOW);
         // Ratis multiplies this by the window. A chunk that times out makes the whole transfer begin again.
         GrpcConfigKeys.Server.setInstallSnapshotRequestTimeout(p, millis(LogRetention.SILENCE.toMillis()));
-        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(p, SizeInBytes.valueOf("4MB"));
+        // Small, because each group and follower has its own window, on the heap and again in direct memory.
+        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(p, SizeInBytes.valueOf("256KB"));
     }
 
     private static TimeDuration millis(long millis) {

@@ -20,7 +20,8 @@ import org.apache.ratis.util.Timestamp;
  *   <li>It keeps each chunk until its timeout, even after the answer, so a large snapshot would exhaust the heap. Here,
  *       all chunks share a few buffers.
  *   <li>With a full window, it waits for that timeout even if the stream has failed, so a follower that was down would
- *       get nothing for minutes after its return. Here, a transfer without any answer ends earlier.
+ *       get nothing for minutes after its return. Here, a transfer ends earlier if the follower answers no request at
+ *       all.
  * </ul>
  *
  * <p>Not thread-safe. One transfer must end before the next begins.
@@ -45,8 +46,9 @@ public final class OutgoingSnapshots {
     }
 
     /**
-     * Begins a transfer. The data of a request is overwritten once more than {@link #WINDOW} others have followed it.
-     * The iterator throws {@link IllegalStateException} if the follower does not answer, and Ratis then begins again.
+     * Begins a transfer. The data of a request is overwritten once more than {@link #WINDOW} others have followed it,
+     * and by the next transfer. The iterator throws {@link IllegalStateException} if the follower does not answer, and
+     * Ratis then begins again.
      */
     public Iterator<InstallSnapshotRequestProto> transfer(Iterator<InstallSnapshotRequestProto> requests) {
         Timestamp begun = Timestamp.currentTime();
