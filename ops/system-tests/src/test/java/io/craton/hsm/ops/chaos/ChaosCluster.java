@@ -223,9 +223,18 @@ final class ChaosCluster implements AutoCloseable {
 
     /** The lines in which nodes report that they ran out of memory. */
     List<String> outOfMemory() {
+        return logged("OutOfMemoryError");
+    }
+
+    /** Whether a node has stopped a group, because it found that the replicas differ. */
+    boolean hasForked() {
+        return !logged("its nodes have acknowledged different changes").isEmpty();
+    }
+
+    private List<String> logged(String words) {
         return processes.keySet().stream()
                 .flatMap(node -> log(node).stream())
-                .filter(line -> line.contains("OutOfMemoryError"))
+                .filter(line -> line.contains(words))
                 .toList();
     }
 

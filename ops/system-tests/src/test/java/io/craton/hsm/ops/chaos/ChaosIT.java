@@ -175,8 +175,10 @@ class ChaosIT {
             return !findings.violations().isEmpty() || replicasDiffer(cluster);
         } catch (AssertionError e) {
             // Nodes also fail to serve on an overloaded machine, which says nothing about the checker.
-            System.out.printf("%s: the run did not finish: %s%n", mistake, e.getMessage());
-            return false;
+            boolean hasForked = cluster.hasForked();
+            System.out.printf(
+                    "%s: the run did not finish: %s%n", mistake, hasForked ? "the replicas differ" : e.getMessage());
+            return hasForked;
         } finally {
             cluster.keepLogs(ChaosCluster.LOGS.resolve(mistake.name()));
             cluster.close();

@@ -15,6 +15,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -141,7 +142,8 @@ final class ChaosRun {
 
     /** Injects every kind of fault once before repeating any. */
     private void inject(List<InjectedFault> injected) {
-        Random random = new Random(seed);
+        // Unmixed, neighbouring seeds would all begin with the same fault.
+        Random random = new Random(new SplittableRandom(seed).nextLong());
         List<Fault> left = new ArrayList<>();
         long end = System.nanoTime() + time.toNanos();
         ChaosCluster.sleep(CALM);
