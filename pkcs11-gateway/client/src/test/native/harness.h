@@ -104,6 +104,8 @@ CK_SESSION_HANDLE begin(unsigned nodes, const char *lines);
 /* Ends a test that cannot be run here. */
 _Noreturn void skip(const char *why);
 void load(void);
+/* Goes on with module.so, a copy of the module in the test's directory, which other users cannot enter. */
+void load_private_copy(void);
 void unload(void);
 CK_RV initialize(void);
 CK_SESSION_HANDLE open_session(void);

@@ -285,6 +285,16 @@ void load(void) {
     p11 = found->pFunctionList;
 }
 
+void load_private_copy(void) {
+    static char copy[96];
+    char command[1024];
+    snprintf(copy, sizeof copy, "%s/module.so", directory);
+    snprintf(command, sizeof command, "cp '%s' %s", module, copy);
+    CHECK(system(command) == 0);
+    module = copy;
+    load();
+}
+
 void unload(void) {
     CHECK(dlclose(library) == 0);
     p11 = NULL;

@@ -317,6 +317,27 @@ static void says_once_which_socket_it_may_not_open(void) {
     OK(p11->C_Finalize(NULL));
 }
 
+static void expect_from_a_child_of_another_user(CK_RV wanted) {
+    pid_t child = fork();
+    if (child == 0) {
+        _exit(setgid(NOBODY) != 0 || setuid(NOBODY) != 0 || initialize() != wanted);
+    }
+    CHECK(exit_code_of(child) == 0);
+}
+
+static void a_child_checks_the_library_only_if_it_can_see_it(void) {
+    if (geteuid() != 0) {
+        skip("only root can become another user");
+    }
+    load_private_copy();
+    start_node(0, NULL);
+    (void)begin(1, NULL);
+    expect_from_a_child_of_another_user(CKR_OK);
+    in_directory("install -m 600 /dev/null module.so.hmac && chmod 711 .");
+    expect_from_a_child_of_another_user(CKR_GENERAL_ERROR);
+    OK(p11->C_Finalize(NULL));
+}
+
 /* The module of the tests has no .hmac file. */
 static void says_once_why_approved_mode_refuses_an_unchecked_library(void) {
     char said[96];
@@ -690,6 +711,7 @@ const struct test process_tests[] = {
     TEST(goes_on_over_tls_without_root_and_privileges),
     TEST(a_child_that_cannot_read_the_certificate_shows_its_parents),
     TEST(says_once_which_socket_it_may_not_open),
+    TEST(a_child_checks_the_library_only_if_it_can_see_it),
     TEST(says_once_why_approved_mode_refuses_an_unchecked_library),
     TEST(a_child_that_begins_during_an_outage_is_logged_in_after_it),
     TEST(works_in_handlers_at_exit_and_in_destructors),

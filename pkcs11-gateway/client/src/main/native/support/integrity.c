@@ -69,15 +69,17 @@ static FILE *open_sidecar(const char *library) {
 enum ch_integrity ch_integrity_of(const char *library) {
     char target[CH_PATH_BYTES];
     FILE *sidecar = open_sidecar(library);
+    int error = sidecar == NULL ? errno : 0;
+    /* After a chroot or a change of user, the process may no longer find the library itself. */
+    if ((error == ENOENT || error == EACCES) && !ch_path_resolve(library, target)) {
+        return CH_UNCHECKED;
+    }
     /* Programs are often configured with a symbolic link to the library. */
-    if (sidecar == NULL && errno == ENOENT) {
-        if (!ch_path_resolve(library, target)) {
+    if (error == ENOENT) {
+        sidecar = open_sidecar(target);
+        if (sidecar == NULL && errno == ENOENT) {
             return CH_UNCHECKED;
         }
-        sidecar = open_sidecar(target);
-    }
-    if (sidecar == NULL && errno == ENOENT) {
-        return CH_UNCHECKED;
     }
     bool holds = sidecar != NULL && fits(sidecar, library);
     if (sidecar != NULL) {

@@ -5,7 +5,7 @@
 enum ch_integrity {
     CH_INTACT,
     CH_CHANGED,
-    CH_UNCHECKED, /* there is no FILE.hmac */
+    CH_UNCHECKED, /* there is no FILE.hmac, or the process cannot see FILE */
 };
 
 /* Reports a mismatch on standard error. */
