@@ -117,6 +117,11 @@ final class ConsoleBrowser implements AutoCloseable {
                 .isVisible(new LocatorAssertions.IsVisibleOptions().setTimeout(PATIENCE_MILLIS));
     }
 
+    static void gone(Locator what) {
+        PlaywrightAssertions.assertThat(what.first())
+                .isHidden(new LocatorAssertions.IsHiddenOptions().setTimeout(PATIENCE_MILLIS));
+    }
+
     /** The visible button whose name starts with {@code name}; in the open dialog, if there is one. */
     static Locator button(Page page, String name) {
         return scope(page)

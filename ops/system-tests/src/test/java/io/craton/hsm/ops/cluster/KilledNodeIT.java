@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import io.craton.hsm.ops.alerts.AlertKind;
 import io.craton.hsm.ops.cluster.ApiClient.Reply;
 import io.craton.hsm.ops.cluster.LoopClient.Operation;
 import io.craton.hsm.ops.program.ExitCode;
@@ -151,7 +153,13 @@ class KilledNodeIT {
     void theConsoleShowsItWithinSeconds() {
         ConsoleBrowser.seen(dashboard.locator("[data-node=" + VICTIM + "]").getByText("unreachable"));
         ConsoleBrowser.seen(dashboard.locator("#tolerance").getByText("No further node may fail."));
-        ConsoleBrowser.seen(dashboard.locator(".alerts").getByText(VICTIM));
+        alertsOfTheLoss().forEach(ConsoleBrowser::seen);
+    }
+
+    /** Other classes leave alerts on the shared cluster, for example about certificates that expire soon. */
+    private static Stream<Locator> alertsOfTheLoss() {
+        return Stream.of(AlertKind.NO_FAULT_TOLERANCE.title(), AlertKind.NODE_UNREACHABLE.title() + ": " + VICTIM)
+                .map(title -> dashboard.locator(".alerts").getByText(title));
     }
 
     @Test
@@ -262,7 +270,7 @@ class KilledNodeIT {
         assertThat(cluster.pid(VICTIM)).isPositive().isNotEqualTo(pid);
         await().atMost(SOON).untilAsserted(() -> assertThat(cluster.status()).allMatch(NodeReport::serving));
         ConsoleBrowser.seen(dashboard.getByText("One more node may fail."));
-        ConsoleBrowser.seen(dashboard.getByText("No active alerts."));
+        alertsOfTheLoss().forEach(ConsoleBrowser::gone);
     }
 
     @Test
