@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import javax.management.Notification;
@@ -271,6 +272,7 @@ class KilledNodeIT {
         await().atMost(SOON).untilAsserted(() -> assertThat(cluster.status()).allMatch(NodeReport::serving));
         ConsoleBrowser.seen(dashboard.getByText("One more node may fail."));
         alertsOfTheLoss().forEach(ConsoleBrowser::gone);
+        ConsoleBrowser.seen(dashboard.getByText(Pattern.compile("No active alerts|alerts? (is|are) active")));
     }
 
     @Test
