@@ -22,14 +22,15 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prevents a follower from acknowledging entries that it does not hold. If a request begins at the same index as one
- * that is still being written, Ratis reports success without writing it, even if it has more entries or another term
- * ({@code ServerImplUtils.NavigableIndices.alreadyExists}, 3.3.0). The leader could then commit an entry without a
- * majority, and might never send it to this follower again.
+ * Prevents a follower from acknowledging or committing entries that it does not hold. If a request begins at the same
+ * index as one that is still being written, Ratis reports success without writing it, even if it has more entries or
+ * another term ({@code ServerImplUtils.NavigableIndices.alreadyExists}, 3.3.0). The leader could then commit an entry
+ * without a majority, and might never send it to this follower again.
  *
  * <p>Here, a request that repeats or replaces entries waits until all earlier requests are written. Requests that
  * continue the log do not wait. Snapshots pass through {@link IncomingSnapshot}. Thread-safe.
@@ -57,7 +58,7 @@ public final class IncomingReplication implements InvocationHandler {
         if (method.getName().equals("appendEntriesAsync")
                 && arguments != null
                 && arguments[0] instanceof AppendEntriesRequestProto request) {
-            return request.getEntriesCount() == 0 ? server.appendEntriesAsync(request) : append(request);
+            return append(request);
         }
         if (arguments != null && arguments[0] instanceof InstallSnapshotRequestProto request) {
             return install(request);
@@ -84,8 +85,9 @@ public final class IncomingReplication implements InvocationHandler {
         if (!groups.containsKey(group)) {
             server.getDivision(group); // throws for an unknown group, which keeps the map bounded
         }
+        Writes writes = groups.computeIfAbsent(group, _ -> new Writes());
         try {
-            return groups.computeIfAbsent(group, _ -> new Writes()).append(request);
+            return request.getEntriesCount() == 0 ? writes.heartbeat(request) : writes.append(request);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while earlier entries of " + group + " were written");
@@ -100,6 +102,26 @@ public final class IncomingReplication implements InvocationHandler {
         private CompletableFuture<?> answered = CompletableFuture.completedFuture(null);
         private long term;
         private long lastIndex;
+
+        /**
+         * Commits nothing while entries are being written, and does not wait for them. Ratis treats them as part of the
+         * log ({@code RaftServerImpl.checkInconsistentAppendEntries}, 3.3.0). It would apply the old entries that they
+         * replace, and report a commit index beyond the end of its log.
+         */
+        CompletableFuture<AppendEntriesReplyProto> heartbeat(AppendEntriesRequestProto request) throws IOException {
+            if (lock.tryLock()) {
+                try {
+                    if (answered.isDone()) {
+                        return server.appendEntriesAsync(request);
+                    }
+                } finally {
+                    lock.unlock();
+                }
+            }
+            return server.appendEntriesAsync(request.toBuilder()
+                    .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
+                    .build());
+        }
 
         CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)
                 throws IOException, InterruptedException, ExecutionException, TimeoutException {

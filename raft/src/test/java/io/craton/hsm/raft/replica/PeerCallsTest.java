@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +48,7 @@ import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc.RaftServerProtocolServiceBlockingStub;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ClientCall;
@@ -347,6 +349,73 @@ class PeerCallsTest {
             assertThat(send(settings, candidate, heartbeat).getFirst().getResult())
                     .isEqualTo(AppendResult.SUCCESS);
         }
+    }
+
+    /** The others would remember the reported index, and take this node for one that was rolled back. */
+    @Test
+    void reportsNoCommitOfEntriesThatItIsStillWriting() {
+        TestCluster.found(directory.resolve("overtaken"));
+        RaftSettings settings = settings("overtaken");
+        try (RaftNode node = start(settings)) {
+            send(settings, candidate, fromStart(1, 1));
+            AppendEntriesRequestProto entries = fromStart(1, 2000);
+
+            List<AppendEntriesReplyProto> replies = send(settings, candidate, entries, commitOf(entries));
+
+            long committed = node.replica(G1).division().getRaftLog().getLastCommittedIndex();
+            assertThat(replies)
+                    .allSatisfy(reply -> assertThat(reply.getFollowerCommit()).isLessThanOrEqualTo(committed));
+            assertHeartbeatsApply(settings, node, entries);
+        }
+    }
+
+    /** In each round, a new leader replaces the last entry, and its heartbeat races with that write. */
+    @Test
+    void commitsNoEntryThatItIsAboutToReplace() {
+        TestCluster.found(directory.resolve("stale"));
+        RaftSettings settings = settings("stale");
+        try (RaftNode node = start(settings)) {
+            AppendEntriesRequestProto last = fromStart(1, 1);
+            send(settings, candidate, last);
+            for (int index = 1; index <= 100; index++) {
+                AppendEntriesRequestProto stale = entryAfter(last, 2L * index);
+                last = entryAfter(last, 2L * index + 1);
+
+                assertThat(send(settings, candidate, stale, last, commitOf(last)))
+                        .allMatch(reply -> reply.getResult() == AppendResult.SUCCESS);
+
+                assertHeartbeatsApply(settings, node, last);
+            }
+        }
+    }
+
+    private void assertHeartbeatsApply(RaftSettings settings, RaftNode node, AppendEntriesRequestProto entries) {
+        await().pollInterval(Duration.ofMillis(5)).atMost(TestCluster.PATIENCE).untilAsserted(() -> {
+            send(settings, candidate, commitOf(entries));
+            assertThat(node.replica(G1).machine().getLastAppliedTermIndex())
+                    .isEqualTo(TermIndex.valueOf(lastOf(entries)));
+        });
+    }
+
+    private static AppendEntriesRequestProto entryAfter(AppendEntriesRequestProto earlier, long term) {
+        TermIndexProto previous = lastOf(earlier);
+        return fromStart(term, 0).toBuilder()
+                .setPreviousLog(previous)
+                .addEntries(entry(term).toBuilder().setIndex(previous.getIndex() + 1))
+                .build();
+    }
+
+    /** The heartbeat that commits all of {@code entries}. */
+    private static AppendEntriesRequestProto commitOf(AppendEntriesRequestProto entries) {
+        TermIndexProto last = lastOf(entries);
+        return fromStart(entries.getLeaderTerm(), 0).toBuilder()
+                .setPreviousLog(last)
+                .setLeaderCommit(last.getIndex())
+                .build();
+    }
+
+    private static TermIndexProto lastOf(AppendEntriesRequestProto request) {
+        return TermIndex.valueOf(request.getEntriesList().getLast()).toProto();
     }
 
     private static AppendEntriesRequestProto fromStart(long term, int entries) {
