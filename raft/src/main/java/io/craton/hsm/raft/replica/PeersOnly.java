@@ -6,7 +6,6 @@ import io.craton.hsm.raft.election.LeaderHeartbeats;
 import io.craton.hsm.raft.election.LeaderWatch;
 import io.craton.hsm.raft.election.Recoveries;
 import io.craton.hsm.raft.election.SharedHeartbeat;
-import io.craton.hsm.raft.transport.CommitBound;
 import io.craton.hsm.raft.transport.PeerAdmission;
 import io.craton.hsm.raft.transport.ReadableEntries;
 import io.craton.hsm.raft.transport.RecoveringCalls;
@@ -74,7 +73,6 @@ record PeersOnly(
                 .callExecutor(this)
                 .intercept(leaders)
                 .intercept(watch)
-                .intercept(new CommitBound())
                 .intercept(new ReadableEntries())
                 .intercept(new RecoveringCalls(recoveries))
                 .intercept(guard)

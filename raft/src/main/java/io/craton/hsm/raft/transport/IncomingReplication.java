@@ -58,7 +58,7 @@ public final class IncomingReplication implements InvocationHandler {
         if (method.getName().equals("appendEntriesAsync")
                 && arguments != null
                 && arguments[0] instanceof AppendEntriesRequestProto request) {
-            return append(request);
+            return append(withBoundedCommit(request));
         }
         if (arguments != null && arguments[0] instanceof InstallSnapshotRequestProto request) {
             return install(request);
@@ -78,6 +78,18 @@ public final class IncomingReplication implements InvocationHandler {
                 .getTmpDir()
                 .toPath();
         return snapshots.computeIfAbsent(group, _ -> new IncomingSnapshot()).receive(server, temporary, request);
+    }
+
+    /**
+     * If a request has no previous entry, Ratis commits one entry more than the request covers
+     * ({@code ServerImplUtils.effectiveCommitIndex}, 3.3.0). That entry may come from an earlier leader. The follower
+     * would keep it, and permanently reject the correct entry and all later ones.
+     */
+    private static AppendEntriesRequestProto withBoundedCommit(AppendEntriesRequestProto request) {
+        long lastIndex = request.getEntriesCount() - 1L; // entries are numbered from 0
+        return request.hasPreviousLog() || request.getLeaderCommit() <= lastIndex
+                ? request
+                : request.toBuilder().setLeaderCommit(lastIndex).build();
     }
 
     private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
