@@ -35,6 +35,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -155,6 +156,7 @@ class GatewayLifeIT {
     }
 
     @Test
+    @Tag("full")
     void servesTwoHundredConnectionsAtOnce() throws Exception {
         try (RunningGateway gateway = quick()) {
             // This tests the connections. 20,000 journal writes would only measure the machine.

@@ -17,6 +17,7 @@ import io.craton.hsm.ops.audit.MemoryTrail;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two nodes that share one replicated state. */
@@ -48,6 +49,7 @@ class ApprovalServiceTest {
     }
 
     @Test
+    @Tag("full")
     void findsTheSameRequestAtAnotherNodeAndNoOther() {
         StoredRequest first = waits(ask(here, "pin 1234", "a"));
         assertThat(waits(ask(there, "pin 1234", "b"))).isEqualTo(first);

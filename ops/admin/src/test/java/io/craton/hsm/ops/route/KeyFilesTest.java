@@ -171,6 +171,7 @@ class KeyFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"RSA", "EC -pkeyopt ec_paramgen_curve:P-521", "ED25519"})
+    @Tag("full")
     void exportsTheKeyThatWasImported(String algorithm) throws IOException {
         run("openssl genpkey -out key.pem -algorithm " + algorithm);
         done(send(AdminOperation.KEY_IMPORT, "key.pem", "label", "k", "exportable", "true"));
@@ -184,6 +185,7 @@ class KeyFilesTest {
     }
 
     @Test
+    @Tag("full")
     void exportsPkcs12WithTheChainForOpenSslAndJava() throws Exception {
         run(CHAIN + "cat key.pem leaf.pem ca.pem >all.pem");
         done(send(AdminOperation.KEY_IMPORT, "all.pem", "label", "web", "exportable", "true"));

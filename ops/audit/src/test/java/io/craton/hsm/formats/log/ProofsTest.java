@@ -17,6 +17,7 @@ import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -136,6 +137,7 @@ class ProofsTest {
     }
 
     @Test
+    @Tag("full")
     void verifiesAndProvesWithoutTheOldestAnchors() throws Exception {
         for (long deleted = 1; deleted <= old.checkpoint().size(); deleted++) {
             deleteOldestAnchors(deleted);

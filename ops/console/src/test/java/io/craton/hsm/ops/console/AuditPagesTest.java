@@ -37,6 +37,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -218,6 +219,7 @@ class AuditPagesTest {
     }
 
     @Test
+    @Tag("full")
     void theHistogramSaysWhatItCovers() {
         PageRequest all = new PageRequest(Map.of(), Map.of(), true);
 

@@ -42,6 +42,7 @@ class FailOverIT {
     }
 
     @Test
+    @Tag("full")
     void applicationsContinueWhenTheFollowerTheyAreConnectedToIsKilled() {
         List<Gaps> gaps = new ArrayList<>();
         for (int kill = 0; kill < Math.max(1, KILLS / 2); kill++) {

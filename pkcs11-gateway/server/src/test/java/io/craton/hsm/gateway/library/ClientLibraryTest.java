@@ -45,6 +45,7 @@ final class ClientLibraryTest {
     }
 
     @Test
+    @Tag("full")
     void convertsHandlesAndAttributesToTheTypesOfWindows() throws Exception {
         NativeTests.assertPassed(
                 NativeTests.run(List.of(NativeTests.built("narrow_test").toString())));

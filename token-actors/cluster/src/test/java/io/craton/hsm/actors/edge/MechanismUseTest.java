@@ -38,6 +38,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Every mechanism of the catalogue, with token keys and with session keys; one application for all tests. */
 @ExtendWith(FakeCluster.Shared.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class MechanismUseTest {
     private static final byte[] DATA = "thirty-two bytes of some content".getBytes(StandardCharsets.US_ASCII);
 

@@ -49,11 +49,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** One application fills a budget of a cluster with a small heap. Each test must give all memory back. */
+@Tag("full")
 class MemoryLimitTest {
     private static final long HEAP_BYTES = 48L << 20;
     private static final long DISK_BYTES = 14L << 20;

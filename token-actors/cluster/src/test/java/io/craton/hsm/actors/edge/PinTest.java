@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -197,6 +198,7 @@ class PinTest {
 
     /** S3: key derivations requested by another application neither fail nor use up anyone's PIN attempts. */
     @Test
+    @Tag("full")
     void aFloodFromAnotherTokenNeitherFailsNorCountsLogins() {
         SlotId own = cluster.freshSlot();
         TestApplication.initialize(cluster, slot);

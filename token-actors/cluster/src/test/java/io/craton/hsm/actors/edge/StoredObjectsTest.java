@@ -18,10 +18,12 @@ import io.craton.hsm.core.table.PinnedHistory;
 import io.craton.hsm.core.table.RecordSnapshot;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(FakeCluster.Shared.class)
+@Tag("full")
 final class StoredObjectsTest {
     @Test
     void findsObjectsInRecordsAndInLaterEventsAfterAFailover(FakeCluster cluster) {

@@ -82,6 +82,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.pcollections.TreePMap;
@@ -384,6 +385,7 @@ class TokenBackupTest {
     }
 
     @Test
+    @Tag("full")
     void restoresSeveralPartsButNoStatefulPrivateKey() {
         keys.generate("ed25519", "key");
         User before = new User(DEMO);

@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Initialising a token and destroying an object, each of which requires two approvals. */
@@ -221,6 +222,7 @@ class ApprovalGateTest {
     }
 
     @Test
+    @Tag("full")
     void anApprovalSurvivesARefusalButNotAnUnknownOutcome() {
         String id = pending(init(ANNE, "x", "1234"));
         approve(BOB, id);
@@ -239,6 +241,7 @@ class ApprovalGateTest {
     }
 
     @Test
+    @Tag("full")
     void recognisesARequestRepeatedThroughAnotherTokenSession() {
         Map<String, String> first = Map.of("token-session", session(1), "object", "42");
         Map<String, String> second = Map.of("token-session", session(1), "object", "42");
@@ -274,6 +277,7 @@ class ApprovalGateTest {
     }
 
     @Test
+    @Tag("full")
     void completingARequestNeedsItsApprovalsRequesterAndSecretAndStoresNoOther() {
         String id = pending(init(ANNE, "x", "1234"));
         approve(BOB, id);

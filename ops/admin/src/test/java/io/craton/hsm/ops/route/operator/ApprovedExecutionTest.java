@@ -62,10 +62,12 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The last approval executes a change. Two nodes share the approval and sign-in state. */
+@Tag("full")
 class ApprovedExecutionTest {
     private static final Operator ANNE = operator("certificate", "anne", Role.OPERATOR);
     private static final Operator LENA = operator("ldap", "lena", Role.OPERATOR);

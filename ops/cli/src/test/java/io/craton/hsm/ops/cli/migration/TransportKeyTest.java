@@ -12,9 +12,11 @@ import io.craton.hsm.cryptoki.Pkcs11Template;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("full")
 class TransportKeyTest {
     @Test
     void extractsAKeyFromATokenThatGeneratesTheTransportKey(@TempDir Path directory) throws Exception {
