@@ -331,7 +331,7 @@ static void finds_all_pages_with_other_calls_between(void) {
     CHECK(total == 600);
     OK(p11->C_FindObjectsFinal(s));
     CHECK_RV(p11->C_FindObjectsFinal(s), CKR_OPERATION_NOT_INITIALIZED);
-    CHECK(seen(0, CH_TYPE_FIND_OBJECTS) == 2);
+    CHECK(seen(0, CH_TYPE_FIND_OBJECTS) == 3); /* later pages are as small as the first */
     OK(p11->C_Finalize(NULL));
 }
 

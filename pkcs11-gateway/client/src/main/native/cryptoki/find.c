@@ -4,8 +4,8 @@
 #include "attributes.h"
 #include "session_call.h"
 
-/* The first page is small, because most searches are for one object. Later pages have the maximum size. */
-#define FIRST_PAGE 256
+/* Even a busy node must fill a page within attempt_timeout_ms, because each attempt begins the page again. */
+#define PAGE_HANDLES 256
 
 /* Appends a page to the handles that have not been returned yet. */
 static CK_RV add_page(struct ch_search *search, const struct ch_find_objects_reply *reply) {
@@ -30,13 +30,13 @@ static CK_RV add_page(struct ch_search *search, const struct ch_find_objects_rep
     return CKR_OK;
 }
 
-static CK_RV fetch_page(struct ch_session *session, const struct ch_attribute_list *template, uint64_t cursor, uint32_t most) {
+static CK_RV fetch_page(struct ch_session *session, const struct ch_attribute_list *template, uint64_t cursor) {
     struct ch_call call;
     struct ch_find_objects_request request = {
         .session = session->handle,
         .template = *template,
         .cursor = cursor,
-        .max_handles = most,
+        .max_handles = PAGE_HANDLES,
     };
     struct ch_find_objects_reply reply;
     ch_call_begin(&call, session->transport, CH_TYPE_FIND_OBJECTS);
@@ -80,7 +80,7 @@ static CK_RV find_init(struct ch_session *session, CK_ATTRIBUTE *attributes, CK_
     }
     CK_RV rv = ch_read_template(attributes, count, &template);
     if (rv == CKR_OK) {
-        rv = fetch_page(session, &template.list, 0, FIRST_PAGE);
+        rv = fetch_page(session, &template.list, 0);
     }
     if (rv == CKR_OK && search->cursor != 0) {
         rv = keep_template(search, &template);
@@ -105,7 +105,7 @@ static CK_RV next_page(struct ch_session *session) {
         .count = search->template_count,
         .wire = {search->template, search->template_size},
     };
-    return fetch_page(session, &template, search->cursor, CH_MAX_FIND_PAGE);
+    return fetch_page(session, &template, search->cursor);
 }
 
 static CK_RV find(struct ch_session *session, CK_OBJECT_HANDLE *objects, CK_ULONG most, CK_ULONG *count) {
