@@ -7,25 +7,35 @@
 /* Even a busy node must fill a page within attempt_timeout_ms, because each attempt begins the page again. */
 #define PAGE_HANDLES 256
 
-/* Appends a page to the handles that have not been returned yet. */
-static CK_RV add_page(struct ch_search *search, const struct ch_find_objects_reply *reply) {
+/* Drops the returned handles. Allocates twice what is needed, so that a long search copies in linear time. */
+static bool make_room(struct ch_search *search, uint32_t more) {
     uint32_t left = search->count - search->given;
-    uint64_t *handles = calloc((size_t)left + reply->handles.count + 1, sizeof *handles);
-    struct ch_reader in;
+    uint64_t capacity = 2 * ((uint64_t)left + more);
+    uint64_t *handles = capacity > UINT32_MAX ? NULL : calloc(capacity, sizeof *handles);
     if (handles == NULL) {
-        return CKR_HOST_MEMORY;
+        return false;
     }
     if (left > 0) {
         memcpy(handles, search->handles + search->given, left * sizeof *handles);
     }
-    ch_reader_init(&in, reply->handles.wire.data, reply->handles.wire.size);
-    for (uint32_t i = 0; i < reply->handles.count; i++) {
-        handles[left + i] = ch_get_u64(&in);
-    }
     free(search->handles);
     search->handles = handles;
-    search->count = left + reply->handles.count;
+    search->capacity = (uint32_t)capacity;
+    search->count = left;
     search->given = 0;
+    return true;
+}
+
+/* Appends a page to the handles that have not been returned yet. */
+static CK_RV add_page(struct ch_search *search, const struct ch_find_objects_reply *reply) {
+    struct ch_reader in;
+    if (reply->handles.count > search->capacity - search->count && !make_room(search, reply->handles.count)) {
+        return CKR_HOST_MEMORY;
+    }
+    ch_reader_init(&in, reply->handles.wire.data, reply->handles.wire.size);
+    for (uint32_t i = 0; i < reply->handles.count; i++) {
+        search->handles[search->count++] = ch_get_u64(&in);
+    }
     search->cursor = reply->cursor;
     return CKR_OK;
 }

@@ -17,6 +17,7 @@ struct ch_pending;
 struct ch_search {
     bool active;
     uint64_t *handles;
+    uint32_t capacity;
     uint32_t count;
     uint32_t given;
     uint64_t cursor;   /* of the next page, 0 after the last */
