@@ -105,7 +105,7 @@ openssl_windows() {
 
 # Compiles Debian's OpenSSL source package into directory $1, for the platform named $2. The rest is for Configure.
 compile_openssl() {
-    local source=$work/openssl omitted
+    local source=$work/openssl-$2 omitted
     progress "Compiling OpenSSL for $2. This takes a few minutes, once..."
     mkdir "$1"
     download_openssl deb-src amd64 openssl source --download-only >"$1/version"
