@@ -191,6 +191,17 @@ class ClientPackagesIT {
                         assertThat(directory.resolve(file.getFileName())).hasSameBinaryContentAs(file));
     }
 
+    @Test
+    void buildsAllPlatformsInOneRunWithAnEmptyCache(@TempDir Path cache) {
+        assumeArm64();
+        assumeMusl();
+        Packages.assumePrograms("x86_64-w64-mingw32-gcc-win32", "zip");
+        ProcessBuilder builder = Packages.command(directory, List.of("--fast", "client"));
+        builder.environment().put("CRATON_PACKAGE_CACHE", cache.toString());
+        assertThat(Result.of(builder).succeeds().out())
+                .contains("linux-arm64.tar.gz", "linux-musl-amd64.tar.gz", "windows-amd64.zip");
+    }
+
     private static void assumeArm64() {
         Packages.assumePrograms("aarch64-linux-gnu-gcc");
         assumeTrue(Files.exists(Path.of(ARM64_ROOT, "include/stdio.h")), "libc6-dev-arm64-cross is not installed");
