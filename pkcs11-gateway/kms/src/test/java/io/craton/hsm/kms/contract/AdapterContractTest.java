@@ -90,7 +90,7 @@ class AdapterContractTest {
         String signature = client.sign(name, MESSAGE).value();
         client.rotate(name, 1).value();
         Octets current = operations()
-                .using(MechanismChoice.DEFAULT.withDer(true))
+                .using(MechanismChoice.DEFAULT.withDer(protocol != Protocol.AZURE))
                 .sign(name, MESSAGE)
                 .value();
 

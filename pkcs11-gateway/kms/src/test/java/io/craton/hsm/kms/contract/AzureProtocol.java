@@ -3,7 +3,6 @@ package io.craton.hsm.kms.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.nimbusds.jose.JOSEException;
-import com.nimbusds.jose.crypto.impl.ECDSA;
 import com.nimbusds.jose.jwk.ECKey;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.tls.PemText;
@@ -152,16 +151,7 @@ record AzureProtocol(AzureClient client) implements ProtocolClient {
 
     @Override
     public Answer verify(String name, byte[] message, String signature) {
-        byte[] value = bytes(signature);
-        try {
-            return verify(
-                    path(name, signature),
-                    "ES256",
-                    Sha256.newDigest().digest(message),
-                    value.length == 64 ? value : ECDSA.transcodeSignatureToConcat(value, 64));
-        } catch (JOSEException e) {
-            throw new AssertionError(e);
-        }
+        return verify(path(name, signature), "ES256", Sha256.newDigest().digest(message), bytes(signature));
     }
 
     private Answer verify(String key, String algorithm, byte[] digest, byte[] value) {

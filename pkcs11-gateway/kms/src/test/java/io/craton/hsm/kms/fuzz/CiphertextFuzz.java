@@ -34,7 +34,7 @@ public final class CiphertextFuzz {
         ProtocolClient client = protocol.client(FuzzedToken.FIXTURE, FuzzedToken.CREDENTIAL, KmsFixture.TOKEN);
         String key = KEYS.get(Math.floorMod(input[1], KEYS.size()));
         byte[] value = Arrays.copyOfRange(input, 3, input.length);
-        String ciphertext = switch (Math.floorMod(input[2], protocol == Protocol.GRPC ? 2 : 3)) {
+        String ciphertext = switch (Math.floorMod(input[2], forms(protocol))) {
             case 0 -> client.ciphertext(key, 1, value);
             case 1 -> Base64.getEncoder().encodeToString(value);
             default -> new String(value, StandardCharsets.ISO_8859_1).replaceAll("[\\p{Cntrl}\"\\\\]", "");
@@ -47,5 +47,14 @@ public final class CiphertextFuzz {
         assertThat(answer.status() == Status.REFUSED || answer.result().equals("false"))
                 .as(answer::wire)
                 .isTrue();
+    }
+
+    /** gRPC sends bytes, so it has no text form. Azure has the version in the path, so it has no header to damage. */
+    private static int forms(Protocol protocol) {
+        return switch (protocol) {
+            case AZURE -> 1;
+            case GRPC -> 2;
+            case REST, VAULT, AWS -> 3;
+        };
     }
 }
