@@ -84,7 +84,7 @@ final class KeyListing {
         }
         if (offset > 0 || (wantsOrder && request.sort() != null)) {
             throw Refusal.conflict("The token has too many keys to sort (more than " + KeyService.MAX_LISTED
-                    + " objects). List them from the start without a sort order.");
+                    + " objects, or more than one request can read). List them from the start without a sort order.");
         }
         return oldestFirst(FoundObjects.START, limit);
     }

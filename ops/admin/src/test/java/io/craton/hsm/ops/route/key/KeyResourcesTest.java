@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.route.key;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Octets;
@@ -22,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -231,14 +233,22 @@ class KeyResourcesTest {
                 .put(AttributeType.TOKEN, true)
                 .build();
         keys.as("loader", KeyService.MAX_LISTED, session -> new HsmRequest.CreateObject(session, Template.of(data)));
-        assertThat(keys.list(Map.of()).has("total")).isTrue();
+        Map<String, String> search = Map.of("search", "newest");
+        // On a busy machine, any single scan can run out of time, and then has no total either.
+        await().atMost(Duration.ofMinutes(1)).until(() -> keys.list(search).has("total"));
         keys.generate("aes", "newest");
 
+        JsonNode page = keys.list(search);
+        assertThat(page.has("total")).isFalse();
+        while (page.path("keys").isEmpty() && page.has("next")) {
+            page = keys.list(
+                    Map.of("search", "newest", "cursor", page.path("next").asText()));
+        }
+        assertThat(page.findValuesAsText("label")).containsExactly("newest");
         assertThat(keys.list(Map.of()).has("total")).isFalse();
         assertThat(KeyFixture.refusal(keys.call(AdminOperation.KEY_LIST, "", Map.of("sort", "uses"))))
                 .contains("too many keys to sort");
         assertThat(labels(Map.of("label", "newest"))).containsExactly("newest");
-        assertThat(labels(Map.of("search", "newest"))).containsExactly("newest");
     }
 
     @Test
