@@ -1,6 +1,7 @@
 package io.craton.hsm.raft.replica;
 
-import java.lang.reflect.Field;
+import static io.craton.hsm.raft.replica.RatisFields.field;
+
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
@@ -38,12 +39,6 @@ final class LatchedSignal extends AwaitForSignal {
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("unsupported Ratis version: cannot replace its commit signal", e);
         }
-    }
-
-    private static Field field(Object owner, String name) throws NoSuchFieldException {
-        Field field = owner.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return field;
     }
 
     @Override

@@ -126,6 +126,7 @@ public final class RaftNode implements AutoCloseable {
         server.terms().expire();
         for (GroupReplica replica : replicas.values()) {
             try {
+                RatisTransfers.clearIfAnswered(replica.division());
                 replica.writeIfIdle();
                 replica.transferIfFollowersAreDropped();
             } catch (RuntimeException e) {

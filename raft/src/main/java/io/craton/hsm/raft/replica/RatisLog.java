@@ -1,5 +1,7 @@
 package io.craton.hsm.raft.replica;
 
+import static io.craton.hsm.raft.replica.RatisFields.field;
+
 import io.craton.hsm.raft.storage.VoteFiles;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -37,12 +39,6 @@ final class RatisLog {
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("unsupported Ratis version: cannot correct its log", e);
         }
-    }
-
-    private static Field field(Object owner, String name) throws NoSuchFieldException {
-        Field field = owner.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return field;
     }
 
     /** Closing a log waits for its eviction thread, under a lock that the thread may need. This removes the wait. */
