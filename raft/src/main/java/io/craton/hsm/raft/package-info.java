@@ -1,6 +1,6 @@
 /**
- * Raft consensus and the replicated journal. This package contains the identifiers, settings, status records and
- * exceptions that the sub-packages share.
+ * Raft consensus and the replicated journal. This package contains the identifiers, settings, status records,
+ * exceptions and access to Ratis that the sub-packages share.
  */
 @NullMarked
 package io.craton.hsm.raft;

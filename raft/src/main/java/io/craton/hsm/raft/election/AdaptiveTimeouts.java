@@ -1,6 +1,7 @@
 package io.craton.hsm.raft.election;
 
-import java.lang.reflect.Field;
+import static io.craton.hsm.raft.RatisFields.field;
+
 import java.time.Duration;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -81,9 +82,7 @@ public final class AdaptiveTimeouts implements AutoCloseable {
     public void install(RaftServer.Division division) {
         leaders.add(division.getMemberId().getGroupId(), division.getInfo()::getCurrentTerm);
         try {
-            Field properties = division.getClass().getDeclaredField("divisionProperties");
-            properties.setAccessible(true);
-            properties.set(division, new Properties(division.properties()));
+            field(division, "divisionProperties").set(division, new Properties(division.properties()));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("unsupported Ratis version: cannot override its election timeouts", e);
         }

@@ -291,8 +291,7 @@ public final class GroupReplica implements AutoCloseable {
         TransferLeadershipRequest request = new TransferLeadershipRequest(
                 client, self, raftGroup, callIds.incrementAndGet(), to, deadline.toMillis());
         try {
-            return server.transferLeadershipAsync(request)
-                    .copy()
+            return RatisTransfers.start(division, request)
                     .orTimeout(deadline.toMillis() + 1000, TimeUnit.MILLISECONDS)
                     .thenAccept(reply -> {
                         if (!reply.isSuccess()) {

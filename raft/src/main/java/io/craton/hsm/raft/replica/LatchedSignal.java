@@ -1,6 +1,6 @@
 package io.craton.hsm.raft.replica;
 
-import static io.craton.hsm.raft.replica.RatisFields.field;
+import static io.craton.hsm.raft.RatisFields.field;
 
 import java.lang.reflect.Method;
 import java.time.Duration;

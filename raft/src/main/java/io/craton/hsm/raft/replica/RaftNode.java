@@ -126,7 +126,6 @@ public final class RaftNode implements AutoCloseable {
         server.terms().expire();
         for (GroupReplica replica : replicas.values()) {
             try {
-                RatisTransfers.clearIfAnswered(replica.division());
                 replica.writeIfIdle();
                 replica.transferIfFollowersAreDropped();
             } catch (RuntimeException e) {

@@ -1,6 +1,6 @@
 package io.craton.hsm.raft.replica;
 
-import static io.craton.hsm.raft.replica.RatisFields.field;
+import static io.craton.hsm.raft.RatisFields.field;
 
 import io.craton.hsm.raft.storage.VoteFiles;
 import java.io.IOException;

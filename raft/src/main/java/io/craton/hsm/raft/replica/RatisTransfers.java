@@ -1,30 +1,41 @@
 package io.craton.hsm.raft.replica;
 
-import static io.craton.hsm.raft.replica.RatisFields.field;
+import static io.craton.hsm.raft.RatisFields.field;
 
-import java.util.concurrent.Future;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * If a leadership transfer fails at once, for example because its target has just died, Ratis answers the request but
- * keeps it pending without a timeout ({@code TransferLeadership.start}, 3.3.0). The leader would then refuse all writes
- * and transfers for the rest of its term.
+ * Starts leadership transfers. Ratis keeps a transfer that cannot start pending without a timeout, for example if its
+ * target has just died or is a {@linkplain DroppedFollowers dropped follower} ({@code TransferLeadership.start},
+ * 3.3.0). The leader would then refuse all writes and transfers for the rest of its term. Thread-safe.
  */
 final class RatisTransfers {
     private RatisTransfers() {}
 
-    /** Removes a pending transfer that has been answered, but never one in progress. Thread-safe. */
-    static void clearIfAnswered(RaftServer.Division division) {
+    /** When the result completes, in any way, {@code request} is no longer pending. */
+    static CompletableFuture<RaftClientReply> start(RaftServer.Division division, TransferLeadershipRequest request)
+            throws IOException {
+        return division.getRaftServer()
+                .transferLeadershipAsync(request)
+                .whenComplete((_, _) -> removeIfPending(division, request))
+                .copy(); // a caller's timeout must not cancel the removal
+    }
+
+    private static void removeIfPending(RaftServer.Division division, TransferLeadershipRequest request) {
         try {
             Object transfers = field(division, "transferLeadership").get(division);
             @SuppressWarnings("unchecked") // only null is written
             AtomicReference<@Nullable Object> pending = (AtomicReference<@Nullable Object>)
                     field(transfers, "pending").get(transfers);
-            Object request = pending.get();
-            if (request != null && ((Future<?>) field(request, "replyFuture").get(request)).isDone()) {
-                pending.compareAndSet(request, null);
+            Object transfer = pending.get();
+            if (transfer != null && request.equals(field(transfer, "request").get(transfer))) {
+                pending.compareAndSet(transfer, null);
             }
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("unsupported Ratis version: cannot read its leadership transfer", e);

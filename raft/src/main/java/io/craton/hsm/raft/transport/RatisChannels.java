@@ -1,6 +1,7 @@
 package io.craton.hsm.raft.transport;
 
-import java.lang.reflect.Field;
+import static io.craton.hsm.raft.RatisFields.field;
+
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -43,9 +44,7 @@ public final class RatisChannels {
 
     private static @Nullable Object read(Object owner, String name) {
         try {
-            Field field = owner.getClass().getDeclaredField(name);
-            field.setAccessible(true);
-            return field.get(owner);
+            return field(owner, name).get(owner);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("unsupported Ratis version: cannot reach its connections", e);
         }

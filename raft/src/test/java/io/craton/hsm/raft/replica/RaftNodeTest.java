@@ -1,6 +1,5 @@
 package io.craton.hsm.raft.replica;
 
-import static io.craton.hsm.raft.replica.RatisFields.field;
 import static io.craton.hsm.raft.replica.TestCluster.G1;
 import static io.craton.hsm.raft.replica.TestCluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,8 +16,6 @@ import io.craton.hsm.raft.storage.JournalMachineTest;
 import io.craton.hsm.raft.storage.JournalOp;
 import io.craton.hsm.raft.storage.JournalResult;
 import io.craton.hsm.raft.storage.JournalResult.Verdict;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,9 +25,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.leader.LogAppender;
 import org.junit.jupiter.api.Test;
 
 class RaftNodeTest {
@@ -113,25 +107,6 @@ class RaftNodeTest {
                 .withThrowableThat()
                 .havingCause()
                 .isInstanceOf(JournalException.Invalid.class);
-    }
-
-    /** A target that has just died causes this only in a race. An appender without a follower always does. */
-    @Test
-    void writesAgainAfterATransferHasFailedAtOnce() throws ReflectiveOperationException {
-        RaftServer.Division division = cluster.leader(G1).replica(G1).division();
-        Object transfers = field(division, "transferLeadership").get(division);
-        Method start = transfers.getClass().getDeclaredMethod("start", LogAppender.class);
-        start.setAccessible(true);
-        Object appender = Proxy.newProxyInstance(
-                LogAppender.class.getClassLoader(),
-                new Class<?>[] {LogAppender.class},
-                (_, method, _) -> method.getName().equals("getFollowerId") ? RaftPeerId.valueOf("n9") : null);
-
-        start.invoke(transfers, appender);
-
-        await().atMost(PATIENCE)
-                .untilAsserted(
-                        () -> assertThat(write(cluster.leader(G1), newId(), 1)).succeedsWithin(PATIENCE));
     }
 
     @Test
