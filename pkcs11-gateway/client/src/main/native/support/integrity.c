@@ -77,14 +77,17 @@ enum ch_integrity ch_integrity_of(const char *library) {
     /* Programs are often configured with a symbolic link to the library. */
     if (error == ENOENT) {
         sidecar = open_sidecar(target);
-        if (sidecar == NULL && errno == ENOENT) {
+        error = sidecar == NULL ? errno : 0;
+        if (error == ENOENT) {
             return CH_UNCHECKED;
         }
     }
-    bool holds = sidecar != NULL && fits(sidecar, library);
-    if (sidecar != NULL) {
-        (void)fclose(sidecar);
+    if (sidecar == NULL) {
+        fprintf(stderr, "craton-hsm: cannot read the .hmac file of %s: %s\n", library, ch_error_text(error));
+        return CH_CHANGED;
     }
+    bool holds = fits(sidecar, library);
+    (void)fclose(sidecar);
     if (!holds) {
         fprintf(stderr, "craton-hsm: %s does not match its .hmac file; reinstall the library\n", library);
     }

@@ -77,6 +77,15 @@ class LibraryIntegrityTest {
         assertThat(initialize()).contains(library + " does not match its .hmac file", "C_Initialize");
     }
 
+    /** A link to itself, because permissions do not stop root. */
+    @Test
+    void refusesToWorkIfItCannotReadItsIntegrityFile() throws Exception {
+        Path file = directory.resolve("libcraton_hsm.so.hmac");
+        Files.createSymbolicLink(file, file);
+
+        assertThat(initialize()).contains("cannot read the .hmac file of " + library + ": ", "C_Initialize");
+    }
+
     @Test
     void findsItsIntegrityFileThroughASymbolicLink() throws Exception {
         run(List.of(TOOL.toString(), library.toString()));
