@@ -68,7 +68,7 @@ final class GrantText {
         if (!verbs.isEmpty()) {
             List<String> conditions =
                     grant.keys().stream().map(KeyCondition::describe).toList();
-            parts.add(listed(verbs) + (conditions.isEmpty() ? " all keys" : " keys with " + listed(conditions)));
+            parts.add(listedVerbs(verbs) + (conditions.isEmpty() ? " all keys" : " keys with " + listed(conditions)));
         }
         if (grant.rights().contains(Right.SO)) {
             parts.add("act as security officer");
@@ -76,6 +76,13 @@ final class GrantText {
         String where = grant.slots().isAll() ? "all tokens" : tokens(grant, tokens);
         String words = String.join(" and ", parts) + " in " + where;
         return Character.toUpperCase(words.charAt(0)) + words.substring(1);
+    }
+
+    /** Verbs that all end in "with" share it: "sign and verify with". */
+    private static String listedVerbs(List<String> verbs) {
+        return verbs.stream().allMatch(verb -> verb.endsWith(" with"))
+                ? listed(verbs).replace(" with", "") + " with"
+                : listed(verbs);
     }
 
     private static String tokens(Grant grant, IntFunction<String> names) {

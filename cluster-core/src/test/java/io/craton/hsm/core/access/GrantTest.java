@@ -38,6 +38,7 @@ class GrantTest {
             slot=1 modulus-bits=2048 | slot=1 modulus-bits=2048 allow=use | Use keys with modulus bits 2048 in T1
             slot=1 label=a allow=lifecycle,export,sign | slot=1 label=a allow=sign,export,lifecycle | Sign with, export and manage the lifecycle of keys with label "a" in T1
             slot=1 keys=all allow=encrypt,decrypt,sign,verify,derive,wrap,unwrap | slot=1 keys=all allow=use | Use all keys in T1
+            slot=1 keys=all allow=decrypt,encrypt | slot=1 keys=all allow=encrypt,decrypt | Encrypt and decrypt with all keys in T1
             slot=1 keys=all allow=so | slot=1 keys=all allow=so | Act as security officer in T1
             slot=all keys=all allow=so,destroy,create,use | slot=all keys=all allow=use,create,destroy,so | Use, create and destroy all keys and act as security officer in all tokens
             slot=0,1,2,3,4,5,6,7,8,9 keys=all | slot=0,1,2,3,4,5,6,7,8,9 keys=all allow=use | Use all keys in T0, T1, T2, T3, T4, T5, T6, T7 and the tokens in slots 8 and 9
