@@ -240,7 +240,8 @@ class KeyResourcesTest {
 
         JsonNode page = keys.list(search);
         assertThat(page.has("total")).isFalse();
-        while (page.path("keys").isEmpty() && page.has("next")) {
+        for (int pages = 1; page.path("keys").isEmpty() && page.has("next"); pages++) {
+            assertThat(pages).as("pages without a match").isLessThan(100);
             page = keys.list(
                     Map.of("search", "newest", "cursor", page.path("next").asText()));
         }
