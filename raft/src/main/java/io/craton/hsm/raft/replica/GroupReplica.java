@@ -39,6 +39,7 @@ import org.apache.ratis.protocol.exceptions.RaftException;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,8 +55,7 @@ import org.slf4j.LoggerFactory;
 public final class GroupReplica implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GroupReplica.class);
 
-    /** Timeout of a leadership transfer that runs in the background. */
-    private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration STEP_DOWN_TIMEOUT = Duration.ofSeconds(3);
 
     private final GroupId group;
     private final RaftGroupId raftGroup;
@@ -246,27 +246,25 @@ public final class GroupReplica implements AutoCloseable {
     }
 
     /**
-     * Transfers leadership if Ratis has stopped replicating to a member. When adding a node fails, a leader permanently
-     * drops every follower that has reconnected since its election ({@code
-     * LeaderStateImpl.ConfigurationStagingState.fail}, 3.3.0). The next leader replicates to all members again. Called
-     * periodically by one thread.
+     * Ends the term if Ratis has stopped replicating to a member. When adding a node fails, a leader permanently drops
+     * every follower that has joined or reconnected since its election ({@code
+     * LeaderStateImpl.ConfigurationStagingState.fail}, 3.3.0). The next term replicates to all members again. A transfer
+     * would be refused while the addition is repeated, and needs a second voter. Called periodically by one thread.
      */
-    void transferIfFollowersAreDropped() {
-        long[] followers = division.getInfo().getFollowerMatchIndices();
-        boolean leads = tracker.announced().readyTerm().isPresent() && followers != null;
-        if (!dropped.check(
-                leads ? followers.length : 0, leads ? members.current().size() - 1 : 0)) {
-            return;
+    void stepDownIfFollowersAreDropped() {
+        if (dropped.check(tracker.announced().readyTerm().isPresent() && !replicatesToAllMembers())) {
+            LOG.warn("{}: replication to a member has stopped; stepping down", group);
+            var _ = transferLeadership(null, STEP_DOWN_TIMEOUT); // repeated if it fails
         }
-        members.progress().members().stream()
-                .filter(it -> it.member().role() == RaftMember.Role.VOTER && it.answers())
-                .map(it -> it.member().name())
-                .filter(name -> !name.equals(self()))
-                .findFirst()
-                .ifPresent(name -> {
-                    LOG.warn("{}: replication to a member has stopped; transferring leadership to {}", group, name);
-                    var _ = transferLeadership(RaftPeerId.valueOf(name), TRANSFER_TIMEOUT); // retried if it fails
-                });
+    }
+
+    private boolean replicatesToAllMembers() {
+        List<String> followers = division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
+                .map(follower -> follower.getId().getId().toStringUtf8())
+                .toList();
+        return members.current().stream()
+                .map(RaftMember::name)
+                .allMatch(name -> name.equals(self()) || followers.contains(name));
     }
 
     /** Runs one membership change on its own thread; see {@link RaftNode#change}. */
@@ -287,7 +285,8 @@ public final class GroupReplica implements AutoCloseable {
         }
     }
 
-    CompletableFuture<Void> transferLeadership(RaftPeerId to, Duration deadline) {
+    /** @param to null to step down and leave the choice to an election */
+    CompletableFuture<Void> transferLeadership(@Nullable RaftPeerId to, Duration deadline) {
         TransferLeadershipRequest request = new TransferLeadershipRequest(
                 client, self, raftGroup, callIds.incrementAndGet(), to, deadline.toMillis());
         try {

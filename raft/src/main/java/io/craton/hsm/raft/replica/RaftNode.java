@@ -127,7 +127,8 @@ public final class RaftNode implements AutoCloseable {
         for (GroupReplica replica : replicas.values()) {
             try {
                 replica.writeIfIdle();
-                replica.transferIfFollowersAreDropped();
+                replica.stepDownIfFollowersAreDropped();
+                RatisStaging.check(replica.division());
             } catch (RuntimeException e) {
                 LOG.warn("{}: the periodic check failed: {}", replica.group(), e.toString());
             }

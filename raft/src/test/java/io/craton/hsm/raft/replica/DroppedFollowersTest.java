@@ -11,27 +11,25 @@ class DroppedFollowersTest {
     void triggersAfterSeveralChecksAndResets() {
         for (int round = 0; round < 2; round++) {
             for (int look = 1; look < DroppedFollowers.CHECKS; look++) {
-                assertThat(dropped.check(2, 3)).isFalse();
+                assertThat(dropped.check(true)).isFalse();
             }
-            assertThat(dropped.check(2, 3)).isTrue();
+            assertThat(dropped.check(true)).isTrue();
         }
     }
 
     @Test
     void forgetsProblemsThatWereFixed() {
         for (int look = 1; look < DroppedFollowers.CHECKS; look++) {
-            assertThat(dropped.check(2, 3)).isFalse();
+            assertThat(dropped.check(true)).isFalse();
         }
-        assertThat(dropped.check(3, 3)).isFalse();
-        assertThat(dropped.check(2, 3)).isFalse();
+        assertThat(dropped.check(false)).isFalse();
+        assertThat(dropped.check(true)).isFalse();
     }
 
     @Test
     void reportsNothingIfNobodyIsMissing() {
         for (int look = 0; look < 3 * DroppedFollowers.CHECKS; look++) {
-            assertThat(dropped.check(2, 2)).isFalse();
-            assertThat(dropped.check(3, 2)).as("one that is being added").isFalse();
-            assertThat(dropped.check(0, 0)).as("another node leads").isFalse();
+            assertThat(dropped.check(false)).isFalse();
         }
     }
 }
