@@ -1,8 +1,6 @@
 package io.craton.hsm.raft.replica;
 
-/**
- * Detects that a leader does not replicate to a member, for longer than a reconnection explains. Not thread-safe.
- */
+/** Detects that a leader does not replicate to a member, for longer than a reconnection explains. Not thread-safe. */
 final class DroppedFollowers {
     /** Number of consecutive checks; about five seconds. */
     static final int CHECKS = 10;

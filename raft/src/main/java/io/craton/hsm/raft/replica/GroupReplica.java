@@ -252,7 +252,10 @@ public final class GroupReplica implements AutoCloseable {
      * would be refused while the addition is repeated, and needs a second voter. Called periodically by one thread.
      */
     void stepDownIfFollowersAreDropped() {
-        if (dropped.check(tracker.announced().readyTerm().isPresent() && !replicatesToAllMembers())) {
+        // Not during a promotion: the election could need the vote of a learner that does not know of it yet.
+        boolean mayStepDown = tracker.announced().readyTerm().isPresent()
+                && !members.settledVoters().isEmpty();
+        if (dropped.check(mayStepDown && !replicatesToAllMembers())) {
             LOG.warn("{}: replication to a member has stopped; stepping down", group);
             var _ = transferLeadership(null, STEP_DOWN_TIMEOUT); // repeated if it fails
         }

@@ -86,7 +86,7 @@ final class RatisConfiguration {
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(p, millis(ElectionTimeouts.LONGEST.toMillis()));
         RaftServerConfigKeys.Rpc.setSlownessTimeout(p, TimeDuration.valueOf(60, TimeUnit.SECONDS));
         // Generous, because a new node has just started on a machine that may be busy, and a failed addition drops
-        // followers (see GroupReplica.transferIfFollowersAreDropped). Shorter than the timeout of an operator's
+        // followers (see GroupReplica.stepDownIfFollowersAreDropped). Shorter than the timeout of an operator's
         // request.
         RaftServerConfigKeys.setStagingTimeout(p, TimeDuration.valueOf(7, TimeUnit.SECONDS));
     }
