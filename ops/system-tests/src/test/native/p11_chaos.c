@@ -7,6 +7,7 @@
  *   p11_chaos MODULE TOKEN PIN_FILE leaves CLIENT CLIENTS SEED SECONDS
  *   p11_chaos MODULE TOKEN PIN_FILE login CLIENT CLIENTS SEED SECONDS
  *   p11_chaos MODULE TOKEN PIN_FILE guess CLIENT CLIENTS SEED SECONDS
+ *   p11_chaos MODULE TOKEN PIN_FILE lease CLIENT CLIENTS SEED SECONDS
  *   p11_chaos MODULE TOKEN PIN_FILE hoard RESOURCE RESOURCES SEED SECONDS
  *   p11_chaos MODULE TOKEN PIN_FILE look CLIENT CLIENTS ROUNDS -
  *
@@ -18,7 +19,8 @@
  * create, read, change, use and destroy session keys, labelled sCLIENT-NUMBER, until the time is up or it gets SIGTERM.
  * "leaves" signs different messages with one HSS key, which client 0 generates, and reports a hash of each one-time
  * signature under the label leaf-KEY-LEVEL-INDEX. "hoard" takes as much as it gets of one resource, keeps it for some
- * seconds, and says on standard error how far it got.
+ * seconds, and says on standard error how far it got. In "lease", client 0 creates the key labelled "leased" and signs
+ * with it until it is gone, and client 1 destroys it.
  * Output:
  *
  *   START END OPERATION LABEL VALUE RESULT
@@ -307,7 +309,7 @@ static void set(const char *label, CK_OBJECT_HANDLE object, uint64_t value) {
     say(start, "set", label, value, p11->C_SetAttributeValue(session, object, &wanted, 1));
 }
 
-static void sign(const char *label, CK_OBJECT_HANDLE object) {
+static CK_RV sign(const char *label, CK_OBJECT_HANDLE object) {
     CK_MECHANISM mechanism = {CKM_SHA256_HMAC, NULL, 0};
     CK_BYTE data[16] = {1};
     CK_BYTE mac[32];
@@ -318,6 +320,7 @@ static void sign(const char *label, CK_OBJECT_HANDLE object) {
         rv = p11->C_Sign(session, data, sizeof data, mac, &length);
     }
     say(start, "sign", label, 0, rv);
+    return rv;
 }
 
 static void destroy(const char *label, CK_OBJECT_HANDLE object) {
@@ -406,6 +409,24 @@ static void sign_only(const char *token, uint64_t clients, double seconds) {
                 name(label, whose, round);
                 sign(label, found[whose]);
             }
+        }
+    }
+}
+
+static void outlive_lease(const char *token, uint64_t client, double seconds) {
+    long long end = now_nanos() + (long long)(seconds * 1e9);
+    while (!ensure_session(token) && now_nanos() < end) {
+        rest();
+    }
+    CK_OBJECT_HANDLE key = client == 0 ? create("leased", 1, CK_TRUE) : 0;
+    for (int is_gone = 0; !is_gone && now_nanos() < end; rest()) {
+        if (client == 0) {
+            is_gone = is_absent(sign("leased", key));
+        } else if (key) {
+            destroy("leased", key);
+            key = 0;
+        } else {
+            is_gone = search("leased", &key) && !key;
         }
     }
 }
@@ -713,7 +734,7 @@ static void hoard(const char *token, uint64_t resource, double seconds) {
 
 int main(int argc, char **argv) {
     if (argc != 9) {
-        fprintf(stderr, "usage: p11_chaos MODULE TOKEN PIN_FILE work|sign|session|leaves|login|guess|hoard CLIENT CLIENTS SEED SECONDS | look CLIENT CLIENTS ROUNDS -\n");
+        fprintf(stderr, "usage: p11_chaos MODULE TOKEN PIN_FILE work|sign|session|leaves|login|guess|lease|hoard CLIENT CLIENTS SEED SECONDS | look CLIENT CLIENTS ROUNDS -\n");
         return 2;
     }
     void *module = dlopen(argv[1], RTLD_NOW | RTLD_LOCAL);
@@ -743,6 +764,8 @@ int main(int argc, char **argv) {
         use_leaves(token, client, atof(argv[8]));
     } else if (strcmp(task, "login") == 0) {
         log_in_and_out(token, atof(argv[8]));
+    } else if (strcmp(task, "lease") == 0) {
+        outlive_lease(token, client, atof(argv[8]));
     } else if (strcmp(task, "hoard") == 0) {
         snprintf(self, sizeof self, "%s-%s", task, argv[7]); /* each process has a login of its own */
         hoard(token, client, atof(argv[8]));

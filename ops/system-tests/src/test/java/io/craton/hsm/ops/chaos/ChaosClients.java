@@ -162,11 +162,16 @@ final class ChaosClients implements AutoCloseable {
      * @param first the preferred node
      */
     Path start(String task, Token token, int client, int first, Work work) {
+        return start(task, token, client, preferring(first), work);
+    }
+
+    /** Starts a client that knows only these nodes, in this order. */
+    Path start(String task, Token token, int client, List<Integer> inOrder, Work work) {
         Path lines = directory.resolve(task + client + ".history");
         working.add(start(
                 List.of(),
                 token,
-                preferring(first),
+                inOrder,
                 lines,
                 task,
                 String.valueOf(client),

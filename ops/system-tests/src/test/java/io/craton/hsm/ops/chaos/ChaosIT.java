@@ -23,6 +23,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -79,6 +80,7 @@ class ChaosIT {
                 receiptsRestoreChanges(cluster, node -> cluster.network().isolate(node));
             }
             System.out.println(cluster.clients().receipts());
+            assertThat(destroyedKeySigns(cluster)).isFalse();
             replicasHoldTheSame(cluster);
             everyKeyMadeIsOnRecord(cluster, findings.observations());
             wrongPinsAreCountedTogether(cluster);
@@ -140,6 +142,41 @@ class ChaosIT {
         await().atMost(GUESSING).until(() -> history.toFile().length() > before + PROGRESS_BYTES);
     }
 
+    /**
+     * Cuts off the leader under an application that can only sign there, until the other nodes have destroyed its key.
+     * Random faults seldom do this: applications move away, and on a busy machine the fault ends before the key does.
+     */
+    private static boolean destroyedKeySigns(ChaosCluster cluster) {
+        ChaosClients clients = cluster.clients();
+        ChaosClients.Work work = new ChaosClients.Work(2, SEED, UNTIL_STOPPED);
+        int leader = cluster.leader();
+        List<Integer> others =
+                cluster.all().stream().filter(node -> node != leader).toList();
+        Path signer = clients.start("lease", Token.SHARED, 0, List.of(leader), work);
+        awaitCall(signer, call -> call.act() == Act.SIGN && call.result() == Result.OK);
+
+        cluster.network().isolate(leader);
+        Path destroyer = clients.start("lease", Token.SHARED, 1, others, work);
+        Observation gone =
+                awaitCall(destroyer, call -> call.act() == Act.FIND && call.result() == Result.OK && call.value() == 0);
+        awaitCall(signer, call -> call.start() > gone.end());
+        cluster.network().heal();
+        cluster.awaitServing();
+        clients.finish(GUESSING);
+
+        List<Observation> calls = Stream.of(signer, destroyer)
+                .flatMap(history -> ChaosRun.read(history).stream())
+                .filter(call -> call.label().equals("leased"))
+                .toList();
+        return !Linearizability.holds(calls);
+    }
+
+    private static Observation awaitCall(Path history, Predicate<Observation> wanted) {
+        return await().atMost(GUESSING)
+                .until(() -> ChaosRun.read(history).stream().filter(wanted).findFirst(), Optional::isPresent)
+                .orElseThrow();
+    }
+
     /** A fault run is only meaningful if it detects known bugs. */
     @Test
     void detectsInjectedBugs() {
@@ -147,15 +184,6 @@ class ChaosIT {
         assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces take root");
         List<Mistake> mistakes = BROKEN.equals("all") ? List.of(Mistake.values()) : named(BROKEN, Mistake.class);
         assertThat(mistakes).allSatisfy(ChaosIT::isNoticed);
-    }
-
-    /** The faults that expose a bug to clients. */
-    private static List<Fault> shownBy(Mistake mistake) {
-        return switch (mistake) {
-            case NO_MAJORITY -> List.of(Fault.ISOLATE_LEADER, Fault.MUTE_LEADER);
-            case FENCE_OFF -> List.of(Fault.LOSS, Fault.BRIDGE);
-            case LEASE_IGNORED -> List.of(Fault.ISOLATE_LEADER);
-        };
     }
 
     /** Whether a fault exposes a bug depends on what the applications do at that moment, so a run may miss it. */
@@ -169,10 +197,11 @@ class ChaosIT {
         ChaosCluster cluster = ChaosCluster.start(NODES, mistake);
         try {
             System.out.printf("%s: seed %d, %d nodes, %d s%n", mistake, seed, NODES, TIME.toSeconds());
-            Findings findings = new ChaosRun(cluster, seed, TIME, shownBy(mistake)).run();
-            print(findings);
-            findings.violations().forEach(violation -> System.out.printf("%s is noticed: %s%n", mistake, violation));
-            return !findings.violations().isEmpty() || replicasDiffer(cluster);
+            return switch (mistake) {
+                case NO_MAJORITY -> faultsExposeABug(cluster, seed, Fault.ISOLATE_LEADER, Fault.MUTE_LEADER);
+                case FENCE_OFF -> faultsExposeABug(cluster, seed, Fault.LOSS, Fault.BRIDGE);
+                case LEASE_IGNORED -> destroyedKeySigns(cluster);
+            };
         } catch (AssertionError e) {
             // Nodes also fail to serve on an overloaded machine, which says nothing about the checker.
             boolean hasForked = cluster.hasForked();
@@ -183,6 +212,12 @@ class ChaosIT {
             cluster.keepLogs(ChaosCluster.LOGS.resolve(mistake.name()));
             cluster.close();
         }
+    }
+
+    private static boolean faultsExposeABug(ChaosCluster cluster, long seed, Fault... faults) {
+        Findings findings = new ChaosRun(cluster, seed, TIME, List.of(faults)).run();
+        print(findings);
+        return !findings.violations().isEmpty() || replicasDiffer(cluster);
     }
 
     private static boolean replicasDiffer(ChaosCluster cluster) {
