@@ -142,6 +142,10 @@ final class ChaosCluster implements AutoCloseable {
         return members;
     }
 
+    List<Integer> allExcept(int excluded) {
+        return members.stream().filter(node -> node != excluded).toList();
+    }
+
     Namespaces network() {
         return network;
     }
@@ -332,7 +336,7 @@ final class ChaosCluster implements AutoCloseable {
         await(SERVING, () -> serves(joining), "n" + joining + " gets no vote");
         administer(joining, reached, "remove", "--yes", "n" + leaving, "--force");
         await(LEAVING, () -> !runs(leaving), "n" + leaving + " is not removed");
-        members = members.stream().filter(node -> node != leaving).toList();
+        members = allExcept(leaving);
     }
 
     private void administer(int from, int asked, String... command) {

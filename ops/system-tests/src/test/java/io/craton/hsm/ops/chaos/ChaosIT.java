@@ -150,13 +150,11 @@ class ChaosIT {
         ChaosClients clients = cluster.clients();
         ChaosClients.Work work = new ChaosClients.Work(2, SEED, UNTIL_STOPPED);
         int leader = cluster.leader();
-        List<Integer> others =
-                cluster.all().stream().filter(node -> node != leader).toList();
         Path signer = clients.start("lease", Token.SHARED, 0, List.of(leader), work);
         awaitCall(signer, call -> call.act() == Act.SIGN && call.result() == Result.OK);
 
         cluster.network().isolate(leader);
-        Path destroyer = clients.start("lease", Token.SHARED, 1, others, work);
+        Path destroyer = clients.start("lease", Token.SHARED, 1, cluster.allExcept(leader), work);
         Observation gone =
                 awaitCall(destroyer, call -> call.act() == Act.FIND && call.result() == Result.OK && call.value() == 0);
         awaitCall(signer, call -> call.start() > gone.end());
@@ -196,7 +194,7 @@ class ChaosIT {
     private static boolean isNoticed(Mistake mistake, long seed) {
         ChaosCluster cluster = ChaosCluster.start(NODES, mistake);
         try {
-            System.out.printf("%s: seed %d, %d nodes, %d s%n", mistake, seed, NODES, TIME.toSeconds());
+            System.out.printf("%s: seed %d, %d nodes%n", mistake, seed, NODES);
             return switch (mistake) {
                 case NO_MAJORITY -> faultsExposeABug(cluster, seed, Fault.ISOLATE_LEADER, Fault.MUTE_LEADER);
                 case FENCE_OFF -> faultsExposeABug(cluster, seed, Fault.LOSS, Fault.BRIDGE);

@@ -50,8 +50,7 @@ enum Fault {
     /** Injects the fault, then undoes it. */
     void inject(ChaosCluster cluster, Random random) {
         int leader = cluster.leader();
-        List<Integer> others =
-                cluster.all().stream().filter(node -> node != leader).toList();
+        List<Integer> others = cluster.allExcept(leader);
         int other = others.get(random.nextInt(others.size()));
         int any = random.nextBoolean() ? leader : other;
         Duration time = Duration.ofMillis(1_000 + random.nextInt(8_000));
@@ -146,8 +145,7 @@ enum Fault {
             }
             case EXCHANGE -> {
                 int joining = cluster.prepareNode();
-                List<Integer> rest =
-                        cluster.all().stream().filter(node -> node != any).toList();
+                List<Integer> rest = cluster.allExcept(any);
                 int leaving = rest.get(random.nextInt(rest.size()));
                 int staying = rest.get(rest.indexOf(leaving) == 0 ? 1 : 0);
                 cluster.network().isolate(any);
