@@ -9,6 +9,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.session.SessionActor;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.hsm.HsmRequest;
@@ -120,14 +121,23 @@ class EndedSessionTest {
     /** A new leader deletes the sessions that its predecessor did not get to. */
     @Test
     void aNewLeaderDeletesEndedSessionsThatItReplays() {
-        SessionHandle session = withAnObject();
-        application.close(session);
-        awaitForgotten(session);
-        cluster.consensus().failToForget(id(session));
-        cluster.leadElsewhereThan(cluster.consensus().leader());
-        application.open(slot);
-        await().atMost(SOON).until(() -> cluster.consensus().vainForgets(id(session)) >= 1);
-        cluster.consensus().forgetAgain(id(session));
+        // On the common token, other tests' writes can make a snapshot due, which leaves nothing to replay.
+        SlotId fresh = cluster.freshSlot();
+        TestApplication.initialize(cluster, fresh);
+        assertDeletedAgainBy(application.open(fresh), () -> {
+            cluster.leadElsewhereThan(cluster.consensus().leader());
+            application.open(fresh);
+        });
+    }
+
+    @Test
+    void resealingDeletesEndedSessionsAndNoOthers() {
+        SessionHandle open = withAnObject();
+        SessionHandle ended = withAnObject();
+        assertDeletedAgainBy(
+                ended,
+                () -> cluster.ask(slot, replyTo -> new TokenMessage.SealAgain(false, List.of(open, ended), replyTo)));
+        assertThat(cluster.log().hasForgotten(id(open))).isFalse();
     }
 
     /** The application used it on another node meanwhile and closed it there. */
@@ -165,6 +175,16 @@ class EndedSessionTest {
                 Attributes.builder()
                         .put(AttributeType.LABEL, TestApplication.text(label))
                         .build());
+    }
+
+    /** Closes the session and awaits its deletion, so that only {@code action} can cause another attempt. */
+    private void assertDeletedAgainBy(SessionHandle session, Runnable action) {
+        application.close(session);
+        awaitForgotten(session);
+        cluster.consensus().failToForget(id(session));
+        action.run();
+        await().atMost(SOON).until(() -> cluster.consensus().vainForgets(id(session)) >= 1);
+        cluster.consensus().forgetAgain(id(session));
     }
 
     private void awaitForgotten(SessionHandle session) {
