@@ -46,7 +46,7 @@ final class SspTables {
     private static final Zeroization DESTRUCTION = new Zeroization(
             "Destroy the object",
             "C_DestroyObject; every node wipes its copy before the call returns",
-            "Any remains in the journal are sealed with the token's data key",
+            "Remains in the journal are sealed with the cluster key; private token objects also with the data key",
             "Yes");
     private static final Zeroization INITIALISATION = new Zeroization(
             "Initialise the token",
