@@ -124,7 +124,7 @@ class EndedSessionTest {
         // On the common token, other tests' writes can make a snapshot due, which leaves nothing to replay.
         SlotId fresh = cluster.freshSlot();
         TestApplication.initialize(cluster, fresh);
-        assertDeletedAgainBy(application.open(fresh), () -> {
+        assertDeletedAgainBy(withAnObject(fresh), () -> {
             cluster.leadElsewhereThan(cluster.consensus().leader());
             application.open(fresh);
         });
@@ -162,7 +162,11 @@ class EndedSessionTest {
     }
 
     private SessionHandle withAnObject() {
-        SessionHandle session = application.open(slot);
+        return withAnObject(slot);
+    }
+
+    private SessionHandle withAnObject(SlotId token) {
+        SessionHandle session = application.open(token);
         application.create(session, TestApplication.data("an object", false, false));
         assertThat(cluster.log().last(id(session))).isPositive();
         return session;
