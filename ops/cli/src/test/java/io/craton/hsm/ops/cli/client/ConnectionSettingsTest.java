@@ -85,12 +85,12 @@ class ConnectionSettingsTest {
 
     @Test
     void refusesUnknownKeysAndReportsWhere() throws Exception {
-        Path file = file("endpoint = https://a:1", "pin = 1234");
+        Path file = file("endpoint = https://a:1", "pin = secret-pin");
 
         CliException refused =
                 catchThrowableOfType(CliException.class, () -> ConnectionSettings.resolve(Map.of(), Map.of(), file));
 
-        assertThat(refused).hasMessageContaining("admin.conf:2").hasMessageNotContaining("1234");
+        assertThat(refused).hasMessageContaining("admin.conf:2").hasMessageNotContaining("secret-pin");
         assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
     }
 
