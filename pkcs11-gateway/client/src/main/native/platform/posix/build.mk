@@ -71,7 +71,7 @@ LIBRARY_TESTS := library_test life_test process_test operation_test function_tes
 FUZZ := fuzz_library inner_gateway $(LIBRARY)
 
 PROGRAMS := library_test library_test_sanitized library_test_races libcraton_hsm_sanitized.so libcraton_hsm_races.so \
-    libcraton_hsm_narrow.so narrow_test codec_test fake_gateway tls_front one_life replay_library
+    libcraton_hsm.so libcraton_hsm_narrow.so narrow_test codec_test fake_gateway tls_front one_life replay_library
 .PHONY: $(PROGRAMS) fuzz_library
 $(PROGRAMS): %: $(OUT)/test/%
 fuzz_library: $(if $(and $(CLANG),$(FUZZER)),$(OUT)/test/fuzz_library)
@@ -81,6 +81,10 @@ $(OUT)/test/library_test: $(call objects,$(LIBRARY_TESTS),plain)
 
 $(OUT)/test/library_test_%: $(call objects,$(LIBRARY_TESTS),%)
 	$($*) -o $@ $^ $(TEST_LDLIBS)
+
+# A copy, so that tests do not see the .hmac file that bin/craton-integrity writes.
+$(OUT)/test/libcraton_hsm.so: $(OUT)/libcraton_hsm.so
+	install -D $< $@
 
 $(OUT)/test/libcraton_hsm_%.so: $(call objects,$(LIBRARY),%) $(EXPORTS)
 	$($*) $(TEST_LIBRARY) -o $@ $(filter %.o,$^) $(TLS) -ldl

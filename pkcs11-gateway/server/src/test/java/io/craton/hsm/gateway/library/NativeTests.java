@@ -41,13 +41,9 @@ public final class NativeTests {
 
     /** A build of the tests, the library under test, and the command that wraps them. */
     record Suite(List<String> prefix, Path program, Path library, Path gateway) {
-        /** The library as it ships, copied away from any .hmac file that {@code bin/craton-integrity} has written. */
+        /** The library as it ships. */
         static Suite plain(List<String> prefix) throws IOException, InterruptedException {
-            Path program = built("library_test");
-            Path copy = program.resolveSibling(LIBRARY.getFileName());
-            List<String> update = List.of("flock", NATIVE.toString(), "cp", "-u", LIBRARY.toString(), copy.toString());
-            assertPassed(NativeTests.run(update, BUILD_LIMIT_SECONDS));
-            return new Suite(prefix, program, copy, gatewayBuilt());
+            return new Suite(prefix, built("library_test"), built("libcraton_hsm.so"), gatewayBuilt());
         }
 
         /** Tests and library with the checks of {@code variant} of the Makefile compiled in. */
