@@ -3,6 +3,7 @@ package io.craton.hsm.ops.chaos;
 import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.Shell;
 import io.craton.hsm.crypto.seal.PinWrap;
+import io.craton.hsm.formats.log.SegmentFiles;
 import io.craton.hsm.ops.NativeProgram;
 import io.craton.hsm.ops.status.NodeReport;
 import io.craton.hsm.ops.status.StatusClient;
@@ -254,8 +255,8 @@ final class ChaosCluster implements AutoCloseable {
     Optional<List<Path>> auditLogs() {
         List<Path> files = new ArrayList<>();
         for (int node : processes.keySet()) {
-            try (Stream<Path> found = Files.list(home(node).resolve("data/audit"))) {
-                found.forEach(files::add);
+            try {
+                files.addAll(new SegmentFiles(home(node).resolve("data/audit")).list());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

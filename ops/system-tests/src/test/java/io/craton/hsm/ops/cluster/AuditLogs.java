@@ -5,16 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.audit.NoteKey;
 import io.craton.hsm.formats.log.Search;
+import io.craton.hsm.formats.log.SegmentFiles;
 import io.craton.hsm.formats.log.Verification;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
@@ -26,12 +25,12 @@ record AuditLogs(TestCluster cluster) {
         return cluster.home().resolve(node).resolve("data/audit");
     }
 
-    private List<Path> files() throws IOException {
+    /** Only segments, because a running node also has temporary files that can vanish before they are read. */
+    List<Path> files() throws IOException {
         List<Path> all = new ArrayList<>();
         for (String node : cluster.nodes()) {
-            try (Stream<Path> files = Files.list(directory(node))) {
-                files.forEach(all::add);
-            }
+            all.addAll(SegmentFiles.ofTree(directory(node)).list());
+            all.addAll(new SegmentFiles(directory(node)).list());
         }
         return all;
     }
@@ -76,8 +75,7 @@ record AuditLogs(TestCluster cluster) {
     /** Waits until every log verifies and is anchored in a tree signed by more than one node. */
     void awaitVerified() {
         Awaitility.await().atMost(PATIENCE).untilAsserted(() -> {
-            Verification.Result result = new Verification(keys(), _ -> {})
-                    .check(cluster.nodes().stream().map(this::directory).toList());
+            Verification.Result result = new Verification(keys(), _ -> {}).check(files());
             assertThat(result.findings()).isEmpty();
             assertThat(result.logs()).hasSize(3).allMatch(log -> log.anchored() > 0);
             assertThat(result.head().orElseThrow().signers(keys())).hasSizeGreaterThan(1);

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.formats.log.SegmentFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.awaitility.Awaitility;
@@ -274,14 +274,11 @@ class ConsoleMaintenanceIT {
         Path keys = Files.writeString(directory.resolve("keys"), admin.done("audit keys"));
         assertThat(admin.done("audit verify --audit-keys " + keys + " " + copy)).contains("Verified:");
 
-        try (Stream<Path> files = Files.walk(cluster.home().resolve("n1"))) {
-            Path log = files.filter(it -> it.toString().matches(".*/\\d+\\.jsonl"))
-                    .findFirst()
-                    .orElseThrow();
-            try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "rw")) {
-                file.seek(Files.readString(log, StandardCharsets.ISO_8859_1).indexOf("maria"));
-                file.write('d');
-            }
+        Path log =
+                new SegmentFiles(cluster.home().resolve("n1/data/audit")).list().getLast();
+        try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "rw")) {
+            file.seek(Files.readString(log, StandardCharsets.ISO_8859_1).indexOf("maria"));
+            file.write('d');
         }
         confirm("Verify all records");
         seen(page.getByText("VERIFICATION FAILED"));

@@ -301,13 +301,10 @@ class CredentialsIT {
     private static void assertNotInAnyLog(String secret) throws IOException {
         for (String node : cluster.nodes()) {
             assertThat(cluster.log(node)).doesNotContain(secret);
-            try (Stream<Path> files = Files.list(cluster.home().resolve(node + "/data/audit"))) {
-                assertThat(files.filter(Files::isRegularFile))
-                        .isNotEmpty()
-                        .allSatisfy(file -> assertThat(file)
-                                .content(StandardCharsets.ISO_8859_1)
-                                .doesNotContain(secret));
-            }
         }
+        assertThat(new AuditLogs(cluster).files())
+                .isNotEmpty()
+                .allSatisfy(file ->
+                        assertThat(file).content(StandardCharsets.ISO_8859_1).doesNotContain(secret));
     }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
 import io.craton.hsm.formats.log.Search;
+import io.craton.hsm.formats.log.SegmentFiles;
 import io.craton.hsm.gateway.wire.Ckm;
 import io.craton.hsm.kms.rpc.v1.SignRequest;
 import io.craton.hsm.kms.rpc.v1.SignResponse;
@@ -399,10 +400,9 @@ class ApprovedModeIT {
 
     private List<JsonNode> found(String operation) throws IOException {
         List<JsonNode> found = new ArrayList<>();
-        try (Stream<Path> logs = Files.list(commands.home().resolve("n1/data/audit"))) {
-            new Search(null, null, null, operation, null, null, null, Search.Names.ANY)
-                    .in(logs.toList(), record -> found.add(record.fields()));
-        }
+        List<Path> segments = new SegmentFiles(commands.home().resolve("n1/data/audit")).list();
+        new Search(null, null, null, operation, null, null, null, Search.Names.ANY)
+                .in(segments, record -> found.add(record.fields()));
         return found;
     }
 }
