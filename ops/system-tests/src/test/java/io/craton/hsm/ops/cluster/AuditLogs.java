@@ -26,7 +26,7 @@ record AuditLogs(TestCluster cluster) {
     }
 
     /** Only segments, because a running node also has temporary files that can vanish before they are read. */
-    List<Path> files() throws IOException {
+    private List<Path> files() throws IOException {
         List<Path> all = new ArrayList<>();
         for (String node : cluster.nodes()) {
             all.addAll(SegmentFiles.ofTree(directory(node)).list());

@@ -301,10 +301,10 @@ class CredentialsIT {
     private static void assertNotInAnyLog(String secret) throws IOException {
         for (String node : cluster.nodes()) {
             assertThat(cluster.log(node)).doesNotContain(secret);
+            Path audit = cluster.home().resolve(node + "/data/audit");
+            assertThat(audit).isDirectoryContaining(Files::isRegularFile);
+            assertThat(RawFiles.with(secret.getBytes(StandardCharsets.ISO_8859_1), audit))
+                    .isEmpty();
         }
-        assertThat(new AuditLogs(cluster).files())
-                .isNotEmpty()
-                .allSatisfy(file ->
-                        assertThat(file).content(StandardCharsets.ISO_8859_1).doesNotContain(secret));
     }
 }
