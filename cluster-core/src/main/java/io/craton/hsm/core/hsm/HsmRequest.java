@@ -6,6 +6,7 @@ import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.SlotSet;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
@@ -17,6 +18,7 @@ import io.craton.hsm.core.session.PresentedReceipts;
 import io.craton.hsm.core.session.Receipt;
 import io.craton.hsm.core.session.SessionLimits;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A request to the HSM, passed to {@link HsmService#ask}. Handlers switch over all requests without a default, so a new
@@ -38,6 +40,15 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
         SessionHandle session();
 
         OperationSpec use();
+    }
+
+    /** A request that can create a whole key, instead of objects that may repeat any name. */
+    interface Creating<R> {
+        /** Empty for the objects of PKCS#11. */
+        Optional<KeyCreation> creation();
+
+        /** The same request with this {@link #creation}. It shares the secrets of this one. */
+        HsmRequest<R> asKey(KeyCreation given);
     }
 
     /** Admits the requests of {@link KeyRequest}, which are declared in their own file. */
@@ -126,7 +137,17 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
 
     // Objects
 
-    record CreateObject(SessionHandle session, Template template) implements HsmRequest<ObjectHandle> {
+    record CreateObject(SessionHandle session, Template template, Optional<KeyCreation> creation)
+            implements HsmRequest<ObjectHandle>, Creating<ObjectHandle> {
+        public CreateObject(SessionHandle session, Template template) {
+            this(session, template, Optional.empty());
+        }
+
+        @Override
+        public CreateObject asKey(KeyCreation given) {
+            return new CreateObject(session, template, Optional.of(given));
+        }
+
         @Override
         public void close() {
             template.close();
@@ -138,9 +159,19 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
      *
      * @param templates 1 to {@link #MAX_OBJECTS}, each with CKA_TOKEN true
      */
-    record CreateObjects(SessionHandle session, List<Template> templates) implements HsmRequest<List<ObjectHandle>> {
+    record CreateObjects(SessionHandle session, List<Template> templates, Optional<KeyCreation> creation)
+            implements HsmRequest<List<ObjectHandle>>, Creating<List<ObjectHandle>> {
         /** The audit record names every object. */
         public static final int MAX_OBJECTS = CallNames.MAX_OBJECTS;
+
+        public CreateObjects(SessionHandle session, List<Template> templates) {
+            this(session, templates, Optional.empty());
+        }
+
+        @Override
+        public CreateObjects asKey(KeyCreation given) {
+            return new CreateObjects(session, templates, Optional.of(given));
+        }
 
         @Override
         public void close() {
@@ -205,8 +236,17 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
 
     // Key management
 
-    record GenerateKey(SessionHandle session, Mechanism mechanism, Template template)
-            implements HsmRequest<ObjectHandle> {
+    record GenerateKey(SessionHandle session, Mechanism mechanism, Template template, Optional<KeyCreation> creation)
+            implements HsmRequest<ObjectHandle>, Creating<ObjectHandle> {
+        public GenerateKey(SessionHandle session, Mechanism mechanism, Template template) {
+            this(session, mechanism, template, Optional.empty());
+        }
+
+        @Override
+        public GenerateKey asKey(KeyCreation given) {
+            return new GenerateKey(session, mechanism, template, Optional.of(given));
+        }
+
         @Override
         public void close() {
             template.close();
@@ -228,8 +268,22 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
     }
 
     record GenerateKeyPair(
-            SessionHandle session, Mechanism mechanism, Template publicTemplate, Template privateTemplate)
-            implements HsmRequest<KeyPairHandles> {
+            SessionHandle session,
+            Mechanism mechanism,
+            Template publicTemplate,
+            Template privateTemplate,
+            Optional<KeyCreation> creation)
+            implements HsmRequest<KeyPairHandles>, Creating<KeyPairHandles> {
+        public GenerateKeyPair(
+                SessionHandle session, Mechanism mechanism, Template publicTemplate, Template privateTemplate) {
+            this(session, mechanism, publicTemplate, privateTemplate, Optional.empty());
+        }
+
+        @Override
+        public GenerateKeyPair asKey(KeyCreation given) {
+            return new GenerateKeyPair(session, mechanism, publicTemplate, privateTemplate, Optional.of(given));
+        }
+
         @Override
         public void close() {
             publicTemplate.close();
@@ -244,8 +298,18 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
     record WrapKey(SessionHandle session, OperationSpec use, ObjectHandle key) implements HsmRequest<byte[]>, WithKey {}
 
     /** Faults: WRAPPED_KEY_INVALID, WRAPPED_KEY_LEN_RANGE and the UNWRAPPING_KEY_ faults. */
-    record UnwrapKey(SessionHandle session, OperationSpec use, byte[] wrapped, Template template)
-            implements HsmRequest<ObjectHandle>, WithKey {
+    record UnwrapKey(
+            SessionHandle session, OperationSpec use, byte[] wrapped, Template template, Optional<KeyCreation> creation)
+            implements HsmRequest<ObjectHandle>, WithKey, Creating<ObjectHandle> {
+        public UnwrapKey(SessionHandle session, OperationSpec use, byte[] wrapped, Template template) {
+            this(session, use, wrapped, template, Optional.empty());
+        }
+
+        @Override
+        public UnwrapKey asKey(KeyCreation given) {
+            return new UnwrapKey(session, use, wrapped, template, Optional.of(given));
+        }
+
         @Override
         public void close() {
             template.close();
@@ -256,8 +320,17 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
      * Derives a secret key (with CKM_HKDF_DATA, a data object) from the key of {@code use} and any keys that its
      * parameters name.
      */
-    record DeriveKey(SessionHandle session, OperationSpec use, Template template)
-            implements HsmRequest<ObjectHandle>, WithKey {
+    record DeriveKey(SessionHandle session, OperationSpec use, Template template, Optional<KeyCreation> creation)
+            implements HsmRequest<ObjectHandle>, WithKey, Creating<ObjectHandle> {
+        public DeriveKey(SessionHandle session, OperationSpec use, Template template) {
+            this(session, use, template, Optional.empty());
+        }
+
+        @Override
+        public DeriveKey asKey(KeyCreation given) {
+            return new DeriveKey(session, use, template, Optional.of(given));
+        }
+
         @Override
         public void close() {
             template.close();

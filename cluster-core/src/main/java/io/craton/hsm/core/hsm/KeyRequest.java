@@ -9,6 +9,7 @@ import io.craton.hsm.core.key.DueKeys;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
@@ -31,7 +32,7 @@ import java.util.Optional;
  *
  * <p>A change in a session needs a read-write session, and the user's login if a part of the key is private. Like every
  * change, it happens once for each request number. To create a key whose name must be free, see {@link
- * RuleMark#requireFreeName}.
+ * KeyCreation}.
  */
 public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
     KeyScope scope();
@@ -129,8 +130,25 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
             Attributes key,
             Attributes publicKey,
             String kind,
-            Optional<Predecessor> predecessor)
-            implements KeyRequest<List<ObjectHandle>>, HsmRequest.WithKey {
+            Optional<Predecessor> predecessor,
+            Optional<KeyCreation> creation)
+            implements KeyRequest<List<ObjectHandle>>, HsmRequest.WithKey, HsmRequest.Creating<List<ObjectHandle>> {
+        public Unwrap(
+                SessionHandle session,
+                OperationSpec use,
+                Octets wrapped,
+                Attributes key,
+                Attributes publicKey,
+                String kind,
+                Optional<Predecessor> predecessor) {
+            this(session, use, wrapped, key, publicKey, kind, predecessor, Optional.empty());
+        }
+
+        @Override
+        public Unwrap asKey(KeyCreation given) {
+            return new Unwrap(session, use, wrapped, key, publicKey, kind, predecessor, Optional.of(given));
+        }
+
         @Override
         public KeyScope scope() {
             return KeyScope.of(session);
@@ -145,8 +163,17 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
      * @param id its CKA_ID in the device; empty for any
      * @param changes of the key's attributes in the token, as C_SetAttributeValue allows them
      */
-    record Adopt(SessionHandle session, Octets label, Octets id, Attributes changes)
-            implements KeyRequest<List<ObjectHandle>> {
+    record Adopt(SessionHandle session, Octets label, Octets id, Attributes changes, Optional<KeyCreation> creation)
+            implements KeyRequest<List<ObjectHandle>>, HsmRequest.Creating<List<ObjectHandle>> {
+        public Adopt(SessionHandle session, Octets label, Octets id, Attributes changes) {
+            this(session, label, id, changes, Optional.empty());
+        }
+
+        @Override
+        public Adopt asKey(KeyCreation given) {
+            return new Adopt(session, label, id, changes, Optional.of(given));
+        }
+
         @Override
         public KeyScope scope() {
             return KeyScope.of(session);

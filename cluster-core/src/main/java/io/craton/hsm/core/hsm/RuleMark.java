@@ -15,8 +15,6 @@ public final class RuleMark {
     private volatile @Nullable KeyRule rule;
     private volatile @Nullable KeyState keyState;
     private volatile @Nullable KeyRefusal keyRefusal;
-    private volatile boolean needsFreeName;
-    private volatile int firstVersion = 1;
 
     /** Turns the result of a check into an outcome, and records the violated rule. */
     public Outcome<Outcome.Unit> enforce(Optional<KeyRule> violated) {
@@ -41,30 +39,6 @@ public final class RuleMark {
 
     public Optional<KeyRule> violated() {
         return Optional.ofNullable(rule);
-    }
-
-    /**
-     * Makes the call create token objects only if no other key has their label or ID, which PKCS#11 does not require.
-     * Keys without an ID then get a random one. Call it before the request is sent.
-     */
-    public void requireFreeName() {
-        needsFreeName = true;
-    }
-
-    public boolean needsFreeName() {
-        return needsFreeName;
-    }
-
-    /**
-     * Makes the key that the call creates begin with this version, for a key whose older versions were destroyed in
-     * another system. Its label must not end like that of the version. Call it before the request is sent.
-     */
-    public void beginWithVersion(int number) {
-        firstVersion = number;
-    }
-
-    public int firstVersion() {
-        return firstVersion;
     }
 
     /** Records why the token has refused a request about a key, and returns the refusal. */

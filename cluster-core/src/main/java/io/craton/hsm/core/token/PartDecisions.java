@@ -49,7 +49,7 @@ final class PartDecisions {
             TokenKeys keys, TokenCommand.CreateObjects creation, TokenEvent.ObjectsCreated event, Result result) {
         PartDecisions parts = new PartDecisions(keys, creation, keys.read(event.objects()));
         parts.relate();
-        return (creation.needsFreeName() ? parts.takenName() : Optional.<Decision<TokenEvent>>empty())
+        return (creation.creation().isPresent() ? parts.takenName() : Optional.<Decision<TokenEvent>>empty())
                 .orElseGet(() -> new Decision.Accepted<>(
                         Stream.concat(Stream.of(event), parts.event().stream()).toList(), result));
     }

@@ -8,6 +8,7 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.usage.UsageReport;
 import io.craton.hsm.core.usage.UserAndTime;
@@ -180,7 +181,7 @@ public sealed interface TokenCommand {
      * Creates token objects, and records which keys they are parts of.
      *
      * @param grants of the creator, as in {@link Requester}; they decide which existing keys the objects may join
-     * @param needsFreeName whether to refuse a label or ID that another key has
+     * @param creation present if the objects are a new key, whose label and ID must be free
      */
     record CreateObjects(
             Cause cause,
@@ -188,17 +189,17 @@ public sealed interface TokenCommand {
             List<NewObject> objects,
             UserAndTime by,
             List<String> grants,
-            boolean needsFreeName)
+            Optional<KeyCreation> creation)
             implements Requested {
         /** A creation that may repeat names, and that joins only the keys of the same creator. */
         public CreateObjects(Cause cause, SessionHandle session, List<NewObject> objects, UserAndTime by) {
-            this(cause, session, objects, by, List.of(), false);
+            this(cause, session, objects, by, List.of(), Optional.empty());
         }
 
         /** The command with its objects in another sealed form. */
         public CreateObjects resealed(UnaryOperator<NewObject> reseal) {
             return new CreateObjects(
-                    cause, session, objects.stream().map(reseal).toList(), by, grants, needsFreeName);
+                    cause, session, objects.stream().map(reseal).toList(), by, grants, creation);
         }
     }
 

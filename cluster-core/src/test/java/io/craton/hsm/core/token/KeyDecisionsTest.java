@@ -15,6 +15,7 @@ import io.craton.hsm.core.key.DueKeys;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
@@ -478,7 +479,12 @@ final class KeyDecisionsTest {
 
     private Result creation(Attributes object) {
         return done(new TokenCommand.CreateObjects(
-                token.next(APP), SESSION, sealed(object), new UserAndTime(user, DAY), grants, needsFreeName));
+                token.next(APP),
+                SESSION,
+                sealed(object),
+                new UserAndTime(user, DAY),
+                grants,
+                needsFreeName ? Optional.of(KeyCreation.DEFAULT) : Optional.empty()));
     }
 
     private ObjectHandle create(Attributes object) {

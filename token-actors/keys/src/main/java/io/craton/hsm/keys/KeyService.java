@@ -13,6 +13,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyPurpose;
@@ -175,10 +176,12 @@ public final class KeyService {
         ObjectHandle key = spec.type().isSecret()
                 ? token.create(
                         name,
+                        KeyCreation.DEFAULT,
                         session -> new HsmRequest.GenerateKey(
                                 session, spec.mechanism(), part.apply(ObjectClass.SECRET_KEY)))
                 : token.create(
                                 name,
+                                KeyCreation.DEFAULT,
                                 session -> new HsmRequest.GenerateKeyPair(
                                         session,
                                         spec.mechanism(),
@@ -202,9 +205,8 @@ public final class KeyService {
         List<Template> parts = material.parts(token, it -> properties.attributes(name, it, material.type()));
         List<ObjectHandle> created = token.create(
                 name,
-                version,
-                session -> new HsmRequest.CreateObjects(session, new NewObjects(token).copies(parts)),
-                token::explained);
+                new KeyCreation(version),
+                session -> new HsmRequest.CreateObjects(session, new NewObjects(token).copies(parts)));
         return find(new KeySelector.WithHandle(created.getFirst()));
     }
 
@@ -391,6 +393,7 @@ public final class KeyService {
         Stream.of(KeyPurpose.values())
                 .filter(it -> !kept.isEmpty() && !kept.contains(it) && it.isAllowedBy(key))
                 .forEach(it -> it.put(changes, key.objectClass().orElseThrow(), false));
-        return token.create(name, session -> new KeyRequest.Adopt(session, label, id, changes.build()));
+        return token.create(
+                name, KeyCreation.DEFAULT, session -> new KeyRequest.Adopt(session, label, id, changes.build()));
     }
 }

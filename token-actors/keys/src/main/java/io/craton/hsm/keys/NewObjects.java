@@ -6,6 +6,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.ModeRefusal;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
@@ -47,7 +48,7 @@ public record NewObjects(TokenAccess token) {
 
     /** Creates all parts of a key or none, unless its name or ID is taken. */
     public List<ObjectHandle> createKey(String name, List<Template> parts) {
-        return token.create(name, session -> new HsmRequest.CreateObjects(session, copies(parts)));
+        return token.create(name, KeyCreation.DEFAULT, session -> new HsmRequest.CreateObjects(session, copies(parts)));
     }
 
     /** A request wipes its templates. */

@@ -19,6 +19,7 @@ import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.TokenPage;
@@ -124,23 +125,20 @@ public final class TokenAccess {
     }
 
     /** Sends a request that creates a key. The token refuses it if another key has the name or the ID. */
-    public <R> R create(String name, Function<SessionHandle, HsmRequest<R>> request) {
-        return create(name, 1, request, this::explained);
+    public <R> R create(String name, KeyCreation creation, Function<SessionHandle, HsmRequest.Creating<R>> request) {
+        return create(name, creation, request, this::explained);
     }
 
-    /** @param version the number of the key's first version */
+    /** The same for a caller that explains a refusal itself. */
     <R> R create(
             String name,
-            int version,
-            Function<SessionHandle, HsmRequest<R>> request,
+            KeyCreation creation,
+            Function<SessionHandle, HsmRequest.Creating<R>> request,
             BiFunction<Fault, Call, Refusal> explanation) {
         SessionHandle session = session();
         try {
-            return caller.call(call -> {
-                call.rules().requireFreeName();
-                call.rules().beginWithVersion(version);
-                return valueOf(hsm.ask(call, request.apply(session)), call, explanation);
-            });
+            return caller.call(
+                    call -> valueOf(hsm.ask(call, request.apply(session).asKey(creation)), call, explanation));
         } catch (Refusal refusal) {
             if (refusal.kind() != ProblemKind.NAME_TAKEN) {
                 throw refusal;

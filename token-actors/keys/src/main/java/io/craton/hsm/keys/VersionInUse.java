@@ -14,6 +14,7 @@ import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.NameRules;
@@ -144,11 +145,12 @@ public final class VersionInUse {
     /** The same for a request that creates a key, whose name must be free. */
     public <R> R create(
             String newName,
+            KeyCreation creation,
             MechanismParameters parameters,
-            BiFunction<SessionHandle, OperationSpec, HsmRequest<R>> request) {
+            BiFunction<SessionHandle, OperationSpec, HsmRequest.Creating<R>> request) {
         NameRules.check(newName);
         OperationSpec use = new OperationSpec(scheme.mechanism(), parameters, part());
-        return token.create(newName, 1, session -> request.apply(session, use), this::explained);
+        return token.create(newName, creation, session -> request.apply(session, use), this::explained);
     }
 
     private ObjectHandle part() {

@@ -11,6 +11,7 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
@@ -111,7 +112,10 @@ public final class VersionedSecrets {
     }
 
     Key create(String name, Octets value, String tags) {
-        return find(token.create(name, session -> new HsmRequest.CreateObject(session, template(name, value, tags))));
+        return find(token.create(
+                name,
+                KeyCreation.DEFAULT,
+                session -> new HsmRequest.CreateObject(session, template(name, value, tags))));
     }
 
     /**

@@ -8,6 +8,7 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.Staging;
@@ -78,7 +79,10 @@ public record WrappedImport(KeyService keys, Supplier<ObjectHandle> wrappingKey)
             List<ObjectHandle> created = explained(
                     kind,
                     () -> keys.token()
-                            .create(key.name(), session -> key.unwrapped(session, use, wrapped.value(), kind)));
+                            .create(
+                                    key.name(),
+                                    KeyCreation.DEFAULT,
+                                    session -> key.unwrapped(session, use, wrapped.value(), kind)));
             return keys.find(new KeySelector.WithHandle(created.getFirst()));
         });
     }

@@ -226,8 +226,8 @@ final class EdgeService implements HsmService {
             case HsmRequest.LoginForUse r -> loginForUse(call, r);
             case HsmRequest.Logout r -> logout(call, r.session());
 
-            case HsmRequest.CreateObject r -> factory.create(call, r.session(), r.template());
-            case HsmRequest.CreateObjects r -> factory.createAll(call, r.session(), r.templates());
+            case HsmRequest.CreateObject r -> factory.create(call, r);
+            case HsmRequest.CreateObjects r -> factory.createAll(call, r);
             case HsmRequest.CheckObject r -> factory.check(call, r.session(), r.template());
             case HsmRequest.CopyObject r -> factory.copy(call, r.session(), r.source(), r.changes());
             case HsmRequest.DestroyObject r -> objects.destroy(call, r.session(), r.object());
@@ -238,14 +238,13 @@ final class EdgeService implements HsmService {
 
             case KeyRequest<?> r -> keys.execute(call, r);
             case HsmRequest.PresentReceipts r -> objects.restore(call, r.receipts());
-            case HsmRequest.GenerateKey r -> factory.generateKey(call, r.session(), r.mechanism(), r.template());
+            case HsmRequest.GenerateKey r -> factory.generateKey(call, r);
             case HsmRequest.DerivePasswordKey r ->
                 factory.passwordKey(call, r.session(), r.parameters(), r.password(), r.template());
-            case HsmRequest.GenerateKeyPair r ->
-                pairs.generate(call, r.session(), r.mechanism(), r.publicTemplate(), r.privateTemplate());
+            case HsmRequest.GenerateKeyPair r -> pairs.generate(call, r);
             case HsmRequest.WrapKey r -> transport.wrap(call, r.session(), r.use(), r.key());
-            case HsmRequest.UnwrapKey r -> transport.unwrap(call, r.session(), r.use(), r.wrapped(), r.template());
-            case HsmRequest.DeriveKey r -> transport.derive(call, r.session(), r.use(), r.template());
+            case HsmRequest.UnwrapKey r -> transport.unwrap(call, r);
+            case HsmRequest.DeriveKey r -> transport.derive(call, r);
             case HsmRequest.DeriveTlsKeys r -> tls.derive(call, r.session(), r.use(), r.template());
             case HsmRequest.EncapsulateKey r -> encapsulation.encapsulate(call, r.session(), r.use(), r.template());
             case HsmRequest.DecapsulateKey r ->

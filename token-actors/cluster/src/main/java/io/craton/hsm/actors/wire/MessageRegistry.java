@@ -50,6 +50,7 @@ import io.craton.hsm.core.key.DueKeys;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
@@ -350,6 +351,7 @@ public final class MessageRegistry {
     private static final List<Entry> KEYS = List.of(
             new Entry(660, TokenMessage.ChangeKey.class),
             new Entry(661, TokenMessage.AskAboutKeys.class),
+            new Entry(1100, KeyCreation.class),
             new Entry(662, TokenReply.KeyRefused.class),
             new Entry(663, TokenReply.KeyDone.class),
             new Entry(664, TokenReply.KeysRead.class),

@@ -26,6 +26,7 @@ import io.craton.hsm.core.key.DueKeys;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.Staging;
@@ -338,12 +339,13 @@ class KeyRequestTest {
         Attributes publicKey = common.toBuilder()
                 .put(AttributeType.EC_PARAMS, NamedCurve.P_256.ecParams())
                 .build();
-        call.rules().requireFreeName();
+
         return app.at()
                 .ask(
                         call,
                         new HsmRequest.GenerateKeyPair(
-                                session, Mechanism.EC_KEY_PAIR_GEN, Template.of(publicKey), Template.of(common)));
+                                        session, Mechanism.EC_KEY_PAIR_GEN, Template.of(publicKey), Template.of(common))
+                                .asKey(KeyCreation.DEFAULT));
     }
 
     private Key pair(String name) {

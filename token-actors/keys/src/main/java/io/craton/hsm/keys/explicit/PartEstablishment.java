@@ -12,6 +12,7 @@ import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.mechanism.KeyType;
@@ -109,6 +110,7 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
         return keys.find(new KeySelector.WithHandle(inUse(Operation.UNWRAP, cipher.mechanism())
                 .create(
                         target.name(),
+                        KeyCreation.DEFAULT,
                         cipher.parameters(),
                         (session, use) -> new HsmRequest.UnwrapKey(session, use, wrapped, Template.of(wanted)))));
     }
@@ -135,6 +137,7 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
         return keys.find(new KeySelector.WithHandle(inUse(Operation.DERIVE, how.choice())
                 .create(
                         target.name(),
+                        KeyCreation.DEFAULT,
                         how.parameters(),
                         (session, use) -> new HsmRequest.DeriveKey(session, use, Template.of(wanted)))));
     }

@@ -15,6 +15,7 @@ import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
@@ -138,6 +139,7 @@ public final class IncomingTransfer {
         try {
             return token.create(
                     label(),
+                    KeyCreation.DEFAULT,
                     session -> new HsmRequest.UnwrapKey(
                             session, use, file.wrappedKey().toByteArray(), Template.of(template)));
         } catch (Refusal refusal) {

@@ -6,6 +6,7 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
@@ -131,6 +132,7 @@ public record TransportKeys(KeyService keys) {
         return keys.object(keys.token()
                 .create(
                         label,
+                        KeyCreation.DEFAULT,
                         session -> new HsmRequest.GenerateKeyPair(
                                 session,
                                 Mechanism.RSA_PKCS_KEY_PAIR_GEN,

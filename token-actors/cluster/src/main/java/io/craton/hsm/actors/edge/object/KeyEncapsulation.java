@@ -53,8 +53,8 @@ public final class KeyEncapsulation {
                                 Operation.ENCAPSULATE,
                                 use,
                                 key -> key.encapsulate(use.mechanism(), use.parameters(), bytes)))
-                        .flatMap(made ->
-                                factory.receive(call, session, template, with(attributes, made), made.secret())))
+                        .flatMap(made -> factory.receive(
+                                call, session, template, with(attributes, made), made.secret(), Optional.empty())))
                 .flatMap(key ->
                         access.open(call, session, key).map(resolved -> new EncapsulatedKey(key, sent(resolved))));
     }
@@ -91,7 +91,8 @@ public final class KeyEncapsulation {
                                         use,
                                         key -> key.decapsulate(use.mechanism(), use.parameters(), ciphertext, bytes)),
                                 KeyTransport::ofUnwrappingKey))
-                        .flatMap(secret -> factory.receive(call, session, template, attributes, secret)));
+                        .flatMap(secret ->
+                                factory.receive(call, session, template, attributes, secret, Optional.empty())));
     }
 
     /** A mechanism that can also unwrap or derive could recover the same key here, so the same rules apply. */

@@ -4,16 +4,17 @@ import io.craton.hsm.actors.edge.object.ObjectPlacement.Draft;
 import io.craton.hsm.actors.edge.session.ObjectResolver;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.KeyPairHandles;
 import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.mechanism.Pace;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.KeyPairAttributes;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.crypto.custody.CheckedKey;
@@ -34,16 +35,17 @@ public final class KeyPairFactory {
         this.placement = placement;
     }
 
-    public Outcome<KeyPairHandles> generate(
-            Call call, SessionHandle session, Mechanism mechanism, Template publicTemplate, Template privateTemplate) {
-        return ObjectRules.generatedKeyPair(mechanism, publicTemplate, privateTemplate)
+    public Outcome<KeyPairHandles> generate(Call call, HsmRequest.GenerateKeyPair request) {
+        SessionHandle session = request.session();
+        Mechanism mechanism = request.mechanism();
+        return ObjectRules.generatedKeyPair(mechanism, request.publicTemplate(), request.privateTemplate())
                 .map(pair -> new KeyPairAttributes(
                         factory.marked(pair.publicKey(), mechanism, Operation.GENERATE_KEY_PAIR),
                         factory.marked(pair.privateKey(), mechanism, Operation.GENERATE_KEY_PAIR),
                         pair.wanted()))
                 .flatMap(pair -> factory.checked(call, session, pair.publicKey())
                         .flatMap(_ -> factory.checked(call, session, pair.privateKey()))
-                        .flatMap(_ -> pairOnce(call, session, mechanism, pair)));
+                        .flatMap(_ -> pairOnce(call, session, mechanism, pair, request.creation())));
     }
 
     /**
@@ -51,7 +53,11 @@ public final class KeyPairFactory {
      * session object, that attempt may have stored only the private key.
      */
     private Outcome<KeyPairHandles> pairOnce(
-            Call call, SessionHandle session, Mechanism mechanism, KeyPairAttributes pair) {
+            Call call,
+            SessionHandle session,
+            Mechanism mechanism,
+            KeyPairAttributes pair,
+            Optional<KeyCreation> creation) {
         boolean onToken = pair.privateKey().flag(AttributeType.TOKEN);
         boolean isTogether = onToken == pair.publicKey().flag(AttributeType.TOKEN);
         if (!isTogether) {
@@ -70,7 +76,7 @@ public final class KeyPairFactory {
                                 pair.privateKey(),
                                 pace,
                                 custodian -> custodian.generateKeyPair(mechanism, pair.wanted()))
-                        .flatMap(generated -> placePair(call, session, pair, generated));
+                        .flatMap(generated -> placePair(call, session, pair, generated, creation));
             }
             return isTogether
                     ? Outcome.done(new KeyPairHandles(made.getFirst(), made.getLast()))
@@ -83,17 +89,21 @@ public final class KeyPairFactory {
      * atomically.
      */
     private Outcome<KeyPairHandles> placePair(
-            Call call, SessionHandle session, KeyPairAttributes pair, CheckedKey generated) {
+            Call call,
+            SessionHandle session,
+            KeyPairAttributes pair,
+            CheckedKey generated,
+            Optional<KeyCreation> creation) {
         try (Draft publicKey = new Draft(ObjectRules.withFacts(pair.publicKey(), generated.facts()), Optional.empty());
                 Draft privateKey =
                         new Draft(ObjectRules.withFacts(pair.privateKey(), generated.facts()), generated.material())) {
             if (publicKey.isOnToken() == privateKey.isOnToken()) {
                 return placement
-                        .place(call, session, List.of(publicKey, privateKey))
+                        .place(call, session, List.of(publicKey, privateKey), creation)
                         .map(handles -> new KeyPairHandles(handles.get(0), handles.get(1)));
             }
             return placement
-                    .place(call, session, List.of(privateKey))
+                    .place(call, session, List.of(privateKey), creation)
                     .flatMap(made -> placePublicKeyOf(call, session, made.getFirst(), pair.publicKey()));
         }
     }
@@ -106,7 +116,8 @@ public final class KeyPairFactory {
             Call call, SessionHandle session, ObjectHandle privateKey, Attributes publicKey) {
         return access.open(call, session, privateKey)
                 .map(resolved -> ObjectRules.publicKeyOf(resolved.object().attributes(), publicKey))
-                .flatMap(complete -> placement.place(call, session, List.of(new Draft(complete, Optional.empty()))))
+                .flatMap(complete -> placement.place(
+                        call, session, List.of(new Draft(complete, Optional.empty())), Optional.empty()))
                 .map(made -> new KeyPairHandles(made.getFirst(), privateKey));
     }
 }

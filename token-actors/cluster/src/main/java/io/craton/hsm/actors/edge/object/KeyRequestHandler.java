@@ -163,7 +163,7 @@ public final class KeyRequestHandler {
                 registry.token(scope.slot())
                         .device()
                         .map(device -> unwrapped.adopt(
-                                call, it, device, drafts -> placement.place(call, it.session(), drafts)))
+                                call, it, device, drafts -> placement.place(call, it.session(), drafts, it.creation())))
                         .orElseGet(() -> call.rules().refuse(KeyRefusal.NO_DEVICE));
             case KeyRequest.ReplaceCertificates it -> replaceCertificates(call, it);
         };
@@ -329,7 +329,7 @@ public final class KeyRequestHandler {
     private Outcome<List<ObjectHandle>> store(Call call, KeyRequest.Unwrap request, List<Draft> drafts) {
         KeyRequest.Predecessor after = request.predecessor().orElse(null);
         if (after == null) {
-            return placement.place(call, request.session(), drafts);
+            return placement.place(call, request.session(), drafts, request.creation());
         }
         Optional<Octets> publicKey = drafts.getFirst().attributes().bytes(AttributeType.PUBLIC_KEY_INFO);
         return find(call, request.scope(), new KeySelector.WithHandle(after.key()))

@@ -9,6 +9,7 @@ import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
@@ -93,15 +94,16 @@ public final class KeyTransport {
         }
     }
 
-    public Outcome<ObjectHandle> unwrap(
-            Call call, SessionHandle session, OperationSpec use, byte[] wrapped, Template template) {
+    public Outcome<ObjectHandle> unwrap(Call call, HsmRequest.UnwrapKey request) {
+        SessionHandle session = request.session();
+        Template template = request.template();
         return unwrap(
                 call,
                 session,
-                use,
-                wrapped,
+                request.use(),
+                request.wrapped(),
                 template,
-                (attributes, value) -> factory.receive(call, session, template, attributes, value));
+                (attributes, value) -> factory.receive(call, session, template, attributes, value, request.creation()));
     }
 
     /** @param store takes ownership of the value */
@@ -145,12 +147,14 @@ public final class KeyTransport {
                         .map(_ -> received);
     }
 
-    public Outcome<ObjectHandle> derive(Call call, SessionHandle session, OperationSpec use, Template template) {
+    public Outcome<ObjectHandle> derive(Call call, HsmRequest.DeriveKey request) {
+        SessionHandle session = request.session();
+        OperationSpec use = request.use();
         return access.openKey(call, session, use.key(), ObjectResolver.Purpose.of(Operation.DERIVE, use))
                 .flatMap(base -> others(call, session, use)
                         .flatMap(others -> use.mechanism() == Mechanism.HKDF_DATA
-                                ? deriveData(call, session, use, base, others, template)
-                                : deriveKey(call, session, use, base, others, template)));
+                                ? deriveData(call, request, base, others)
+                                : deriveKey(call, request, base, others)));
     }
 
     /** The other keys that the parameters name. Each must allow the same derivation. */
@@ -178,11 +182,12 @@ public final class KeyTransport {
 
     private Outcome<ObjectHandle> deriveKey(
             Call call,
-            SessionHandle session,
-            OperationSpec use,
+            HsmRequest.DeriveKey request,
             ObjectResolver.Resolved base,
-            List<ObjectResolver.Resolved> others,
-            Template template) {
+            List<ObjectResolver.Resolved> others) {
+        SessionHandle session = request.session();
+        OperationSpec use = request.use();
+        Template template = request.template();
         List<Attributes> sources = sources(base, others);
         return ObjectRules.derived(use.mechanism(), base.object().attributes(), template)
                 .flatMap(attributes -> call.rules()
@@ -193,7 +198,8 @@ public final class KeyTransport {
                 .flatMap(attributes ->
                         announceCopies(call, session, use, sources).map(_ -> attributes))
                 .flatMap(attributes -> derived(call, session, use, others, attributes)
-                        .flatMap(value -> factory.receive(call, session, template, attributes, value)));
+                        .flatMap(value ->
+                                factory.receive(call, session, template, attributes, value, request.creation())));
     }
 
     /** A key that contains its sources can be a copy of them with other uses. */
@@ -213,11 +219,12 @@ public final class KeyTransport {
 
     private Outcome<ObjectHandle> deriveData(
             Call call,
-            SessionHandle session,
-            OperationSpec use,
+            HsmRequest.DeriveKey request,
             ObjectResolver.Resolved base,
-            List<ObjectResolver.Resolved> others,
-            Template template) {
+            List<ObjectResolver.Resolved> others) {
+        SessionHandle session = request.session();
+        OperationSpec use = request.use();
+        Template template = request.template();
         return ObjectRules.derivedData(base.object().attributes(), template)
                 .flatMap(attributes -> call.rules()
                         .enforce(ObjectRules.checkDerive(use.mechanism(), sources(base, others), attributes))
@@ -228,7 +235,12 @@ public final class KeyTransport {
                                 .put(AttributeType.VALUE, value)
                                 .build()))
                 .flatMap(complete -> factory.receive(
-                        call, session, template, complete, new CheckedKey(Attributes.NONE, Optional.empty())));
+                        call,
+                        session,
+                        template,
+                        complete,
+                        new CheckedKey(Attributes.NONE, Optional.empty()),
+                        request.creation()));
     }
 
     /** Closes {@code derived}. */

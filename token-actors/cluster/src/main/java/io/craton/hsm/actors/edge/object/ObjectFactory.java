@@ -15,6 +15,7 @@ import io.craton.hsm.core.hsm.ModeRefusal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
@@ -71,7 +72,9 @@ public final class ObjectFactory {
         this.placement = placement;
     }
 
-    public Outcome<ObjectHandle> create(Call call, SessionHandle session, Template template) {
+    public Outcome<ObjectHandle> create(Call call, HsmRequest.CreateObject request) {
+        SessionHandle session = request.session();
+        Template template = request.template();
         return completed(call, session, template)
                 .flatMap(attributes -> once(
                         call,
@@ -80,13 +83,16 @@ public final class ObjectFactory {
                         attributes,
                         () -> imported(call, session, attributes, template)
                                 .flatMap(draft -> withCheckValue(session, draft))
-                                .flatMap(draft -> placeOne(call, session, template, draft))));
+                                .flatMap(draft -> placeOne(call, session, template, draft, request.creation()))));
     }
 
-    public Outcome<List<ObjectHandle>> createAll(Call call, SessionHandle session, List<Template> templates) {
+    public Outcome<List<ObjectHandle>> createAll(Call call, HsmRequest.CreateObjects request) {
+        SessionHandle session = request.session();
+        List<Template> templates = request.templates();
         return templates.isEmpty()
                 ? Outcome.refused(Fault.ARGUMENTS_BAD)
-                : withDrafts(call, session, templates, drafts -> placement.place(call, session, drafts));
+                : withDrafts(
+                        call, session, templates, drafts -> placement.place(call, session, drafts, request.creation()));
     }
 
     /** Checks and imports token objects, and passes them to {@code store}. The caller still owns the templates. */
@@ -187,7 +193,12 @@ public final class ObjectFactory {
 
     /** Validates and stores an unwrapped or derived key. Closes {@code value}. */
     Outcome<ObjectHandle> receive(
-            Call call, SessionHandle session, Template template, Attributes attributes, KeyMaterial value) {
+            Call call,
+            SessionHandle session,
+            Template template,
+            Attributes attributes,
+            KeyMaterial value,
+            Optional<KeyCreation> creation) {
         Pace pace = paceOfImport(attributes);
         try (value) {
             return once(
@@ -196,7 +207,7 @@ public final class ObjectFactory {
                     pace,
                     attributes,
                     () -> accepted(call, session, attributes, value)
-                            .flatMap(draft -> placeOne(call, session, template, draft)));
+                            .flatMap(draft -> placeOne(call, session, template, draft, creation)));
         }
     }
 
@@ -244,7 +255,7 @@ public final class ObjectFactory {
                     }
                 }
             }
-            return placement.place(call, session, drafts);
+            return placement.place(call, session, drafts, Optional.empty());
         } finally {
             drafts.forEach(Draft::close);
             values.forEach(KeyMaterial::close);
@@ -253,14 +264,19 @@ public final class ObjectFactory {
 
     /** Stores an object that has already been imported. Closes {@code key}. */
     Outcome<ObjectHandle> receive(
-            Call call, SessionHandle session, Template template, Attributes attributes, CheckedKey key) {
+            Call call,
+            SessionHandle session,
+            Template template,
+            Attributes attributes,
+            CheckedKey key,
+            Optional<KeyCreation> creation) {
         Outcome<Attributes> checked = checked(call, session, attributes);
         if (!checked.isDone()) {
             key.close();
         }
         return checked.flatMap(_ -> draft(attributes, key))
                 .flatMap(draft -> withCheckValue(session, draft))
-                .flatMap(complete -> placeOne(call, session, template, complete));
+                .flatMap(complete -> placeOne(call, session, template, complete, creation));
     }
 
     private Outcome<Draft> withCheckValue(SessionHandle session, Draft draft) {
@@ -312,7 +328,8 @@ public final class ObjectFactory {
                                 call,
                                 session,
                                 changes,
-                                new Draft(attributes, resolved.object().material()))));
+                                new Draft(attributes, resolved.object().material()),
+                                Optional.empty())));
     }
 
     /** Marks a new key as created in approved mode, if it was. */
@@ -346,7 +363,10 @@ public final class ObjectFactory {
         return copy;
     }
 
-    public Outcome<ObjectHandle> generateKey(Call call, SessionHandle session, Mechanism mechanism, Template template) {
+    public Outcome<ObjectHandle> generateKey(Call call, HsmRequest.GenerateKey request) {
+        SessionHandle session = request.session();
+        Mechanism mechanism = request.mechanism();
+        Template template = request.template();
         return ObjectRules.generatedSecretKey(mechanism, template)
                 .map(attributes -> marked(attributes, mechanism, Operation.GENERATE))
                 .flatMap(attributes -> checked(call, session, attributes))
@@ -356,7 +376,7 @@ public final class ObjectFactory {
                         Pace.QUICK,
                         attributes,
                         () -> secretKey(call, KeyScope.of(session), mechanism, attributes)
-                                .flatMap(draft -> placeOne(call, session, template, draft))));
+                                .flatMap(draft -> placeOne(call, session, template, draft, request.creation()))));
     }
 
     Outcome<Draft> secretKey(Call call, KeyScope scope, Mechanism mechanism, Attributes attributes) {
@@ -406,7 +426,7 @@ public final class ObjectFactory {
                                                         .intValue(),
                                                 () -> call.remainingNanos() > 0))
                                 .map(material -> new Draft(attributes, Optional.of(material)))
-                                .flatMap(draft -> placeOne(call, session, template, draft))));
+                                .flatMap(draft -> placeOne(call, session, template, draft, Optional.empty()))));
     }
 
     /**
@@ -430,10 +450,11 @@ public final class ObjectFactory {
         });
     }
 
-    private Outcome<ObjectHandle> placeOne(Call call, SessionHandle session, Template template, Draft draft) {
+    private Outcome<ObjectHandle> placeOne(
+            Call call, SessionHandle session, Template template, Draft draft, Optional<KeyCreation> creation) {
         try (draft) {
             return placement
-                    .place(call, session, List.of(placement.ids().withDefault(draft, template)))
+                    .place(call, session, List.of(placement.ids().withDefault(draft, template)), creation)
                     .map(List::getFirst);
         }
     }

@@ -12,6 +12,7 @@ import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -69,8 +70,10 @@ public final class ObjectPlacement {
     }
 
     /** Seals and stores the drafts, which must all be token objects or all session objects. */
-    Outcome<List<ObjectHandle>> place(Call call, SessionHandle session, List<Draft> given) {
-        List<Draft> drafts = numbered(call.rules().needsFreeName() ? ids.completed(given) : given, call);
+    Outcome<List<ObjectHandle>> place(
+            Call call, SessionHandle session, List<Draft> given, Optional<KeyCreation> creation) {
+        List<Draft> drafts = creation.map(it -> numbered(ids.completed(given), it.firstVersion()))
+                .orElse(given);
         if (call.remainingNanos() == 0) {
             // The caller sees a failure, so it must not find the objects later.
             return Outcome.refused(Fault.DEVICE_ERROR);
@@ -84,14 +87,13 @@ public final class ObjectPlacement {
                 .map(draft -> sealed(session.slot(), draft, sealer))
                 .toList();
         Outcome<Result> result = onToken
-                ? sessions.ask(call, session.slot(), creation(call, session, objects))
+                ? sessions.ask(call, session.slot(), command(call, session, objects, creation))
                 : registry.execute(call, session, new SessionCommand.CreateObjects(sessions.request(call), objects));
         return result.flatMap(made -> handles(made, drafts.size())).map(handles -> named(call, handles, drafts));
     }
 
     /** The results share their material with the given drafts. */
-    private static List<Draft> numbered(List<Draft> drafts, Call call) {
-        int number = call.rules().firstVersion();
+    private static List<Draft> numbered(List<Draft> drafts, int number) {
         if (number == 1) {
             return drafts;
         }
@@ -113,7 +115,8 @@ public final class ObjectPlacement {
         return handles;
     }
 
-    private TokenCommand creation(Call call, SessionHandle session, List<NewObject> objects) {
+    private TokenCommand command(
+            Call call, SessionHandle session, List<NewObject> objects, Optional<KeyCreation> creation) {
         UserAndTime by = new UserAndTime(KeyUser.of(call.names().caller()), System.currentTimeMillis());
         return new TokenCommand.CreateObjects(
                 sessions.cause(call),
@@ -121,7 +124,7 @@ public final class ObjectPlacement {
                 objects,
                 by,
                 Requester.grantsOf(call.access().policy(), session.slot()),
-                call.rules().needsFreeName());
+                creation);
     }
 
     /**

@@ -6,6 +6,7 @@ import io.craton.hsm.actors.edge.session.ObjectResolver;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.TlsKeys;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -62,7 +63,7 @@ public final class TlsKeyDerivation {
     private Outcome<TlsKeys> master(Call call, SessionHandle session, OperationSpec use, Template template) {
         return access.openKey(call, session, use.key(), ObjectResolver.Purpose.of(Operation.DERIVE, use))
                 .flatMap(premaster -> transport
-                        .derive(call, session, use, template)
+                        .derive(call, new HsmRequest.DeriveKey(session, use, template))
                         .flatMap(master -> version(call, session, use.key(), premaster)
                                 .map(version -> new TlsKeys(List.of(master), version))));
     }
