@@ -1,7 +1,9 @@
 package io.craton.hsm.core.access;
 
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Reason;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * Why an {@link AccessPolicy} refused a call. docs/concepts/access.md describes each reason. Denials are never sent
@@ -21,6 +23,13 @@ public enum Denial implements Reason {
     SIGNATURE_RATE_EXCEEDED,
     OPERATION_RATE_EXCEEDED;
 
+    /** Present if the policy of the caller is the cause of a refusal. */
+    public static Optional<Denial> of(Outcome<?> outcome) {
+        Reason reason = outcome.reason().orElse(null);
+        return Optional.ofNullable(
+                reason instanceof MissingRight it ? it.denial() : reason instanceof Denial it ? it : null);
+    }
+
     /** The name in the audit log and in the documentation, such as {@code use-not-granted}. */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -36,7 +45,7 @@ public enum Denial implements Reason {
         return this == SIGNATURE_RATE_EXCEEDED || this == OPERATION_RATE_EXCEEDED;
     }
 
-    /** Whether the reason must be kept from the application, because it would reveal that something exists. */
+    @Override
     public boolean isConcealed() {
         return this == SLOT_NOT_GRANTED || this == OBJECT_NOT_GRANTED;
     }

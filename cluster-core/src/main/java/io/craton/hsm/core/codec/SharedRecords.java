@@ -207,7 +207,6 @@ final class SharedRecords {
                         .addAllHandles(handles.stream().map(ObjectHandle::value).toList()));
             case Result.TryCounted() -> proto.setTryCounted(true);
             case Result.Failed(var fault) -> proto.setFailed(FaultIds.of(fault));
-            case Result.KeyRefused _ -> throw new IllegalArgumentException("a refusal is not stored");
         }
         return proto.build();
     }

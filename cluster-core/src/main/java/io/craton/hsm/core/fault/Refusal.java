@@ -14,6 +14,7 @@ public final class Refusal extends RuntimeException {
 
     private final ProblemKind kind;
     private final @Nullable Fault fault;
+    private final transient @Nullable Reason reason;
     private final @Nullable String detail;
 
     /** @param detail whole sentences for the caller, without secrets */
@@ -22,9 +23,14 @@ public final class Refusal extends RuntimeException {
     }
 
     public Refusal(ProblemKind kind, @Nullable Fault fault, @Nullable String detail) {
+        this(kind, fault, null, detail);
+    }
+
+    private Refusal(ProblemKind kind, @Nullable Fault fault, @Nullable Reason reason, @Nullable String detail) {
         super(detail == null ? String.valueOf(fault) : detail, null, false, false);
         this.kind = kind;
         this.fault = fault;
+        this.reason = reason;
         this.detail = detail;
     }
 
@@ -36,6 +42,13 @@ public final class Refusal extends RuntimeException {
     /** A token's fault with a more specific message. */
     public static Refusal of(Fault fault, String detail) {
         return new Refusal(ProblemKind.of(fault), fault, detail);
+    }
+
+    /** A refused outcome with its reason. */
+    public static Refusal of(Outcome.Refused<?> refused) {
+        String detail = refused.reason(NodeRefusal.class).map(NodeRefusal::text).orElse(null);
+        Refusal refusal = new Refusal(ProblemKind.of(refused.fault()), refused.fault(), detail);
+        return refused.reason().map(refusal::because).orElse(refusal);
     }
 
     /** The request is wrong, whatever the state of the cluster. */
@@ -52,8 +65,13 @@ public final class Refusal extends RuntimeException {
     public static <T> T valueOf(Outcome<T> outcome) {
         return switch (outcome) {
             case Outcome.Done<T>(T value) -> value;
-            case Outcome.Refused<T>(Fault fault) -> throw of(fault);
+            case Outcome.Refused<T> refused -> throw of(refused);
         };
+    }
+
+    /** The same refusal with this reason. A concealed reason is left out, so that no protocol can show it. */
+    public Refusal because(Reason cause) {
+        return cause.isConcealed() ? this : new Refusal(kind, fault, cause, detail);
     }
 
     public ProblemKind kind() {
@@ -69,7 +87,15 @@ public final class Refusal extends RuntimeException {
         return fault == wanted;
     }
 
-    /** Empty if there is only a fault. */
+    public Optional<Reason> reason() {
+        return Optional.ofNullable(reason);
+    }
+
+    public boolean is(Reason wanted) {
+        return wanted.equals(reason);
+    }
+
+    /** Empty if there is only a fault. It is for people; programs ask for the {@link #reason}. */
     public Optional<String> detail() {
         return Optional.ofNullable(detail);
     }

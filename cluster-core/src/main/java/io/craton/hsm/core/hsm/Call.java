@@ -1,6 +1,7 @@
 package io.craton.hsm.core.hsm;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
 import java.util.Optional;
@@ -15,13 +16,12 @@ import java.util.Optional;
  * @param content a digest of a change, without its secrets, used to reject a different change with the same number;
  *     empty if the caller never reuses a number
  * @param retry set if the result is that of an earlier attempt
- * @param rules set if a key rule rejected the call
  * @param receipts whether a change may be answered with a receipt, and that receipt
- * @param names the names of the caller and of the objects that the call used
- * @param access the principal, and the reason if its policy refused the call
+ * @param names the names of the caller and of the objects that the call used, and the state of its key
  * @param indicator whether the call was an approved service
  */
 public record Call(
+        Principal principal,
         ApplicationId application,
         long sequence,
         long oldestUnanswered,
@@ -29,10 +29,10 @@ public record Call(
         long moves,
         Optional<Octets> content,
         RetryMark retry,
-        RuleMark rules,
+
         ReceiptMark receipts,
         CallNames names,
-        AccessMark access,
+
         IndicatorMark indicator) {
     public Call {
         if (sequence < 1 || oldestUnanswered < 0 || oldestUnanswered > sequence || moves < 0) {
@@ -41,7 +41,7 @@ public record Call(
         }
     }
 
-    /** A call that no rule has rejected yet, and that does not accept a receipt yet. */
+    /** A call that does not accept a receipt yet. */
     public Call(
             Principal principal,
             ApplicationId application,
@@ -52,6 +52,7 @@ public record Call(
             Optional<Octets> content,
             RetryMark retry) {
         this(
+                principal,
                 application,
                 sequence,
                 oldestUnanswered,
@@ -59,10 +60,8 @@ public record Call(
                 moves,
                 content,
                 retry,
-                new RuleMark(),
                 new ReceiptMark(),
                 new CallNames(principal.caller()),
-                new AccessMark(principal),
                 new IndicatorMark());
     }
 
@@ -85,8 +84,8 @@ public record Call(
                 new RetryMark());
     }
 
-    public Principal principal() {
-        return access.principal();
+    public AccessPolicy policy() {
+        return principal.policy();
     }
 
     /** A call with the same principal and number, but with another deadline and without the marks of this one. */

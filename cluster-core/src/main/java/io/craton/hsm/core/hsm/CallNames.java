@@ -3,6 +3,7 @@ package io.craton.hsm.core.hsm;
 import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.lifecycle.KeyState;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ public final class CallNames {
 
     private final Caller caller;
     private volatile @Nullable Named latest;
+    private volatile @Nullable KeyState keyState;
 
     public CallNames(Caller caller) {
         this.caller = caller;
@@ -38,6 +40,18 @@ public final class CallNames {
         if (count < MAX_OBJECTS && of(handle).isEmpty()) {
             latest = new Named(handle, name, count + 1, before);
         }
+    }
+
+    /** Notes the state of a key that the call uses. */
+    public void noteState(KeyState state) {
+        if (state != KeyState.ACTIVE) {
+            keyState = state;
+        }
+    }
+
+    /** The state of a key that the call used or tried to use, unless all were active. */
+    public Optional<KeyState> keyState() {
+        return Optional.ofNullable(keyState);
     }
 
     /** Empty if the call did not get as far as the object, or if the caller may not see it. */

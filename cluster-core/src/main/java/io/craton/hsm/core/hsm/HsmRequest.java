@@ -204,9 +204,17 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
         }
     }
 
-    /** Returns one answer for each type, in the same order. */
-    record GetAttributes(SessionHandle session, ObjectHandle object, List<AttributeType> types)
-            implements HsmRequest<List<AttributeAnswer>> {}
+    /**
+     * Returns one answer for each type, in the same order.
+     *
+     * @param readsSecret whether the value is that of a stored secret, so that the audit log records the read
+     */
+    record GetAttributes(SessionHandle session, ObjectHandle object, List<AttributeType> types, boolean readsSecret)
+            implements HsmRequest<List<AttributeAnswer>> {
+        public GetAttributes(SessionHandle session, ObjectHandle object, List<AttributeType> types) {
+            this(session, object, types, false);
+        }
+    }
 
     /** Returns all attributes that are not key material, as the session sees them. */
     record GetPublicAttributes(SessionHandle session, ObjectHandle object) implements HsmRequest<Attributes> {}

@@ -14,7 +14,6 @@ public final class IndicatorMark {
     private static final ScopedValue<IndicatorMark> COLLECTING = ScopedValue.newInstance();
 
     private @Nullable Boolean approved;
-    private @Nullable ModeRefusal refusal;
 
     /** Records a service. One that has failed or is not approved outweighs all others. */
     public void note(boolean isApproved) {
@@ -64,14 +63,5 @@ public final class IndicatorMark {
 
     public boolean isApproved() {
         return approved != null && approved;
-    }
-
-    /** Records that the call is refused because of the node's mode. */
-    public void refuse(ModeRefusal reason) {
-        refusal = reason;
-    }
-
-    public Optional<ModeRefusal> refusal() {
-        return Optional.ofNullable(refusal);
     }
 }

@@ -28,7 +28,7 @@ import java.util.Optional;
 
 /**
  * A request about whole {@linkplain Key keys}. It names a key by the handle of any of its parts. The token checks the
- * caller's grants; a key that they hide does not exist. A refusal may have a reason in {@link RuleMark#keyRefusal}.
+ * caller's grants; a key that they hide does not exist. A refusal may have a {@link KeyRefusal} as its reason.
  *
  * <p>A change in a session needs a read-write session, and the user's login if a part of the key is private. Like every
  * change, it happens once for each request number. To create a key whose name must be free, see {@link

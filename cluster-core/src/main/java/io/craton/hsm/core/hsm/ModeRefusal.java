@@ -4,7 +4,6 @@ import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Why a node refuses a call because it is, or is not, in approved mode. */
@@ -37,10 +36,5 @@ public enum ModeRefusal implements Reason {
     /** Whole sentences for the caller. */
     public String text() {
         return text;
-    }
-
-    @Override
-    public String wireName() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

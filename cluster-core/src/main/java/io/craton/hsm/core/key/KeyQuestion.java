@@ -3,6 +3,7 @@ package io.craton.hsm.core.key;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import java.util.Optional;
@@ -48,7 +49,9 @@ public sealed interface KeyQuestion {
 
     record DueListed(DueKeys due) implements Answer {}
 
-    record Refused(KeyRefusal reason) implements Answer {}
-
-    record Failed(Fault fault) implements Answer {}
+    record Refused(Fault fault, Optional<Reason> reason) implements Answer {
+        public Refused(KeyRefusal reason) {
+            this(reason.fault(), Optional.of(reason));
+        }
+    }
 }

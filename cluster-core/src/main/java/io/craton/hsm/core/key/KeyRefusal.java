@@ -1,11 +1,12 @@
 package io.craton.hsm.core.key;
 
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import java.util.List;
 
 /** Why a token refuses a request about a key. The texts are for operators. */
-public enum KeyRefusal {
+public enum KeyRefusal implements Reason.WithFault {
     NO_SUCH_KEY(Fault.OBJECT_HANDLE_INVALID, "The key does not exist."),
     AMBIGUOUS("Several keys have this name or ID. Select one by its handle."),
     NAME_TAKEN("The token already has a key with this name. Rotate that key, or choose another name."),
@@ -60,6 +61,7 @@ public enum KeyRefusal {
     }
 
     /** The fault of the refused request. */
+    @Override
     public Fault fault() {
         return fault;
     }

@@ -207,7 +207,7 @@ public final class SessionBuffer {
             return Answer.afterCommit(Outcome.refused(Fault.DEVICE_ERROR));
         }
         return switch (SessionMachine.decide(state, command, executed::isCertainlyNew)) {
-            case Decision.Refused<SessionEvent>(Fault fault) -> Answer.afterCommit(Outcome.refused(fault));
+            case Decision.Refused<SessionEvent> refused -> Answer.afterCommit(refused.outcome());
             case Decision.Repeated<SessionEvent>(Result result, boolean _) ->
                 new Answer(Outcome.done(result), true, Optional.empty(), true);
             case Decision.Accepted<SessionEvent>(List<SessionEvent> events, Result result) ->

@@ -1,11 +1,18 @@
 package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.fault.Reason;
 import java.util.List;
+import java.util.Optional;
 
 /** The result of a command: a refusal, an earlier result, or the events to apply. */
 public sealed interface Decision<E> {
-    record Refused<E>(Fault fault) implements Decision<E> {}
+    record Refused<E>(Fault fault, Optional<Reason> reason) implements Decision<E> {
+        public <T> Outcome<T> outcome() {
+            return new Outcome.Refused<>(fault, reason);
+        }
+    }
 
     /**
      * The request was executed before.
@@ -18,7 +25,15 @@ public sealed interface Decision<E> {
     record Accepted<E>(List<E> events, Result result) implements Decision<E> {}
 
     static <E> Decision<E> refused(Fault fault) {
-        return new Refused<>(fault);
+        return new Refused<>(fault, Optional.empty());
+    }
+
+    static <E> Decision<E> refused(Reason.WithFault reason) {
+        return new Refused<>(reason.fault(), Optional.of(reason));
+    }
+
+    static <E> Decision<E> refused(Outcome.Refused<?> refused) {
+        return new Refused<>(refused.fault(), refused.reason());
     }
 
     static <E> Decision<E> accepted(E event, Result result) {

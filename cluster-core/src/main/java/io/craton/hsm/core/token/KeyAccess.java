@@ -77,6 +77,6 @@ record KeyAccess(TokenKeys keys, Requester by, AccessPolicy policy) {
         }
         return Stream.of(rights).allMatch(right -> mains.stream().allMatch(main -> permits(right, main)))
                 ? Optional.empty()
-                : Optional.of(KeyDecisions.refused(KeyRefusal.NOT_GRANTED));
+                : Optional.of(Decision.refused(KeyRefusal.NOT_GRANTED));
     }
 }

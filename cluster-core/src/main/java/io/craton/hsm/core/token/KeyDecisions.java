@@ -56,8 +56,7 @@ final class KeyDecisions {
     }
 
     private static Decision<TokenEvent> recorded(Decision<TokenEvent> decision, TokenEvent.Cause cause) {
-        if (!(decision instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result result))
-                || result instanceof Result.KeyRefused) {
+        if (!(decision instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result result))) {
             return decision;
         }
         List<ObjectHandle> objects = result instanceof Result.Objects(List<ObjectHandle> handles) ? handles : List.of();
@@ -67,16 +66,12 @@ final class KeyDecisions {
                 Stream.concat(events.stream(), Stream.of(done)).toList(), new Result.Objects(objects));
     }
 
-    static Decision<TokenEvent> refused(KeyRefusal reason) {
-        return new Decision.Accepted<>(List.of(), new Result.KeyRefused(reason));
-    }
-
     private Decision<TokenEvent> decide(KeyCommand command) {
         if (command instanceof KeyCommand.Apply(Requester _, ObjectHandle _, KeyChange.RepeatState it)) {
             return new KeyStateDecisions(keys).repeat(key, it.change());
         }
         if (keys.state().identity().isEmpty() || !access.sees(key)) {
-            return refused(KeyRefusal.NO_SUCH_KEY);
+            return Decision.refused(KeyRefusal.NO_SUCH_KEY);
         }
         return switch (command) {
             case KeyCommand.Apply it -> apply(it.change());
@@ -110,7 +105,7 @@ final class KeyDecisions {
     }
 
     private Optional<Decision<TokenEvent>> protection() {
-        return keys.protection(key, access.by().user()).map(KeyDecisions::refused);
+        return keys.protection(key, access.by().user()).map(Decision::<TokenEvent>refused);
     }
 
     private RotationDecisions rotation() {
@@ -169,7 +164,7 @@ final class KeyDecisions {
                         ? covering(
                                 mains,
                                 holds.flatMap(hold -> new KeyStateDecisions(keys).hold(mains, hold, it.isPlaced())))
-                        : refused(KeyRefusal.NOT_A_KEY));
+                        : Decision.refused(KeyRefusal.NOT_A_KEY));
     }
 
     /** An operator can disable an object that the token cannot read without the PIN. */
@@ -191,7 +186,7 @@ final class KeyDecisions {
                         keys.state().object(key).flatMap(StoredObject::material).isPresent());
         return isKey
                 ? new LimitDecisions(clock.epoch()).change(keys.state(), key, it.change(), clock.today())
-                : refused(KeyRefusal.NOT_A_KEY);
+                : Decision.refused(KeyRefusal.NOT_A_KEY);
     }
 
     private Decision<TokenEvent> scheduleDeletion(KeyChange.ScheduleDeletion it) {
@@ -200,7 +195,7 @@ final class KeyDecisions {
             return Decision.refused(Fault.ARGUMENTS_BAD);
         }
         if (!areDestroyable(partsOf(allVersions()))) {
-            return refused(KeyRefusal.NOT_DESTROYABLE);
+            return Decision.refused(KeyRefusal.NOT_DESTROYABLE);
         }
         ScheduledDeletion deletion = new ScheduledDeletion(clock.millis() + it.delayMillis(), now(), clock.epoch());
         List<ObjectHandle> disabled = it.disables() && canBeDisabled() ? allVersions() : List.of();
@@ -229,9 +224,9 @@ final class KeyDecisions {
                 .deletionOf(keys.versionOf(key).series())
                 .filter(it -> clock.hasReached(it.dueMillis()))
                 .map(it -> keys.obstacle(key, it, clock.epoch())
-                        .map(KeyDecisions::refused)
+                        .map(Decision::<TokenEvent>refused)
                         .orElseGet(() -> destroy(allVersions())))
-                .orElseGet(() -> refused(KeyRefusal.NOT_DUE));
+                .orElseGet(() -> Decision.refused(KeyRefusal.NOT_DUE));
     }
 
     private Decision<TokenEvent> destroy(List<ObjectHandle> mains) {
@@ -239,7 +234,7 @@ final class KeyDecisions {
         return access.refusal(mains, Right.DESTROY)
                 .orElseGet(() -> areDestroyable(objects)
                         ? Decision.accepted(new TokenEvent.PartsDestroyed(objects), new Result.Objects(objects))
-                        : refused(KeyRefusal.NOT_DESTROYABLE));
+                        : Decision.refused(KeyRefusal.NOT_DESTROYABLE));
     }
 
     private List<ObjectHandle> partsOf(List<ObjectHandle> mains) {
@@ -258,7 +253,7 @@ final class KeyDecisions {
         List<StoredObject> objects = keys.numbered(it.objects());
         List<Part> added = keys.read(objects);
         if (main == null || added.size() < objects.size() || it.by().session().isEmpty()) {
-            return refused(KeyRefusal.NO_LOGIN);
+            return Decision.refused(KeyRefusal.NO_LOGIN);
         }
         List<PartRecord> own = added.stream()
                 .filter(part -> PartDecisions.matches(part, main))
@@ -269,7 +264,7 @@ final class KeyDecisions {
                 .map(PartRecord::part)
                 .toList();
         return certificateRefusal(main, added, own.size(), former)
-                .map(KeyDecisions::refused)
+                .map(Decision::<TokenEvent>refused)
                 .orElseGet(() ->
                         replaced(former, objects, own, it.by().session().get().cause()));
     }

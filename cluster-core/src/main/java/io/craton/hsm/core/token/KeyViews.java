@@ -84,7 +84,7 @@ public final class KeyViews {
 
     public KeyQuestion.Answer answer(KeyQuestion query) {
         if (!access.isValid()) {
-            return new KeyQuestion.Failed(Fault.SESSION_HANDLE_INVALID);
+            return new KeyQuestion.Refused(Fault.SESSION_HANDLE_INVALID, Optional.empty());
         }
         return switch (query) {
             case KeyQuestion.Find it -> find(it.selector());
@@ -451,9 +451,7 @@ public final class KeyViews {
         return switch (rotation.refusal(it.key(), it.terms(), true).orElse(null)) {
             case null ->
                 new KeyQuestion.Planned(rotation.successor(it.key(), it.id()).orElseThrow());
-            case Decision.Refused<TokenEvent>(Fault fault) -> new KeyQuestion.Failed(fault);
-            case Decision.Accepted<TokenEvent>(List<TokenEvent> _, Result.KeyRefused(KeyRefusal reason)) ->
-                new KeyQuestion.Refused(reason);
+            case Decision.Refused<TokenEvent> refused -> new KeyQuestion.Refused(refused.fault(), refused.reason());
             case Decision<TokenEvent> other -> throw new IllegalStateException("not a refusal: " + other);
         };
     }

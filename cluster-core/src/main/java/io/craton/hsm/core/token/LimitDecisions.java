@@ -105,7 +105,7 @@ public record LimitDecisions(long epoch) {
             return Decision.refused(Fault.KEY_HANDLE_INVALID);
         }
         return switch (next) {
-            case Outcome.Refused<LimitedKey>(Fault fault) -> Decision.refused(fault);
+            case Outcome.Refused<LimitedKey> refused -> Decision.refused(refused);
             case Outcome.Done<LimitedKey>(LimitedKey key) ->
                 key.equals(key(state, handle))
                         ? fence(state)

@@ -235,12 +235,12 @@ final class PartDecisions {
     /** Private objects have names too, so this needs the data key. */
     private Optional<Decision<TokenEvent>> takenName() {
         if (!keys.state().hasDataKey()) {
-            return Optional.of(KeyDecisions.refused(KeyRefusal.NO_LOGIN));
+            return Optional.of(Decision.refused(KeyRefusal.NO_LOGIN));
         }
         if (isTaken(AttributeType.LABEL)) {
-            return Optional.of(KeyDecisions.refused(KeyRefusal.NAME_TAKEN));
+            return Optional.of(Decision.refused(KeyRefusal.NAME_TAKEN));
         }
-        return isTaken(AttributeType.ID) ? Optional.of(KeyDecisions.refused(KeyRefusal.ID_TAKEN)) : Optional.empty();
+        return isTaken(AttributeType.ID) ? Optional.of(Decision.refused(KeyRefusal.ID_TAKEN)) : Optional.empty();
     }
 
     private boolean isTaken(AttributeType name) {

@@ -3,7 +3,6 @@ package io.craton.hsm.core.token;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
-import io.craton.hsm.core.key.KeyRefusal;
 import java.util.List;
 
 /** The result of a change. It is stored with the request, so that a retry gets the same result. */
@@ -22,9 +21,6 @@ public sealed interface Result {
 
     /** The request was refused after it had changed something, such as a failed PIN attempt. */
     record Failed(Fault fault) implements Result {}
-
-    /** A request about a key was refused and has changed nothing. It is never stored. */
-    record KeyRefused(KeyRefusal reason) implements Result {}
 
     Result NOTHING = new Nothing();
 }

@@ -80,7 +80,7 @@ final class RotationDecisions {
     Optional<Decision<TokenEvent>> refusal(ObjectHandle key, Optional<VersionTerms> terms, boolean isGenerated) {
         Optional<VersionRecord> current = keys.inStage(key, Key.Stage.CURRENT);
         if (current.isEmpty()) {
-            return Optional.of(KeyDecisions.refused(KeyRefusal.NOT_CURRENT));
+            return Optional.of(Decision.refused(KeyRefusal.NOT_CURRENT));
         }
         if (!terms.map(it -> isPeriod(it.overlapMillis())).orElse(isGenerated)) {
             return Optional.of(Decision.refused(Fault.ARGUMENTS_BAD));
@@ -88,7 +88,7 @@ final class RotationDecisions {
         return access.refusal(List.of(current.get().key()), Right.LIFECYCLE)
                 .or(() -> unsuitable(current.get(), isGenerated)
                         .or(() -> obstacle(keys.member(current.get()).orElseThrow(), terms))
-                        .map(KeyDecisions::refused));
+                        .map(Decision::<TokenEvent>refused));
     }
 
     private static boolean isPeriod(long millis) {
@@ -184,10 +184,10 @@ final class RotationDecisions {
             List<StoredObject> created = keys.numbered(it.objects());
             List<Part> parts = keys.read(created);
             if (parts.size() < created.size()) {
-                return KeyDecisions.refused(KeyRefusal.NO_LOGIN);
+                return Decision.refused(KeyRefusal.NO_LOGIN);
             }
             return (it.plan().isPresent() ? outdated(it.key(), it.plan().get()) : unfit(current, parts))
-                    .map(KeyDecisions::refused)
+                    .map(Decision::<TokenEvent>refused)
                     .orElseGet(() -> added(current, named(current, parts), created, it.terms()));
         });
     }
@@ -274,7 +274,7 @@ final class RotationDecisions {
         return access.refusal(gone, Right.DESTROY)
                 .orElseGet(() -> main.is(ObjectClass.DATA) && isDestroyable
                         ? written(step, created, Stream.of(new TokenEvent.PartsDestroyed(gone)))
-                        : KeyDecisions.refused(KeyRefusal.NOT_DESTROYABLE));
+                        : Decision.refused(KeyRefusal.NOT_DESTROYABLE));
     }
 
     Decision<TokenEvent> complete(ObjectHandle key, KeyChange.CompleteRotation it) {
@@ -289,12 +289,12 @@ final class RotationDecisions {
             }
             if (version.stage() != Key.Stage.STAGED) {
                 boolean isRepeated = version.stage() == Key.Stage.CURRENT && version.sinceMillis() > 0;
-                return isRepeated ? Decision.unchanged() : KeyDecisions.refused(KeyRefusal.NOT_STAGED);
+                return isRepeated ? Decision.unchanged() : Decision.refused(KeyRefusal.NOT_STAGED);
             }
             Optional<Member> staged = keys.member(version);
             Optional<Member> current = before.flatMap(keys::member);
             return staged.isEmpty() || current.isPresent() != before.isPresent()
-                    ? KeyDecisions.refused(KeyRefusal.NO_LOGIN)
+                    ? Decision.refused(KeyRefusal.NO_LOGIN)
                     : complete(current, staged.get(), it);
         });
     }
@@ -302,18 +302,18 @@ final class RotationDecisions {
     private Decision<TokenEvent> complete(Optional<Member> current, Member staged, KeyChange.CompleteRotation it) {
         if (stateOf(staged.version()) != KeyState.ACTIVE
                 || current.filter(one -> isPaused(one.version())).isPresent()) {
-            return KeyDecisions.refused(KeyRefusal.WRONG_STATE);
+            return Decision.refused(KeyRefusal.WRONG_STATE);
         }
         if (current.filter(one -> isLabelTaken(one, one.version().number())).isPresent()) {
-            return KeyDecisions.refused(KeyRefusal.LABEL_IN_USE);
+            return Decision.refused(KeyRefusal.LABEL_IN_USE);
         }
         if (current.filter(one -> Rotation.isAmbiguous(one, staged.version().number()))
                 .isPresent()) {
-            return KeyDecisions.refused(KeyRefusal.AMBIGUOUS_LABEL);
+            return Decision.refused(KeyRefusal.AMBIGUOUS_LABEL);
         }
         return current.filter(_ -> !it.force())
                 .flatMap(one -> missing(one, staged, limitsOf(staged)))
-                .map(KeyDecisions::refused)
+                .map(Decision::<TokenEvent>refused)
                 .orElseGet(() -> written(
                         Rotation.promoting(current, staged, clock.millis()),
                         List.of(),
@@ -336,7 +336,7 @@ final class RotationDecisions {
         if (step.objects().size() > Rotation.MAX_OBJECTS
                 || state.objects().size() + created.size() > TokenLimits.MAX_OBJECTS
                 || !step.objects().stream().allMatch(part -> ObjectRules.fitsOneObject(part.attributes()))) {
-            return KeyDecisions.refused(KeyRefusal.TOO_LARGE);
+            return Decision.refused(KeyRefusal.TOO_LARGE);
         }
         Map<ObjectHandle, StoredObject> added = new TreeMap<>();
         created.forEach(object -> added.put(object.handle(), object));
@@ -348,7 +348,7 @@ final class RotationDecisions {
                                 part.attributes()))
                 .toList();
         if (objects.stream().mapToInt(object -> object.attributes().length()).sum() > MAX_ATTRIBUTE_BYTES) {
-            return KeyDecisions.refused(KeyRefusal.TOO_LARGE);
+            return Decision.refused(KeyRefusal.TOO_LARGE);
         }
         Optional<UserAndTime> creator =
                 Optional.of(new UserAndTime(access.by().user(), clock.millis())).filter(_ -> !created.isEmpty());
@@ -389,7 +389,7 @@ final class RotationDecisions {
         RotationSchedule schedule = new RotationSchedule(
                 it.everyMillis(), it.overlapMillis(), it.isStaged(), clock.millis() + it.firstMillis());
         return access.refusal(List.of(version.key()), Right.LIFECYCLE)
-                .or(() -> unsuitable(version, true).map(KeyDecisions::refused))
+                .or(() -> unsuitable(version, true).map(Decision::<TokenEvent>refused))
                 .orElseGet(() -> Decision.accepted(recording(version.with(Optional.of(schedule))), Result.NOTHING));
     }
 

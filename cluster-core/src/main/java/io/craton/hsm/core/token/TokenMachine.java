@@ -219,7 +219,7 @@ public final class TokenMachine {
         OwnerId owner = cause.request().application().owner();
         boolean isCounted =
                 state.pin(role, owner).filter(pin -> pin.triesOf(owner) > 0).isPresent();
-        return isCounted && decision instanceof Decision.Refused<TokenEvent>(Fault fault)
+        return isCounted && decision instanceof Decision.Refused<TokenEvent>(Fault fault, var _)
                 ? Decision.accepted(new TokenEvent.PinProved(cause, role, fault), new Result.Failed(fault))
                 : decision;
     }

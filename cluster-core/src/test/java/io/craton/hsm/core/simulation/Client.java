@@ -130,7 +130,7 @@ final class Client {
         switch (result) {
             case Result.Session(SessionHandle session) -> sessions.add(session);
             case Result.Objects(List<ObjectHandle> created) -> world.keys().addAll(created);
-            case Result.Nothing _, Result.TryCounted _, Result.Failed _, Result.KeyRefused _ -> {}
+            case Result.Nothing _, Result.TryCounted _, Result.Failed _ -> {}
         }
     }
 

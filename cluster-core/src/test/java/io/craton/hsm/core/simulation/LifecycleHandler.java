@@ -1,6 +1,6 @@
 package io.craton.hsm.core.simulation;
 
-import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.key.VersionTerms;
 import io.craton.hsm.core.limit.BlockRequest;
@@ -39,13 +39,14 @@ final class LifecycleHandler {
         TokenCommand command =
                 new TokenCommand.ChangeKey(command(cause, operation), new KeyClock(world.clusterMillis(), true, 0));
         switch (TokenMachine.decide(state, command, new PlainObjects(state))) {
-            case Decision.Refused<TokenEvent>(Fault fault) -> copy.answer(cause, new Reply.Refused(fault));
-            case Decision.Repeated<TokenEvent>(Result result, boolean _) -> unchanged(cause, operation, result);
+            case Decision.Refused<TokenEvent> refused -> unchanged(cause, operation, refused.outcome());
+            case Decision.Repeated<TokenEvent>(Result result, boolean _) ->
+                unchanged(cause, operation, Outcome.done(result));
             case Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result result) -> {
                 if (events.isEmpty()) {
-                    unchanged(cause, operation, result);
+                    unchanged(cause, operation, Outcome.done(result));
                 } else {
-                    copy.persist(events, () -> whenSettled(cause, operation, result, copy.chronicle()));
+                    copy.persist(events, () -> whenSettled(cause, operation, Outcome.done(result), copy.chronicle()));
                 }
             }
         }
@@ -69,7 +70,7 @@ final class LifecycleHandler {
     }
 
     /** The first attempt may be committed and not settled, also if another leader has decided it. */
-    private void unchanged(Cause cause, ClientOperation.OnKey operation, Result result) {
+    private void unchanged(Cause cause, ClientOperation.OnKey operation, Outcome<Result> result) {
         TokenHistory decided = copy.chronicle();
         node.raft().confirmLeadership(copy.term(), () -> {
             if (world.deviates(Deviation.SUSPENDED_KEY_ANSWERED_AT_ONCE) && operation.suspends()) {
@@ -80,14 +81,15 @@ final class LifecycleHandler {
         });
     }
 
-    private void whenSettled(Cause cause, ClientOperation.OnKey operation, Result result, TokenHistory decided) {
+    private void whenSettled(
+            Cause cause, ClientOperation.OnKey operation, Outcome<Result> result, TokenHistory decided) {
         leases.whenSettled(decided.state().stamp(), () -> answer(cause, operation, result, decided));
     }
 
-    private void answer(Cause cause, ClientOperation.OnKey operation, Result result, TokenHistory decided) {
+    private void answer(Cause cause, ClientOperation.OnKey operation, Outcome<Result> result, TokenHistory decided) {
         node.delicately(0, _ -> {
             world.invariants().lifecycle().answered(cause.request(), operation, result, decided);
-            copy.answer(cause, new Reply.Done(result));
+            copy.answer(cause, Reply.of(result));
         });
     }
 

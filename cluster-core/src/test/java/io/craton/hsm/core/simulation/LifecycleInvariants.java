@@ -1,6 +1,7 @@
 package io.craton.hsm.core.simulation;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.key.KeyChange;
@@ -117,28 +118,28 @@ final class LifecycleInvariants {
     }
 
     /** A rotation gets its own version, or is told that it came second only if another one took effect. */
-    private void answered(ClientOperation.Rotate rotation, Result result) {
-        if (result instanceof Result.Objects(List<ObjectHandle> created)) {
+    private void answered(ClientOperation.Rotate rotation, Outcome<Result> result) {
+        if (result instanceof Outcome.Done<Result>(Result.Objects(List<ObjectHandle> created))) {
             Octets uid = rotation.successor().uid();
             Invariants.require(
                     versions.computeIfAbsent(created.getFirst(), _ -> uid).equals(uid),
                     "two rotations were given the same version");
             requireAcknowledgedVersions();
-        } else if (result.equals(new Result.KeyRefused(KeyRefusal.NOT_CURRENT))) {
+        } else if (result.isRefused(KeyRefusal.NOT_CURRENT)) {
             Invariants.require(rotated.contains(rotation.terms().ifVersion()), "no rotation of a version took effect");
             tally.lateRotations++;
         }
     }
 
     /** A leader answers an operator. {@code decided} is its state just after the decision. */
-    void answered(RequestId request, ClientOperation.OnKey operation, Result result, TokenHistory decided) {
+    void answered(RequestId request, ClientOperation.OnKey operation, Outcome<Result> result, TokenHistory decided) {
         if (decided.state().stamp() > answered.stamp()) {
             answered = decided.state();
         }
         if (operation instanceof ClientOperation.Rotate rotation) {
             answered(rotation, result);
         }
-        if (result instanceof Result.KeyRefused) {
+        if (!result.isDone()) {
             return;
         }
         ObjectHandle key = operation.key();

@@ -17,7 +17,7 @@ sealed interface Reply {
     static Reply of(Outcome<Result> outcome) {
         return switch (outcome) {
             case Outcome.Done<Result>(Result result) -> new Done(result);
-            case Outcome.Refused<Result>(Fault fault) -> new Refused(fault);
+            case Outcome.Refused<Result>(Fault fault, var _) -> new Refused(fault);
         };
     }
 }

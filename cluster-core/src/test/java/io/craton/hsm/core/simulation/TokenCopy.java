@@ -128,7 +128,7 @@ final class TokenCopy {
                         chronicle.state(), new TokenCommand.Attach(it.application(), handle, it.residency())))
                 .orElse(Decision.refused(Fault.SESSION_HANDLE_INVALID));
         switch (decision) {
-            case Decision.Refused<TokenEvent>(Fault fault) ->
+            case Decision.Refused<TokenEvent>(Fault fault, var _) ->
                 tell(it.node(), new Message.Replied(it.ask(), new Reply.Refused(fault)));
             case Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result _) -> {
                 if (world.deviates(Deviation.ATTACHED_BEFORE_COMMITTED)) {
@@ -224,7 +224,7 @@ final class TokenCopy {
 
     private void decide(Cause cause, ClientOperation operation, TokenCommand command) {
         switch (TokenMachine.decide(chronicle.state(), command)) {
-            case Decision.Refused<TokenEvent>(Fault fault) -> refuse(cause, operation, fault);
+            case Decision.Refused<TokenEvent>(Fault fault, var _) -> refuse(cause, operation, fault);
             case Decision.Repeated<TokenEvent>(Result result, boolean _) -> repeated(cause, operation, result);
             case Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result result) -> {
                 if (searches.admits(events, () -> inTurn(() -> decide(cause, operation, command)))) {

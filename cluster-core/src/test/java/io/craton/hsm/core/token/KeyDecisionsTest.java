@@ -449,35 +449,39 @@ final class KeyDecisionsTest {
     }
 
     /** Every event must survive the journal. */
-    private Result done(TokenCommand command) {
-        Decision.Accepted<TokenEvent> accepted = (Decision.Accepted<TokenEvent>) decide(command);
+    /** The result of an accepted command, or else the decision. */
+    private Object done(TokenCommand command) {
+        Decision<TokenEvent> decision = decide(command);
+        if (!(decision instanceof Decision.Accepted<TokenEvent> accepted)) {
+            return decision;
+        }
         accepted.events().forEach(event -> token.evolve(TokenEventCodec.decode(TokenEventCodec.encode(event))));
         return accepted.result();
     }
 
-    private Result done(KeyCommand command) {
+    private Object done(KeyCommand command) {
         return done(new TokenCommand.ChangeKey(command, clock));
     }
 
-    private Result change(ObjectHandle key, KeyChange change) {
+    private Object change(ObjectHandle key, KeyChange change) {
         return done(new KeyCommand.Apply(inSession(), key, change));
     }
 
-    private Result destroyIfDue(ObjectHandle key) {
+    private Object destroyIfDue(ObjectHandle key) {
         return done(
                 new KeyCommand.Apply(new Requester(user, grants, Optional.empty()), key, new KeyChange.DestroyIfDue()));
     }
 
-    private Result addVersion(ObjectHandle key, int ifVersion, Attributes main) {
+    private Object addVersion(ObjectHandle key, int ifVersion, Attributes main) {
         return addVersion(key, ifVersion, main, Staging.IF_NEEDED);
     }
 
-    private Result addVersion(ObjectHandle key, int ifVersion, Attributes main, Staging staging) {
+    private Object addVersion(ObjectHandle key, int ifVersion, Attributes main, Staging staging) {
         VersionTerms terms = new VersionTerms(ifVersion, DAY, staging);
         return done(new KeyCommand.AddVersion(inSession(), key, Optional.of(terms), Optional.empty(), sealed(main)));
     }
 
-    private Result creation(Attributes object) {
+    private Object creation(Attributes object) {
         return done(new TokenCommand.CreateObjects(
                 token.next(APP),
                 SESSION,
@@ -519,8 +523,8 @@ final class KeyDecisionsTest {
         return new Result.Objects(List.of(handles));
     }
 
-    private static Result refused(KeyRefusal reason) {
-        return new Result.KeyRefused(reason);
+    private static Object refused(KeyRefusal reason) {
+        return Decision.refused(reason);
     }
 
     /** @param value stands for the public key */

@@ -17,7 +17,6 @@ import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyClock;
-import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.VersionTerms;
 import io.craton.hsm.core.lifecycle.KeyHold;
@@ -391,7 +390,7 @@ final class TokenMachineTableTest {
 
     private static String shown(Decision<TokenEvent> decision) {
         return switch (decision) {
-            case Decision.Refused<TokenEvent>(Fault fault) -> fault.name();
+            case Decision.Refused<TokenEvent>(Fault fault, var _) -> fault.name();
             case Decision.Repeated<TokenEvent>(Result result, boolean _) -> "repeated " + result;
             case Decision.Accepted<TokenEvent>(var events, Result result) ->
                 events.stream()
@@ -413,7 +412,6 @@ final class TokenMachineTableTest {
                                 .collect(Collectors.joining(","));
             case Result.TryCounted() -> "counted";
             case Result.Failed(Fault fault) -> "failed " + fault;
-            case Result.KeyRefused(KeyRefusal reason) -> "refused " + reason;
         };
     }
 }

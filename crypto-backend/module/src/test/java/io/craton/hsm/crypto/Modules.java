@@ -111,7 +111,7 @@ public final class Modules {
     public static <T> T done(Outcome<T> outcome) {
         return switch (outcome) {
             case Outcome.Done<T>(T value) -> value;
-            case Outcome.Refused<T>(Fault fault) -> throw new AssertionError("refused: " + fault);
+            case Outcome.Refused<T>(Fault fault, var _) -> throw new AssertionError("refused: " + fault);
         };
     }
 }

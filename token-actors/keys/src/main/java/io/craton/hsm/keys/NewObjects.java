@@ -62,7 +62,7 @@ public record NewObjects(TokenAccess token) {
 
     /** Why the token has refused an object, as a clause; empty if the object is not the cause. */
     public static Optional<String> reason(Refusal refusal) {
-        return refusal.detail().equals(Optional.of(ModeRefusal.NOT_IN_APPROVED_MODE.text()))
+        return refusal.is(ModeRefusal.NOT_IN_APPROVED_MODE)
                 ? Optional.of("approved mode does not allow its algorithm, size or curve")
                 : refusal.fault().map(REASONS::get);
     }

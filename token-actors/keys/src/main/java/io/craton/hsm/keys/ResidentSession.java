@@ -87,7 +87,7 @@ final class ResidentSession {
             return true;
         }
         Outcome<?> view = ask(principal, deadlineNanos, new HsmRequest.GetSession(handle));
-        if (view.equals(Outcome.refused(Fault.SESSION_HANDLE_INVALID))) {
+        if (view.isRefused(Fault.SESSION_HANDLE_INVALID)) {
             return false;
         }
         Refusal.valueOf(view);

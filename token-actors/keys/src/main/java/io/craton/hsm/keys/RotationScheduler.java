@@ -250,11 +250,12 @@ public final class RotationScheduler {
         KeyRequest.Changing request = due.isDeletion()
                 ? new KeyRequest.Change(KeyScope.of(slot), due.key(), new KeyChange.DestroyIfDue())
                 : new KeyRequest.RotateIfDue(slot, due.key());
-        if (!(rotations.hsm().ask(call, request) instanceof Outcome.Refused<KeyChangeResult>(Fault fault))) {
+        if (!(rotations.hsm().ask(call, request) instanceof Outcome.Refused<KeyChangeResult> refused)) {
             failures.remove(job);
             return Optional.empty();
         }
-        Optional<KeyRefusal> reason = call.rules().keyRefusal();
+        Fault fault = refused.fault();
+        Optional<KeyRefusal> reason = refused.reason(KeyRefusal.class);
         // The next login may be short, so it is not missed for a delay.
         if (!reason.equals(Optional.of(KeyRefusal.NO_LOGIN))) {
             failures.put(job, new Failure(fault, reason, nanos));

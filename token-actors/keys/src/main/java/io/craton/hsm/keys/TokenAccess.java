@@ -14,6 +14,7 @@ import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.KeyScope;
+import io.craton.hsm.core.hsm.ModeRefusal;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -31,7 +32,6 @@ import io.craton.hsm.core.usage.KeyUser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -44,6 +44,11 @@ import org.jspecify.annotations.Nullable;
 public final class TokenAccess {
     /** A search names a value such as a public key, which only a few objects share. */
     private static final int MAX_FOUND = 1_000;
+
+    /** Puts a refusal into words. Its reason is kept in any case. */
+    interface Explanation {
+        Refusal of(Outcome.Refused<?> refused, Call call);
+    }
 
     private final HsmService hsm;
     private final KeyCaller caller;
@@ -74,10 +79,8 @@ public final class TokenAccess {
         return caller.call(call -> valueOf(
                 hsm.ask(call, request),
                 call,
-                (fault, _) -> (isOfApplication(call)
-                                ? TokenRefusals.of(request, fault, call)
-                                : Optional.<Refusal>empty())
-                        .orElseGet(() -> explained(fault, call))));
+                (refused, _) -> (isOfApplication(call) ? TokenRefusals.of(request, refused) : Optional.<Refusal>empty())
+                        .orElseGet(() -> explained(refused, call))));
     }
 
     /** Whether the caller's grants have the right. The token checks every request itself. */
@@ -109,19 +112,17 @@ public final class TokenAccess {
         return ask(request.apply(session()));
     }
 
-    /** The same for a caller that explains a refusal itself, from the marks of the call. */
-    <R> R inSession(Function<SessionHandle, HsmRequest<R>> request, BiFunction<Fault, Call, Refusal> explanation) {
+    /** The same for a caller that explains a refusal itself. */
+    <R> R inSession(Function<SessionHandle, HsmRequest<R>> request, Explanation explanation) {
         SessionHandle session = session();
         return caller.call(call -> valueOf(hsm.ask(call, request.apply(session)), call, explanation));
     }
 
     /** Reads an attribute that is no key material, and has the audit log record that. */
     public AttributeAnswer auditedValue(ObjectHandle object, AttributeType type) {
-        HsmRequest.GetAttributes request = new HsmRequest.GetAttributes(session(), object, List.of(type));
-        return caller.call(call -> {
-            call.access().markAsReadOfSecret();
-            return valueOf(hsm.ask(call, request), call, this::explained).getFirst();
-        });
+        HsmRequest.GetAttributes request = new HsmRequest.GetAttributes(session(), object, List.of(type), true);
+        return caller.call(call -> valueOf(hsm.ask(call, request), call, this::explained))
+                .getFirst();
     }
 
     /** Sends a request that creates a key. The token refuses it if another key has the name or the ID. */
@@ -134,7 +135,7 @@ public final class TokenAccess {
             String name,
             KeyCreation creation,
             Function<SessionHandle, HsmRequest.Creating<R>> request,
-            BiFunction<Fault, Call, Refusal> explanation) {
+            Explanation explanation) {
         SessionHandle session = session();
         try {
             return caller.call(
@@ -144,8 +145,8 @@ public final class TokenAccess {
                 throw refusal;
             }
             // The label of the token can take a call of its own, so it is added here.
-            boolean isId = refusal.detail().equals(Optional.of(KeyRefusal.ID_TAKEN.text()));
-            throw taken(isId ? "with this ID" : "named " + Wording.quote(name));
+            Refusal taken = taken(refusal.is(KeyRefusal.ID_TAKEN) ? "with this ID" : "named " + Wording.quote(name));
+            throw refusal.reason().map(taken::because).orElse(taken);
         }
     }
 
@@ -171,22 +172,23 @@ public final class TokenAccess {
         return scope().session().orElseThrow(() -> Refusal.of(Fault.USER_NOT_LOGGED_IN));
     }
 
-    private static <R> R valueOf(Outcome<R> outcome, Call call, BiFunction<Fault, Call, Refusal> explanation) {
+    private static <R> R valueOf(Outcome<R> outcome, Call call, Explanation explanation) {
         return switch (outcome) {
             case Outcome.Done<R>(R value) -> value;
-            case Outcome.Refused<R>(Fault fault) ->
-                throw call.indicator()
-                        .refusal()
-                        .map(it -> Refusal.of(fault, it.text()))
-                        .orElseGet(() -> explanation.apply(fault, call));
+            case Outcome.Refused<R> refused -> {
+                Refusal refusal = refused.reason(ModeRefusal.class)
+                        .map(it -> Refusal.of(refused.fault(), it.text()))
+                        .orElseGet(() -> explanation.of(refused, call));
+                throw refusal.reason().or(refused::reason).map(refusal::because).orElse(refusal);
+            }
         };
     }
 
-    /** The refusal for a fault, with the reason that the marks of the call give. */
-    Refusal explained(Fault fault, Call call) {
-        return (isOfApplication(call) ? TokenRefusals.of(fault, call) : Optional.<Refusal>empty())
-                .or(() -> call.rules().keyRefusal().map(TokenAccess::refusal))
-                .orElseGet(() -> Refusal.of(fault));
+    /** The refusal with the words for its reason. */
+    Refusal explained(Outcome.Refused<?> refused, Call call) {
+        return (isOfApplication(call) ? TokenRefusals.of(refused) : Optional.<Refusal>empty())
+                .or(() -> refused.reason(KeyRefusal.class).map(TokenAccess::refusal))
+                .orElseGet(() -> Refusal.of(refused));
     }
 
     /** Operators have no grants, and the admin API has its own texts for faults. */
@@ -205,7 +207,7 @@ public final class TokenAccess {
             case DEVICE_UNAVAILABLE -> ProblemKind.UNAVAILABLE;
             default -> ProblemKind.CONFLICT;
         };
-        return new Refusal(kind, reason.fault(), reason.text());
+        return new Refusal(kind, reason.fault(), reason.text()).because(reason);
     }
 
     /**

@@ -1,52 +1,57 @@
 package io.craton.hsm.keys;
 
 import io.craton.hsm.core.access.Denial;
+import io.craton.hsm.core.access.MissingRight;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.NodeRefusal;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.object.rules.KeyRule;
 import java.util.Optional;
 
 /** Tells an application why its grants, its rates or the key rules have refused a call. No text names another object. */
 final class TokenRefusals {
     private TokenRefusals() {}
 
-    /** Empty if the marks of the call add nothing to the fault, or if the reason is concealed. */
-    static Optional<Refusal> of(Fault fault, Call call) {
-        if (call.access().isQueueFull()) {
-            return Optional.of(tooMany(fault, "The application has too many operations waiting on this node."));
+    /** Empty if the reason is none of these, or if it is concealed. */
+    static Optional<Refusal> of(Outcome.Refused<?> refused) {
+        Fault fault = refused.fault();
+        if (refused.isRefused(NodeRefusal.QUEUE_FULL)) {
+            return Optional.of(new Refusal(ProblemKind.TOO_MANY_REQUESTS, fault, NodeRefusal.QUEUE_FULL.text()));
         }
-        Optional<Denial> denial = call.access().denial();
+        Optional<Denial> denial = Denial.of(refused);
         if (denial.isPresent()) {
-            return denied(denial.get(), fault, call);
+            return denied(denial.get(), refused);
         }
-        return call.rules()
-                .violated()
+        return refused.reason(KeyRule.class)
                 .map(rule -> Refusal.of(
                         fault == Fault.KEY_HANDLE_INVALID ? Fault.KEY_NOT_WRAPPABLE : fault,
                         "The key rule " + rule.label() + " forbids this (docs/concepts/key-policy.md)."));
     }
 
     /** The token does not say which of the two rights is missing for a replacement or a scheduled deletion. */
-    static Optional<Refusal> of(HsmRequest<?> request, Fault fault, Call call) {
+    static Optional<Refusal> of(HsmRequest<?> request, Outcome.Refused<?> refused) {
+        Fault fault = refused.fault();
         if (request instanceof KeyRequest.AddVersion it
                 && it.staging() == Staging.REPLACE
-                && call.access().denial().equals(Optional.of(Denial.LIFECYCLE_NOT_GRANTED))) {
+                && refused.isRefused(Denial.LIFECYCLE_NOT_GRANTED)) {
             return Optional.of(notGranted(fault, "replace the current version of this secret", "lifecycle,destroy"));
         }
         return request instanceof KeyRequest.Change it
                         && it.change() instanceof KeyChange.ScheduleDeletion
-                        && call.access().denial().equals(Optional.of(Denial.LIFECYCLE_NOT_GRANTED))
+                        && refused.isRefused(Denial.LIFECYCLE_NOT_GRANTED)
                 ? Optional.of(notGranted(fault, "schedule the deletion of this key", "lifecycle,destroy"))
-                : of(fault, call);
+                : of(refused);
     }
 
-    private static Optional<Refusal> denied(Denial denial, Fault fault, Call call) {
+    private static Optional<Refusal> denied(Denial denial, Outcome.Refused<?> refused) {
+        Fault fault = refused.fault();
         return Optional.ofNullable(
                 switch (denial) {
                     case SLOT_NOT_GRANTED, OBJECT_NOT_GRANTED -> null;
@@ -54,7 +59,9 @@ final class TokenRefusals {
                         notGranted(
                                 fault,
                                 "use this key in this way",
-                                call.access().missingRight().map(Right::text).orElse("use"));
+                                refused.reason(MissingRight.class)
+                                        .map(it -> it.right().text())
+                                        .orElse("use"));
                     case EXPORT_NOT_GRANTED -> notGranted(fault, "export or wrap this key", Right.EXPORT.text());
                     case CREATE_NOT_GRANTED ->
                         notGranted(fault, "create a key or secret with this name", Right.CREATE.text());

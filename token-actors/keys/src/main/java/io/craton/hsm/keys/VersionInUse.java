@@ -4,8 +4,10 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Denial;
+import io.craton.hsm.core.access.MissingRight;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
@@ -173,18 +175,20 @@ public final class VersionInUse {
                         + (choice.isOpen() ? "." : " with the chosen algorithm, hash and salt."));
     }
 
-    private Refusal explained(Fault fault, Call call) {
-        if (call.access().denial().equals(Optional.of(Denial.USE_NOT_GRANTED))) {
-            Right missing = call.access().missingRight().orElse(Right.of(operation));
+    private Refusal explained(Outcome.Refused<?> refused, Call call) {
+        Fault fault = refused.fault();
+        if (Denial.of(refused).equals(Optional.of(Denial.USE_NOT_GRANTED))) {
+            Right missing =
+                    refused.reason(MissingRight.class).map(MissingRight::right).orElse(Right.of(operation));
             return TokenRefusals.notGranted(fault, KeyWords.word(operation) + " with " + key(), missing.text());
         }
-        if (call.rules().violated().equals(Optional.of(KeyRule.KEY_DISABLED))) {
+        if (refused.isRefused(KeyRule.KEY_DISABLED)) {
             return TokenAccess.refusal(KeyRefusal.of(version.holds()));
         }
         boolean isStopped =
-                call.rules().keyState().filter(it -> !it.permits(operation)).isPresent();
-        if (call.access().denial().isPresent() || (call.rules().violated().isPresent() && !isStopped)) {
-            return token.explained(fault, call);
+                call.names().keyState().filter(it -> !it.permits(operation)).isPresent();
+        if (Denial.of(refused).isPresent() || (refused.reason(KeyRule.class).isPresent() && !isStopped)) {
+            return token.explained(refused, call);
         }
         if (operation == Operation.SIGN
                 && choice.hash() == Hash.SHA_1
@@ -236,13 +240,13 @@ public final class VersionInUse {
                 Refusal.of(
                         Fault.WRAPPED_KEY_INVALID,
                         "The wrapped key or ciphertext is damaged, is of another type, or was made with another key or version.");
-            default -> token.explained(fault, call);
+            default -> token.explained(refused, call);
         };
     }
 
     private String forbidden(Call call) {
         String verb = KeyWords.word(operation);
-        return call.rules()
+        return call.names()
                 .keyState()
                 .filter(state -> !state.permits(operation))
                 .map(state -> " is " + state.word() + ", so it cannot " + verb + ".")

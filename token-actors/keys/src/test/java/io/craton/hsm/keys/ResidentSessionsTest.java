@@ -10,6 +10,7 @@ import io.craton.hsm.actors.edge.FakeCluster;
 import io.craton.hsm.actors.edge.TestApplication;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.NodeRefusal;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
@@ -292,7 +293,7 @@ class ResidentSessionsTest {
             public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
                 return request instanceof KeyRequest.Find
                         ? next.ask(call, request)
-                        : call.access().refuseAsQueueIsFull();
+                        : Outcome.refused(NodeRefusal.QUEUE_FULL);
             }
         };
         KeyCaller caller =

@@ -2,13 +2,12 @@ package io.craton.hsm.core.object.rules;
 
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Reason;
-import java.util.Locale;
 
 /**
  * A rule that protects the value of a key, and the fault of a call that violates it. Several rules share a fault, so the logs name the rule.
- * docs/concepts/key-policy.md describes each one. Rules are never persisted or sent between nodes.
+ * docs/concepts/key-policy.md describes each one. Rules are never persisted.
  */
-public enum KeyRule implements Reason {
+public enum KeyRule implements Reason.WithFault {
     // Rules of KeyPolicy.STRICT.
     WRAPPING_KEY_HAS_OTHER_USES(Fault.KEY_NOT_WRAPPABLE),
     WRAPPING_KEY_NOT_TRUSTED(Fault.KEY_NOT_WRAPPABLE),
@@ -54,17 +53,13 @@ public enum KeyRule implements Reason {
         this.fault = fault;
     }
 
+    @Override
     public Fault fault() {
         return fault;
     }
 
-    @Override
-    public String wireName() {
-        return label();
-    }
-
     /** The name in logs and in the documentation, such as {@code key-gains-use}. */
     public String label() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return wireName();
     }
 }

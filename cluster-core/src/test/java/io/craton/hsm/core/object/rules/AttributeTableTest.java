@@ -160,7 +160,7 @@ final class AttributeTableTest {
     private static String fault(Outcome<?> outcome) {
         return switch (outcome) {
             case Outcome.Done<?> _ -> "ok";
-            case Outcome.Refused<?>(Fault fault) -> fault.name();
+            case Outcome.Refused<?>(Fault fault, var _) -> fault.name();
         };
     }
 

@@ -27,7 +27,9 @@ final class CertificateTrustTest {
         Template bare = with(creation(Kind.TRUST), AttributeType.TRUST_CODE_SIGNING, AttributeValue.of(trust));
         assertThat(ObjectRules.created(bare))
                 .satisfies(outcome -> assertThat(
-                                outcome instanceof Outcome.Refused<Attributes>(Fault fault) ? fault.name() : "ok")
+                                outcome instanceof Outcome.Refused<Attributes>(Fault fault, var _)
+                                        ? fault.name()
+                                        : "ok")
                         .isEqualTo(expected));
         Template whole = with(
                 with(bare, AttributeType.HASH_OF_CERTIFICATE, AttributeValue.of(octets(32))),

@@ -118,7 +118,7 @@ final class OctetKeyRulesTest {
     })
     void acceptsPrivateKeysOfTheirLengthOnly(ParameterSet set, int valueBytes, int seedBytes, String expected) {
         Outcome<Attributes> created = ObjectRules.created(privateKey(set, valueBytes, seedBytes));
-        assertThat(created instanceof Outcome.Refused<Attributes>(Fault fault) ? fault.name() : "ok")
+        assertThat(created instanceof Outcome.Refused<Attributes>(Fault fault, var _) ? fault.name() : "ok")
                 .isEqualTo(expected);
     }
 

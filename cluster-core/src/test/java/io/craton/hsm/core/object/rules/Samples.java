@@ -114,7 +114,7 @@ final class Samples {
     static <T> T done(Outcome<T> outcome) {
         return switch (outcome) {
             case Outcome.Done<T>(T value) -> value;
-            case Outcome.Refused<T>(var fault) -> throw new AssertionError("refused: " + fault);
+            case Outcome.Refused<T>(var fault, var _) -> throw new AssertionError("refused: " + fault);
         };
     }
 

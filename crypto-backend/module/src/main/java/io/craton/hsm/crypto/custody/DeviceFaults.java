@@ -71,7 +71,7 @@ final class DeviceFaults {
     static <T> T orFail(Outcome<T> outcome) {
         return switch (outcome) {
             case Outcome.Done<T>(T value) -> value;
-            case Outcome.Refused<T>(Fault fault) -> throw new Failure(fault, "CKR_" + fault);
+            case Outcome.Refused<T>(Fault fault, var _) -> throw new Failure(fault, "CKR_" + fault);
         };
     }
 

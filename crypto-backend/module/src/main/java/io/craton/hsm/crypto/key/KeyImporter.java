@@ -152,7 +152,7 @@ public final class KeyImporter {
                         : Outcome.refused(Fault.WRAPPED_KEY_INVALID);
                 // Approved mode unwraps only authenticated ciphertexts, so naming the reason gives no oracle.
                 boolean notApproved = policy.approvedOnly()
-                        && imported instanceof Outcome.Refused<KeyImport>(Fault fault)
+                        && imported instanceof Outcome.Refused<KeyImport>(Fault fault, var _)
                         && NOT_APPROVED.contains(fault);
                 return imported.isDone() || notApproved ? imported : Outcome.refused(Fault.WRAPPED_KEY_INVALID);
             } catch (Der.MalformedException e) {

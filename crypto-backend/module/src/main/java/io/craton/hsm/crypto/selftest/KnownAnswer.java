@@ -92,7 +92,7 @@ public record KnownAnswer(
     boolean passesOn(Candidate candidate) {
         return switch (trial.passes(candidate, answer.toByteArray())) {
             case Outcome.Done<Boolean>(Boolean passed) -> passed;
-            case Outcome.Refused<Boolean>(Fault fault)
+            case Outcome.Refused<Boolean>(Fault fault, var _)
             when fault == Fault.DEVICE_MEMORY ->
                 throw new SecretMemoryException("not enough locked memory for the known-answer test " + name);
             case Outcome.Refused<Boolean> _ -> false;

@@ -50,7 +50,7 @@ public final class OperatorApplication {
     public void leave(NodeAccess node, SlotId slot, long deadlineNanos) {
         node.admin().ifPresent(admin -> {
             if (admin.evictApplication(slot, application, request(), deadlineNanos)
-                    instanceof Outcome.Refused<Outcome.Unit>(Fault fault)) {
+                    instanceof Outcome.Refused<Outcome.Unit>(Fault fault, var _)) {
                 LOG.warn("failed to close an operator's session in slot {}: {}", slot.value(), fault);
             }
         });

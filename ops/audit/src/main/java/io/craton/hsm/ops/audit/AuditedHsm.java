@@ -3,9 +3,10 @@ package io.craton.hsm.ops.audit;
 import static io.craton.hsm.core.audit.Act.detail;
 
 import io.craton.hsm.actors.access.GuardedHsm;
+import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Act.Detail;
-import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.NodeRefusal;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Outcome.Unit;
 import io.craton.hsm.core.hsm.ApplicationTicket;
@@ -193,7 +194,7 @@ public final class AuditedHsm extends ForwardingHsm {
     /** A request that is recorded only if it is denied. */
     private <R> Outcome<R> query(Call call, HsmRequest<R> request, Supplier<Act> act) {
         Outcome<R> outcome = next.ask(call, request);
-        if (call.access().denial().isPresent()) {
+        if (Denial.of(outcome).isPresent()) {
             var _ = recorder.recordedAsDenied(call, act.get(), outcome);
         }
         return outcome;
@@ -289,7 +290,7 @@ public final class AuditedHsm extends ForwardingHsm {
                             // Operators ask for this attribute only to read a secret.
                             || (((call.principal() instanceof Principal.Operator
                                                     && request.types().get(i) == AttributeType.VALUE)
-                                            || call.access().readsSecret())
+                                            || request.readsSecret())
                                     && answers.get(i) instanceof AttributeAnswer.Value))
                     .mapToObj(i -> request.types().get(i).toString())
                     .collect(Collectors.joining(" "));
@@ -297,7 +298,7 @@ public final class AuditedHsm extends ForwardingHsm {
                 return Outcome.done(answers);
             }
             answers.forEach(AuditedHsm::discard);
-            return Outcome.refused(Fault.NO_MAJORITY);
+            return Outcome.refused(NodeRefusal.AUDIT_LOG_FAILED);
         });
     }
 

@@ -7,8 +7,10 @@ import io.craton.hsm.core.audit.Act.Detail;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.NodeRefusal;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.ModeRefusal;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
@@ -22,7 +24,7 @@ import java.util.function.Supplier;
 
 /**
  * Runs requests and records them in the audit log. If the record cannot be written, the result is {@link
- * Fault#NO_MAJORITY}, which makes the client library retry on another node. That node finds the result of the first
+ * NodeRefusal#AUDIT_LOG_FAILED}, which makes the client library retry on another node. That node finds the result of the first
  * attempt and records it. Thread-safe.
  */
 public final class Recorder {
@@ -58,7 +60,7 @@ public final class Recorder {
             Runnable discard) {
         if (!trail.isWritable()) {
             discard.run();
-            return Outcome.refused(Fault.NO_MAJORITY);
+            return Outcome.refused(NodeRefusal.AUDIT_LOG_FAILED);
         }
         Outcome<T> outcome = attempt(call, act, work);
         Act asked = outcome.isDone() ? act : act.with(wanted.get());
@@ -69,12 +71,12 @@ public final class Recorder {
         boolean recorded = outcome instanceof Outcome.Done<T>(T value)
                 ? write(entry(call, done.with(made.apply(value)), outcome), mayLag.test(value))
                 : trail.write(unsuccessful(call, done, outcome));
-        return recorded ? outcome : Outcome.refused(Fault.NO_MAJORITY);
+        return recorded ? outcome : Outcome.refused(NodeRefusal.AUDIT_LOG_FAILED);
     }
 
     /** A change that the cluster did not answer may have been made. The client's retry records whether it was. */
     private AuditEntry unsuccessful(Call call, Act act, Outcome<?> outcome) {
-        return outcome instanceof Outcome.Refused<?>(Fault fault)
+        return outcome instanceof Outcome.Refused<?>(Fault fault, var _)
                         && (fault == Fault.DEVICE_ERROR || fault == Fault.NO_MAJORITY)
                 ? entry(call, act.with(List.of(Act.detail("reason", fault.name()))), AuditEntry.UNKNOWN)
                 : entry(call, act, outcome);
@@ -100,12 +102,12 @@ public final class Recorder {
             return outcome;
         }
         if (!trail.isWritable()) {
-            return Outcome.refused(Fault.NO_MAJORITY);
+            return Outcome.refused(NodeRefusal.AUDIT_LOG_FAILED);
         }
         Outcome<T> outcome = attempt(call, act, work);
         return recordedAsDenied(call, act, outcome) || write(entry(call, act, outcome), true)
                 ? outcome
-                : Outcome.refused(Fault.NO_MAJORITY);
+                : Outcome.refused(NodeRefusal.AUDIT_LOG_FAILED);
     }
 
     /**
@@ -115,8 +117,8 @@ public final class Recorder {
      * @return false if the call was not denied
      */
     boolean recordedAsDenied(Call call, Act act, Outcome<?> outcome) {
-        Optional<Denial> denial = call.access().denial();
-        if (outcome.isDone() || denial.isEmpty()) {
+        Optional<Denial> denial = Denial.of(outcome);
+        if (denial.isEmpty()) {
             return false;
         }
         denials.admit(ApplicationTraffic.nameOf(call.principal()), denial.get(), clock.instant())
@@ -161,18 +163,20 @@ public final class Recorder {
     }
 
     private AuditEntry entry(Call call, Act act, Outcome<?> outcome) {
-        return entry(call, act, outcome instanceof Outcome.Refused<?>(Fault fault) ? fault.name() : AuditEntry.SUCCESS);
+        Act explained = outcome.reason(ModeRefusal.class)
+                .map(it -> act.with(List.of(Act.detail("mode", it.wireName()))))
+                .orElse(act);
+        return entry(
+                call,
+                explained,
+                outcome instanceof Outcome.Refused<?> it ? it.fault().name() : AuditEntry.SUCCESS);
     }
 
     private static Act withMarks(Call call, Act act) {
-        Act stated = call.rules()
+        return call.names()
                 .keyState()
                 .map(it -> act.with(List.of(Act.detail("key_state", it.word()))))
-                .orElse(act);
-        return call.indicator()
-                .refusal()
-                .map(it -> stated.with(List.of(Act.detail("mode", it.wireName()))))
-                .orElse(stated)
+                .orElse(act)
                 .asApproved(call.indicator().isApproved());
     }
 

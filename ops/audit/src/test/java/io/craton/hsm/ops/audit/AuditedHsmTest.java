@@ -10,6 +10,7 @@ import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.NodeRefusal;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.ApplicationTicket;
 import io.craton.hsm.core.hsm.AttributeAnswer;
@@ -272,7 +273,7 @@ class AuditedHsmTest {
     void recordsTheReasonOfEveryDeniedRequestButNotAFlood(Class<?> type) throws Exception {
         keyUses = KeyUses.LEFT_OUT;
         Call call = new Call(Principal.application("web", AccessPolicy.NONE), APPLICATION, 5, 5, Long.MAX_VALUE, 0);
-        next = call.access().deny(Denial.SLOT_NOT_GRANTED, Fault.SESSION_HANDLE_INVALID);
+        next = Outcome.refused(Fault.SESSION_HANDLE_INVALID, Denial.SLOT_NOT_GRANTED);
         HsmService audited = audited();
 
         for (int i = 0; i <= DenialLimiter.MAX_RECORDS; i++) {
@@ -389,7 +390,7 @@ class AuditedHsmTest {
             return;
         }
         assertThat(forwarded()).isEmpty();
-        assertThat(answer).isEqualTo(Outcome.refused(Fault.NO_MAJORITY));
+        assertThat(answer).isEqualTo(Outcome.refused(Fault.NO_MAJORITY, NodeRefusal.AUDIT_LOG_FAILED));
         assertThat(pins).allSatisfy(pin -> assertThat(pin.closed).isEqualTo(1));
     }
 
@@ -402,7 +403,11 @@ class AuditedHsmTest {
 
         Object answer = audited().ask(CALL, request);
 
-        assertThat(answer).isEqualTo(NOT_RECORDED.contains(type) ? next : Outcome.refused(Fault.NO_MAJORITY));
+        assertThat(answer)
+                .isEqualTo(
+                        NOT_RECORDED.contains(type)
+                                ? next
+                                : Outcome.refused(Fault.NO_MAJORITY, NodeRefusal.AUDIT_LOG_FAILED));
     }
 
     @ParameterizedTest
@@ -433,7 +438,7 @@ class AuditedHsmTest {
 
         trail.fails = true;
         assertThat(audited().ask(CALL, new HsmRequest.GetAttributes(SESSION, KEY, asked)))
-                .isEqualTo(Outcome.refused(Fault.NO_MAJORITY));
+                .isEqualTo(Outcome.refused(Fault.NO_MAJORITY, NodeRefusal.AUDIT_LOG_FAILED));
         assertThat(value.closed).isEqualTo(1);
 
         next = Outcome.done(List.of(new AttributeAnswer.Absent(), new AttributeAnswer.Sensitive()));
@@ -449,8 +454,8 @@ class AuditedHsmTest {
         audited().ask(call, read);
         assertThat(trail.entries).isEmpty();
 
-        call.access().markAsReadOfSecret();
-        assertThat(audited().ask(call, read)).isEqualTo(next);
+        assertThat(audited().ask(call, new HsmRequest.GetAttributes(SESSION, KEY, read.types(), true)))
+                .isEqualTo(next);
         assertThat(trail.entries)
                 .singleElement()
                 .satisfies(entry -> assertThat(entry.act().name()).isEqualTo("GetAttributeValue"));
@@ -502,7 +507,7 @@ class AuditedHsmTest {
         call.indicator().note(true);
         audited().ask(call, new HsmRequest.FinishOperation(SESSION, 1));
         call.indicator().note(false);
-        call.indicator().refuse(ModeRefusal.KEY_NOT_OF_APPROVED_MODE);
+        next = Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED, ModeRefusal.KEY_NOT_OF_APPROVED_MODE);
         audited().ask(call, new HsmRequest.Sign(SESSION, signing, Input.of(new byte[1])));
 
         assertThat(trail.entries).extracting(entry -> entry.act().approved()).containsExactly(true, false);
@@ -513,7 +518,7 @@ class AuditedHsmTest {
     void recordsTheStateOfAKeyThatIsNotActive() {
         OperationSpec use = new OperationSpec(Mechanism.SHA256_RSA_PKCS, MechanismParameters.None.NONE, KEY);
         Call call = new Call(WEB, APPLICATION, 6, 6, Long.MAX_VALUE, 0);
-        call.rules().noteState(KeyState.DEACTIVATED);
+        call.names().noteState(KeyState.DEACTIVATED);
 
         audited().ask(call, new HsmRequest.BeginOperation(SESSION, 1, Operation.VERIFY, use));
 

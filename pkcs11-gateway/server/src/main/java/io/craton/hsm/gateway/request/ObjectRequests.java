@@ -98,10 +98,8 @@ final class ObjectRequests {
      */
     Outcome<Reply> keyFacts(Call call, Request.KeyFacts request) {
         Outcome<Attributes> facts = facts(call, request.session(), request.object());
-        if (facts instanceof Outcome.Refused<Attributes>(Fault fault) && fault == Fault.OBJECT_HANDLE_INVALID) {
-            return Outcome.refused(Fault.KEY_HANDLE_INVALID);
-        }
-        return facts.flatMap(KeyFactsWriter::write);
+        return facts.replaceFault(Fault.OBJECT_HANDLE_INVALID, Fault.KEY_HANDLE_INVALID)
+                .flatMap(KeyFactsWriter::write);
     }
 
     private Outcome<Attributes> facts(Call call, long session, long object) {

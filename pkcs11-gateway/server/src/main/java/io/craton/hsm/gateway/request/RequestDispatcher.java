@@ -1,6 +1,5 @@
 package io.craton.hsm.gateway.request;
 
-import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
@@ -12,7 +11,6 @@ import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.gateway.wire.Ckr;
 import io.craton.hsm.gateway.wire.Reply;
 import io.craton.hsm.gateway.wire.Request;
-import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -103,10 +101,7 @@ public final class RequestDispatcher {
             if (answer.code() == Ckr.DEVICE_ERROR && call.remainingNanos() == 0) {
                 deadlinesMissed.increment();
             }
-            Optional<Denial> denial = call.access().denial();
-            return denial.isPresent()
-                    ? answer.explaining(denial.get())
-                    : call.rules().violated().map(answer::naming).orElse(answer);
+            return answer;
         } catch (RuntimeException e) {
             failures.increment();
             LOG.error("a request of type {} failed", request.type(), e);
@@ -213,7 +208,7 @@ public final class RequestDispatcher {
      */
     private static <R> Outcome<Reply> made(Call call, R requests, R publicRequests, Function<R, Outcome<Reply>> make) {
         Outcome<Reply> outcome = make.apply(requests);
-        if (!outcome.equals(Outcome.refused(Fault.USER_NOT_LOGGED_IN))) {
+        if (!outcome.isRefused(Fault.USER_NOT_LOGGED_IN)) {
             return outcome;
         }
         call.indicator().reset();
@@ -224,12 +219,12 @@ public final class RequestDispatcher {
     private WireResult keyFacts(Call call, Request.KeyFacts request) {
         long before = stamp(call, new SessionHandle(request.session()).slot());
         WireResult answer = inSession(call, request.session(), () -> objects.keyFacts(call, request));
-        return new WireResult(answer.code(), answer.flags(), before, answer.body());
+        return new WireResult(answer.code(), answer.flags(), before, answer.body(), answer.rule(), answer.receipts());
     }
 
     /** 0 if the application does not see the slot. */
     private long stamp(Call call, SlotId slot) {
-        return isVisible(slot) && call.access().policy().sees(slot) ? hsm.stamp(slot) : NO_TOKEN;
+        return isVisible(slot) && call.policy().sees(slot) ? hsm.stamp(slot) : NO_TOKEN;
     }
 
     private boolean isVisible(SessionHandle session) {

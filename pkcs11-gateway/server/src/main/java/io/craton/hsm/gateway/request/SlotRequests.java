@@ -41,7 +41,7 @@ final class SlotRequests {
     }
 
     Outcome<Reply> mechanisms(Call call, SlotId slot) {
-        if (!call.access().policy().sees(slot)) {
+        if (!call.policy().sees(slot)) {
             return Outcome.refused(Fault.SLOT_ID_INVALID);
         }
         return hsm.mechanisms(call, slot).map(served -> new Reply.MechanismList(MechanismNumbers.entries(served)));

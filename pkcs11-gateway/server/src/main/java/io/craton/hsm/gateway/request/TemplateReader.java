@@ -101,7 +101,7 @@ final class TemplateReader {
         // Without a class, CKA_VALUE matches certificates and data. No search finds a key by its value.
         return switch (collect(withBarePoints(template), named == null ? ObjectClass.DATA : named)) {
             case Outcome.Done<Template>(Template wanted) -> Outcome.done(Optional.of(wanted));
-            case Outcome.Refused<Template>(Fault refused) ->
+            case Outcome.Refused<Template>(Fault refused, var _) ->
                 refused == Fault.ATTRIBUTE_VALUE_INVALID && wellFormed(template)
                         ? Outcome.done(Optional.empty())
                         : Outcome.refused(refused);
@@ -200,8 +200,8 @@ final class TemplateReader {
             }
             switch (AttributeValues.read(type, attribute)) {
                 case Outcome.Done<AttributeValue>(AttributeValue value) -> attributes.put(type, value);
-                case Outcome.Refused<AttributeValue>(Fault fault) -> {
-                    return Outcome.refused(fault);
+                case Outcome.Refused<AttributeValue> refused -> {
+                    return refused.asRefusal();
                 }
             }
         }

@@ -1,15 +1,18 @@
 package io.craton.hsm.gateway.request;
 
 import io.craton.hsm.core.access.Denial;
+import io.craton.hsm.core.access.MissingRight;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.hsm.IndicatorMark;
+import io.craton.hsm.core.hsm.ModeRefusal;
 import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.gateway.wire.Ckr;
 import io.craton.hsm.gateway.wire.Reply;
 import io.craton.hsm.gateway.wire.ReplyHeader;
 import io.craton.hsm.gateway.wire.Wire;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -52,33 +55,28 @@ public record WireResult(
     static WireResult of(Outcome<Reply> outcome, ToLongFunction<Fault> codes, long stamp) {
         return switch (outcome) {
             case Outcome.Done<Reply>(Reply body) -> done(body, stamp);
-            case Outcome.Refused<Reply>(Fault fault) -> {
-                int flags = fault == Fault.NO_MAJORITY ? ReplyHeader.RETRY | ReplyHeader.NO_MAJORITY : 0;
-                yield new WireResult(codes.applyAsLong(fault), flags, stamp, null);
+            case Outcome.Refused<Reply>(Fault fault, Optional<Reason> reason) -> {
+                Reason rule = reason.filter(it -> isForClientLog(it, fault)).orElse(null);
+                int flags = (fault == Fault.NO_MAJORITY ? ReplyHeader.RETRY | ReplyHeader.NO_MAJORITY : 0)
+                        | (rule == null ? 0 : ReplyHeader.RULE);
+                yield new WireResult(codes.applyAsLong(fault), flags, stamp, null, rule, null);
             }
         };
     }
 
-    /** Adds the violated rule, unless the request failed with a different code. */
-    WireResult naming(KeyRule violated) {
-        return code == FaultCodes.codeOf(violated.fault())
-                ? new WireResult(code, flags | ReplyHeader.RULE, stamp, body, violated, receipts)
-                : this;
+    /** The client library logs these as rules. A key rule is left out if the request has failed with a different fault. */
+    private static boolean isForClientLog(Reason reason, Fault fault) {
+        return switch (reason) {
+            case KeyRule rule -> rule.fault() == fault;
+            case Denial _, MissingRight _, ModeRefusal _ -> !reason.isConcealed();
+            default -> false;
+        };
     }
 
-    /** Adds the reason why the application's policy refused the request, unless that would reveal something. */
-    WireResult explaining(Denial denial) {
-        return code == Ckr.OK || denial.isConcealed()
-                ? this
-                : new WireResult(code, flags | ReplyHeader.RULE, stamp, body, denial, receipts);
-    }
-
-    /** Adds the service indicator to a success, and to a refusal the mode that caused it. */
+    /** Adds the service indicator to a success. */
     WireResult indicating(IndicatorMark mark) {
         if (code != Ckr.OK) {
-            return mark.refusal()
-                    .map(it -> new WireResult(code, flags | ReplyHeader.RULE, stamp, body, it, receipts))
-                    .orElse(this);
+            return this;
         }
         int indicator = mark.isApproved() ? ReplyHeader.APPROVED : ReplyHeader.NOT_APPROVED;
         return mark.value().isEmpty() ? this : new WireResult(code, flags | indicator, stamp, body, rule, receipts);

@@ -31,12 +31,12 @@ class TemplateReaderTest {
     private Template read(WireTemplate template, @Nullable ObjectClass implied) {
         return switch (reader.read(template.attributes(), implied)) {
             case Outcome.Done<Template>(Template read) -> read;
-            case Outcome.Refused<Template>(Fault fault) -> throw new AssertionError(fault);
+            case Outcome.Refused<Template>(Fault fault, var _) -> throw new AssertionError(fault);
         };
     }
 
     private @Nullable Fault refusal(WireTemplate template) {
-        return reader.read(template.attributes(), null) instanceof Outcome.Refused<Template>(Fault fault)
+        return reader.read(template.attributes(), null) instanceof Outcome.Refused<Template>(Fault fault, var _)
                 ? fault
                 : null;
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.IndicatorMark;
-import io.craton.hsm.core.hsm.ModeRefusal;
 import io.craton.hsm.core.mechanism.ServiceIndicator;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
@@ -14,7 +13,6 @@ import io.craton.hsm.core.object.Template;
 import io.craton.hsm.gateway.HeapSecrets;
 import io.craton.hsm.gateway.WireTemplate;
 import io.craton.hsm.gateway.wire.Cka;
-import io.craton.hsm.gateway.wire.Ckr;
 import io.craton.hsm.gateway.wire.Reply;
 import io.craton.hsm.gateway.wire.ReplyHeader;
 import java.util.Optional;
@@ -63,8 +61,5 @@ class ValidationFlagsTest {
         mark.note(false);
         mark.note(true);
         assertThat(done.indicating(mark).flags()).isEqualTo(ReplyHeader.NOT_APPROVED);
-        mark.refuse(ModeRefusal.NOT_IN_APPROVED_MODE);
-        assertThat(WireResult.refused(Ckr.KEY_SIZE_RANGE, 0).indicating(mark).rule())
-                .isEqualTo(ModeRefusal.NOT_IN_APPROVED_MODE);
     }
 }

@@ -48,8 +48,8 @@ public final class GuardedHsm extends ForwardingHsm {
         ApplicationMeter meter = traffic.meter(ApplicationTraffic.nameOf(call.principal()));
         meter.calls.increment();
         Outcome<R> outcome =
-                call.access().policy().isUnrestricted() ? next.ask(call, request) : askRestricted(call, request, meter);
-        if (outcome instanceof Outcome.Refused<R>(Fault fault)
+                call.policy().isUnrestricted() ? next.ask(call, request) : askRestricted(call, request, meter);
+        if (outcome instanceof Outcome.Refused<R>(Fault fault, var _)
                 && (fault == Fault.PIN_INCORRECT || fault == Fault.PIN_LOCKED)) {
             meter.wrongPins.increment();
         }
@@ -59,7 +59,7 @@ public final class GuardedHsm extends ForwardingHsm {
     private <R> Outcome<R> askRestricted(Call call, HsmRequest<R> request, ApplicationMeter meter) {
         try (request) {
             Outcome<R> outcome = admit(call, Requirement.of(request), meter).flatMap(_ -> next.ask(call, request));
-            Optional<Denial> denial = call.access().denial();
+            Optional<Denial> denial = Denial.of(outcome);
             if (denial.isPresent()) {
                 (denial.get().isRateLimit() ? meter.throttled : meter.denied).increment();
             }
@@ -68,13 +68,13 @@ public final class GuardedHsm extends ForwardingHsm {
     }
 
     private Outcome<Outcome.Unit> admit(Call call, Requirement needed, ApplicationMeter meter) {
-        AccessPolicy policy = call.access().policy();
+        AccessPolicy policy = call.policy();
         SlotId slot = needed.slot();
         if (slot == null) {
             return Outcome.OK;
         }
         if (!policy.sees(slot)) {
-            return call.access().deny(Denial.SLOT_NOT_GRANTED, needed.missing());
+            return Outcome.refused(needed.missing(), Denial.SLOT_NOT_GRANTED);
         }
         Rates rates = policy.rates();
         return switch (needed.kind()) {
@@ -82,7 +82,7 @@ public final class GuardedHsm extends ForwardingHsm {
             case OFFICER ->
                 policy.permitsAny(Right.SO, slot)
                         ? Outcome.OK
-                        : call.access().deny(Denial.SO_NOT_GRANTED, Fault.ACTION_PROHIBITED);
+                        : Outcome.refused(Fault.ACTION_PROHIBITED, Denial.SO_NOT_GRANTED);
             case SIGNATURE ->
                 limit(call, meter, meter.signatures, rates.signaturesPerSecond(), Denial.SIGNATURE_RATE_EXCEEDED);
             case OPERATION ->
@@ -100,7 +100,7 @@ public final class GuardedHsm extends ForwardingHsm {
         long now = System.nanoTime();
         long wait = limit.bucket().reserve(cost, Math.min(MAX_WAIT_NANOS, call.remainingNanos() / 2), now);
         if (wait == TokenBucket.REFUSED) {
-            return call.access().deny(reason, Fault.DEVICE_MEMORY);
+            return Outcome.refused(Fault.DEVICE_MEMORY, reason);
         }
         limit.unreportedNanos().addAndGet(cost);
         sharing.reportSoon();

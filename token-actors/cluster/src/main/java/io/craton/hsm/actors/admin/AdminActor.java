@@ -81,7 +81,7 @@ final class AdminActor {
             replyTo.tell(
                     switch (outcome) {
                         case Outcome.Done<Outcome.Unit> _ -> new AdminReply.Done();
-                        case Outcome.Refused<Outcome.Unit>(Fault fault) -> new AdminReply.Refused(fault);
+                        case Outcome.Refused<Outcome.Unit>(Fault fault, var _) -> new AdminReply.Refused(fault);
                     });
         });
     }

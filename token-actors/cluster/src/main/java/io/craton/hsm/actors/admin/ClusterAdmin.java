@@ -226,7 +226,7 @@ public final class ClusterAdmin implements AdminService, AutoCloseable {
         }
         return switch (ask(node, deadline, replyTo -> new AdminMessage.Drain(draining, replyTo))) {
             case Outcome.Done<Outcome.Unit> _ -> new DrainAnswer.Done();
-            case Outcome.Refused<Outcome.Unit>(Fault fault) -> new DrainAnswer.Failed(fault);
+            case Outcome.Refused<Outcome.Unit>(Fault fault, var _) -> new DrainAnswer.Failed(fault);
         };
     }
 

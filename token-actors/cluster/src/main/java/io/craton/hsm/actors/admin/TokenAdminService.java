@@ -164,8 +164,8 @@ final class TokenAdminService implements TokenManager {
             SlotId slot, long deadlineNanos, Function<ActorRef<TokenReply>, TokenMessage> message, Class<R> expected) {
         return inSlot(slot, () -> {
             TokenReply reply = tokens.ask(slot, deadlineNanos, message);
-            if (reply instanceof TokenReply.Refusal(Fault fault)) {
-                return Outcome.refused(fault);
+            if (reply instanceof TokenReply.Refusal refusal) {
+                return refusal.outcome();
             }
             if (expected.isInstance(reply)) {
                 return Outcome.done(expected.cast(reply));

@@ -1,6 +1,7 @@
 package io.craton.hsm.actors.crypto;
 
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.NodeRefusal;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.StageClock;
@@ -70,7 +71,7 @@ public final class CryptoDispatcher implements AutoCloseable {
         if (admission != CryptoPermits.Admission.ADMITTED) {
             refused.increment();
             return admission == CryptoPermits.Admission.QUEUE_FULL
-                    ? call.access().refuseAsQueueIsFull()
+                    ? Outcome.refused(NodeRefusal.QUEUE_FULL)
                     : Outcome.refused(Fault.DEVICE_ERROR);
         }
         StageClock.pass(StageClock.Stage.ADMITTED);

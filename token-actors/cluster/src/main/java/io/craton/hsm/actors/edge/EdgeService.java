@@ -143,7 +143,7 @@ final class EdgeService implements HsmService {
                 registry.residencies().sessionsOf(call.application(), slot).isEmpty()
                         ? sessions.view(call, slot).map(TokenView::device)
                         : Outcome.done(registry.token(slot).device());
-        if (device.equals(Outcome.refused(Fault.NO_MAJORITY))) {
+        if (device.isRefused(Fault.NO_MAJORITY)) {
             // If this node does not know the device, the refusal sends the client to another node.
             return replica.deviceOf(call, slot).flatMap(it -> mechanisms(it, Fault.NO_MAJORITY));
         }
@@ -256,7 +256,7 @@ final class EdgeService implements HsmService {
         SessionHandle session = request.session();
         Outcome<Outcome.Unit> loggedIn = loans.logIn(call, session, request.key(), request.use(), request.pin());
         // Locking the PIN also ends the login.
-        return loggedIn.equals(Outcome.refused(Fault.PIN_LOCKED))
+        return loggedIn.isRefused(Fault.PIN_LOCKED)
                 ? objects.loggedOut(call, session.slot()).flatMap(_ -> loggedIn)
                 : loggedIn;
     }

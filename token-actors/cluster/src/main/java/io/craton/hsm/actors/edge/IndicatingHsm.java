@@ -79,15 +79,13 @@ final class IndicatingHsm extends ForwardingHsm {
     public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
         Service service = serviceOf(call, request);
         if (request instanceof HsmRequest.WithKey agreement && usesSharedSecretAsKey(agreement)) {
-            call.indicator().refuse(ModeRefusal.NO_KDF_IN_APPROVED_MODE);
+
             note(call, agreement.session(), false);
-            return Outcome.refused(Fault.MECHANISM_PARAM_INVALID);
+            return Outcome.refused(Fault.MECHANISM_PARAM_INVALID, ModeRefusal.NO_KDF_IN_APPROVED_MODE);
         }
         Outcome<R> outcome = next.ask(call, request);
         Use use = service == null ? null : service.use();
-        if (outcome instanceof Outcome.Refused<R>(Fault fault)) {
-            explain(call, use, fault);
-        }
+
         if (service != null) {
             note(
                     call,
@@ -100,11 +98,11 @@ final class IndicatingHsm extends ForwardingHsm {
                                             .isApproved()));
         } else if (request instanceof HsmRequest.GetAttributes read
                 && outcome instanceof Outcome.Done<?>(List<?> answers)) {
-            noteRead(call, read.session(), answers);
+            noteRead(call, read, answers);
         } else if (request instanceof HsmRequest.ResumeSession resumed) {
             session(call, resumed.session()).ifPresent(it -> it.indicate(call));
         }
-        return outcome;
+        return outcome instanceof Outcome.Refused<R> refused ? explained(refused, use) : outcome;
     }
 
     /** SP 800-56A, section 5.8, forbids this, and later uses of the key would be reported as approved. */
@@ -173,12 +171,10 @@ final class IndicatingHsm extends ForwardingHsm {
     }
 
     /** Reading attributes is a service if it asks for key material or a stored secret. */
-    private void noteRead(Call call, SessionHandle session, List<?> answers) {
+    private void noteRead(Call call, HsmRequest.GetAttributes read, List<?> answers) {
         boolean isWithheld = answers.stream().anyMatch(AttributeAnswer.Sensitive.class::isInstance);
-        if (isWithheld
-                || call.access().readsSecret()
-                || answers.stream().anyMatch(AttributeAnswer.Material.class::isInstance)) {
-            note(call, session, !isWithheld);
+        if (isWithheld || read.readsSecret() || answers.stream().anyMatch(AttributeAnswer.Material.class::isInstance)) {
+            note(call, read.session(), !isWithheld);
         }
     }
 
@@ -197,23 +193,28 @@ final class IndicatingHsm extends ForwardingHsm {
         Optional<EdgeSession> here = session(call, session);
         call.indicator()
                 .note(isApproved
-                        && call.rules().keyState().isEmpty()
+                        && call.names().keyState().isEmpty()
                         && here.flatMap(it -> it.token().device()).isEmpty());
         here.ifPresent(it -> it.indicate(call));
     }
 
-    private static void explain(Call call, @Nullable Use use, Fault fault) {
-        boolean hasOtherReason = call.rules().violated().isPresent()
-                || (fault == Fault.MECHANISM_PARAM_INVALID
-                        && use != null
-                        && !use.mechanism().takes(use.parameters()));
+    /** The module refuses with a fault only, so the mode is added as the reason where there is no other. */
+    private static <R> Outcome<R> explained(Outcome.Refused<R> refused, @Nullable Use use) {
+        Fault fault = refused.fault();
+        if (refused.reason().isPresent()) {
+            return refused;
+        }
         if (use != null
                 && use.isPrehashed()
                 && (fault == Fault.MECHANISM_INVALID || fault == Fault.DATA_INVALID || fault == Fault.DATA_LEN_RANGE)) {
-            call.indicator().refuse(ModeRefusal.PREHASHED_IN_APPROVED_MODE);
-        } else if (NOT_OFFERED.contains(fault) && !hasOtherReason) {
-            call.indicator().refuse(ModeRefusal.NOT_IN_APPROVED_MODE);
+            return Outcome.refused(fault, ModeRefusal.PREHASHED_IN_APPROVED_MODE);
         }
+        boolean isMalformed = fault == Fault.MECHANISM_PARAM_INVALID
+                && use != null
+                && !use.mechanism().takes(use.parameters());
+        return NOT_OFFERED.contains(fault) && !isMalformed
+                ? Outcome.refused(fault, ModeRefusal.NOT_IN_APPROVED_MODE)
+                : refused;
     }
 
     private Optional<EdgeSession> session(Call call, @Nullable SessionHandle handle) {

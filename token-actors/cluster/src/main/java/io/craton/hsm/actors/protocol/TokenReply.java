@@ -10,6 +10,8 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.device.DeviceLedger;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
@@ -17,13 +19,13 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyQuestion;
-import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.secret.SealedMaterial;
+import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.usage.KeyStatistics;
 import java.util.List;
@@ -34,7 +36,19 @@ public sealed interface TokenReply extends ClusterMessage {
 
     record Answer(Result result) implements TokenReply {}
 
-    record Refusal(Fault fault) implements TokenReply {}
+    record Refusal(Fault fault, Optional<Reason> reason) implements TokenReply {
+        public Refusal(Fault fault) {
+            this(fault, Optional.empty());
+        }
+
+        public Refusal(Decision.Refused<?> decision) {
+            this(decision.fault(), decision.reason());
+        }
+
+        public <T> Outcome<T> outcome() {
+            return new Outcome.Refused<>(fault, reason);
+        }
+    }
 
     /** @param first the reply to the earlier attempt that executed the request */
     record Repeated(TokenReply first) implements TokenReply {}
@@ -94,8 +108,6 @@ public sealed interface TokenReply extends ClusterMessage {
     record Statistics(List<KeyStatistics> keys) implements TokenReply {}
 
     record Busiest(TokenUsage usage) implements TokenReply {}
-
-    record KeyRefused(KeyRefusal reason) implements TokenReply {}
 
     record KeyDone(KeyChangeResult change) implements TokenReply {}
 

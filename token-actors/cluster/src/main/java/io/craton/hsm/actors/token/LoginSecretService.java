@@ -186,7 +186,7 @@ public final class LoginSecretService implements AutoCloseable {
                         new SlotId(id.slot()),
                         System.nanoTime() + TIMEOUT.toNanos(),
                         replyTo -> new TokenMessage.NeedsLoginSecret(id.digest(), replyTo));
-                if (reply instanceof TokenReply.Refusal(Fault fault) && fault == Fault.USER_NOT_LOGGED_IN) {
+                if (reply instanceof TokenReply.Refusal(Fault fault, var _) && fault == Fault.USER_NOT_LOGGED_IN) {
                     secrets.erase(id);
                 }
             } catch (IOException | RuntimeException e) {

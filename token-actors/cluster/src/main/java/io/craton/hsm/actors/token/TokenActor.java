@@ -15,7 +15,6 @@ import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyClock;
-import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.lease.Revocation;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.DeviceDecisions;
@@ -535,14 +534,14 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
             // Only senders that include the request content understand a Repeated reply.
             case Decision.Repeated<TokenEvent>(Result result, boolean isCertain) ->
                 isCertain ? new TokenReply.Repeated(replyOf(result)) : replyOf(result);
-            case Decision.Refused<TokenEvent>(Fault fault) -> new TokenReply.Refusal(fault);
+            case Decision.Refused<TokenEvent> refused -> new TokenReply.Refusal(refused);
         };
     }
 
     static TokenReply replyOf(Result result) {
         return switch (result) {
             case Result.Failed(Fault fault) -> new TokenReply.Refusal(fault);
-            case Result.KeyRefused(KeyRefusal reason) -> new TokenReply.KeyRefused(reason);
+
             case Result other -> new TokenReply.Answer(other);
         };
     }

@@ -146,8 +146,8 @@ final class TokenReader {
 
     /** The reply to an attach request. The session may have been closed in the same write. */
     TokenReply attached(TokenState state, TokenMessage.AttachSession it, Decision<TokenEvent> decision) {
-        if (decision instanceof Decision.Refused<TokenEvent>(Fault fault)) {
-            return new TokenReply.Refusal(fault);
+        if (decision instanceof Decision.Refused<TokenEvent> refused) {
+            return new TokenReply.Refusal(refused);
         }
         return state.application(it.application())
                 .filter(application -> application.sessions().containsKey(it.session()))
@@ -165,7 +165,7 @@ final class TokenReader {
      */
     TokenReply reserved(TokenState state, Decision<TokenEvent> decision) {
         return switch (decision) {
-            case Decision.Refused<TokenEvent>(Fault fault) -> new TokenReply.Refusal(fault);
+            case Decision.Refused<TokenEvent> refused -> new TokenReply.Refusal(refused);
             case Decision.Accepted<TokenEvent>(List<TokenEvent> events, var _)
             when events.getFirst() instanceof TokenEvent.EncryptionsReserved it
                     && it.key().equals(EncryptionLedger.ANY_KEY) ->
@@ -376,10 +376,10 @@ final class TokenReader {
                         .or(() -> keyPolicy.get().checkChange(current, next))
                         .or(() -> KeyDates.checkChange(current, next))
                         .or(() -> validity.checkChange(current, next, nowMillis))
-                        .map(rule -> Outcome.<Attributes>refused(rule.fault()))
+                        .map(rule -> Outcome.<Attributes>refused(rule))
                         .orElseGet(() -> Outcome.done(next)));
         return switch (changed) {
-            case Outcome.Refused<Attributes>(Fault fault) -> Decision.refused(fault);
+            case Outcome.Refused<Attributes> refused -> Decision.refused(refused);
             case Outcome.Done<Attributes>(Attributes next) ->
                 TokenMachine.decide(
                         state,

@@ -108,8 +108,8 @@ public final class WholeTokens {
                 slot,
                 System.nanoTime() + STEP_TIMEOUT.toNanos(),
                 replyTo -> new TokenMessage.RestoreToken(event, following, replyTo));
-        return reply instanceof TokenReply.Refusal(Fault fault)
-                ? Outcome.refused(fault)
+        return reply instanceof TokenReply.Refusal refusal
+                ? refusal.outcome()
                 : Outcome.done(((TokenReply.Answer) reply).result());
     }
 }

@@ -29,7 +29,7 @@ public final class CountingHsm extends ForwardingHsm {
         Outcome<R> outcome = next.ask(call, request);
         if (outcome.isDone() && !call.retry().isSet()) {
             count(call, request);
-            if (request instanceof HsmRequest.GetAttributes read && isFetch(call, outcome)) {
+            if (request instanceof HsmRequest.GetAttributes read && isFetch(call, read, outcome)) {
                 count(call, read.session(), read.object());
             }
         }
@@ -37,13 +37,12 @@ public final class CountingHsm extends ForwardingHsm {
     }
 
     /** Most KMIP products only fetch their keys, which must not look unused. */
-    private static boolean isFetch(Call call, Outcome<?> outcome) {
+    private static boolean isFetch(Call call, HsmRequest.GetAttributes read, Outcome<?> outcome) {
         return call.principal() instanceof Principal.Application
                 && outcome instanceof Outcome.Done<?>(List<?> answers)
                 && answers.stream()
                         .anyMatch(it -> it instanceof AttributeAnswer.Material
-                                || (it instanceof AttributeAnswer.Value
-                                        && call.access().readsSecret()));
+                                || (it instanceof AttributeAnswer.Value && read.readsSecret()));
     }
 
     private void count(Call call, HsmRequest<?> request) {

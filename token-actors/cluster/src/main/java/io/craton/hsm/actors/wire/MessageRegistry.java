@@ -86,6 +86,7 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.KeyCommand;
 import io.craton.hsm.core.token.NewObject;
@@ -352,7 +353,7 @@ public final class MessageRegistry {
             new Entry(660, TokenMessage.ChangeKey.class),
             new Entry(661, TokenMessage.AskAboutKeys.class),
             new Entry(1100, KeyCreation.class),
-            new Entry(662, TokenReply.KeyRefused.class),
+            new Entry(662, KeyRule.class),
             new Entry(663, TokenReply.KeyDone.class),
             new Entry(664, TokenReply.KeysRead.class),
             new Entry(665, Requester.class),
@@ -384,7 +385,6 @@ public final class MessageRegistry {
             new Entry(691, KeyQuestion.Planned.class),
             new Entry(692, KeyQuestion.DueListed.class),
             new Entry(693, KeyQuestion.Refused.class),
-            new Entry(694, KeyQuestion.Failed.class),
             new Entry(695, KeySelector.Named.class),
             new Entry(696, KeySelector.WithId.class),
             new Entry(697, KeySelector.WithHandle.class),

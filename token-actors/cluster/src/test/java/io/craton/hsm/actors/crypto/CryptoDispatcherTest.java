@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.NodeRefusal;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.Principal;
@@ -95,8 +96,7 @@ class CryptoDispatcherTest {
 
         Call call = call(PATIENCE);
         assertThat(dispatcher.onCallerThread(call, Pace.SLOW, () -> Outcome.done("generated")))
-                .isEqualTo(Outcome.refused(Fault.DEVICE_MEMORY));
-        assertThat(call.access().isQueueFull()).isTrue();
+                .isEqualTo(Outcome.refused(NodeRefusal.QUEUE_FULL));
         assertThat(dispatcher.load().refused()).isEqualTo(1);
     }
 

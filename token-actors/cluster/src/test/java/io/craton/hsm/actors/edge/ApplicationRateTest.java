@@ -9,7 +9,6 @@ import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.access.Rates;
 import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -78,7 +77,7 @@ class ApplicationRateTest {
                 .until(() -> {
                     boolean isLimited = second.at()
                             .ask(second.call(Duration.ZERO), new HsmRequest.GenerateRandom(session, 8))
-                            .equals(Outcome.refused(Fault.DEVICE_MEMORY));
+                            .isRefused(Fault.DEVICE_MEMORY);
                     for (int i = 0; i < 10; i++) {
                         denial(new HsmRequest.GenerateRandom(app.session, 8));
                     }
@@ -88,8 +87,7 @@ class ApplicationRateTest {
 
     private Optional<Denial> denial(HsmRequest<?> request) {
         Call call = app.client.call(Duration.ZERO);
-        app.client.at().ask(call, request);
-        return call.access().denial();
+        return Denial.of(app.client.at().ask(call, request));
     }
 
     private ApplicationCounts counts(String node) {

@@ -9,6 +9,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
@@ -36,6 +38,7 @@ import io.craton.hsm.core.object.Template;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -233,6 +236,10 @@ class ApprovedObjectTest {
         });
     }
 
+    private Optional<Reason> reasonOf(HsmRequest<?> request) {
+        return application.at().ask(application.call(), request).reason();
+    }
+
     private IndicatorMark markOf(HsmRequest<?> request) {
         Call call = application.call();
         var _ = application.at().ask(call, request);
@@ -281,11 +288,11 @@ class ApprovedObjectTest {
     void blamesTheModeOnlyForItsOwnRefusals() {
         ObjectHandle key = generate(Attributes.builder());
         Input data = Input.of(new byte[16]);
-        assertThat(markOf(new HsmRequest.Encrypt(session, new OperationSpec(Mechanism.AES_ECB, None.NONE, key), data))
-                        .refusal())
+        assertThat(reasonOf(
+                        new HsmRequest.Encrypt(session, new OperationSpec(Mechanism.AES_ECB, None.NONE, key), data)))
                 .contains(ModeRefusal.NOT_IN_APPROVED_MODE);
-        assertThat(markOf(new HsmRequest.Encrypt(session, new OperationSpec(Mechanism.AES_CBC, None.NONE, key), data))
-                        .refusal())
+        assertThat(reasonOf(
+                        new HsmRequest.Encrypt(session, new OperationSpec(Mechanism.AES_CBC, None.NONE, key), data)))
                 .isEmpty();
     }
 
@@ -296,16 +303,14 @@ class ApprovedObjectTest {
                 .put(AttributeType.SENSITIVE, false)
                 .put(AttributeType.EXTRACTABLE, true));
         Call call = outsider.call();
-        assertRefused(
-                outsider.at()
+        assertThat(outsider.at()
                         .ask(
                                 call,
                                 new HsmRequest.Encrypt(
                                         outside,
                                         new OperationSpec(Mechanism.AES_ECB, None.NONE, key),
-                                        Input.of(new byte[16]))),
-                Fault.KEY_FUNCTION_NOT_PERMITTED);
-        assertThat(call.indicator().refusal()).contains(ModeRefusal.KEY_ONLY_FOR_APPROVED_MODE);
+                                        Input.of(new byte[16]))))
+                .isEqualTo(Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED, ModeRefusal.KEY_ONLY_FOR_APPROVED_MODE));
         assertThat(done(outsider.at()
                         .ask(
                                 outsider.call(),
@@ -327,8 +332,7 @@ class ApprovedObjectTest {
                                 outside, Mechanism.GENERIC_SECRET_KEY_GEN, Template.of(template.build()))));
         ObjectHandle aes = fromOutside(template.put(AttributeType.LABEL, text("scheduled")));
 
-        assertThat(markOf(new KeyRequest.Change(KeyScope.of(session), weak, daily))
-                        .refusal())
+        assertThat(reasonOf(new KeyRequest.Change(KeyScope.of(session), weak, daily)))
                 .contains(ModeRefusal.NOT_IN_APPROVED_MODE);
         done(application.at().ask(application.call(), new KeyRequest.Change(KeyScope.of(session), aes, daily)));
     }

@@ -579,8 +579,8 @@ final class DeviceTokenTest {
         isDown = true;
         custodian.refresh();
         Call call = user.call();
-        assertRefused(user.ecPair(call, there, true), Fault.DEVICE_ERROR);
-        assertThat(call.rules().keyRefusal()).contains(KeyRefusal.DEVICE_UNAVAILABLE);
+        assertThat(user.ecPair(call, there, true))
+                .isEqualTo(Outcome.refused(Fault.DEVICE_ERROR, KeyRefusal.DEVICE_UNAVAILABLE));
         user.close(there);
         done(cluster.admin("n1")
                 .blankToken(

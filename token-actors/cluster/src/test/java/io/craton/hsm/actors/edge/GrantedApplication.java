@@ -72,8 +72,9 @@ final class GrantedApplication {
 
     void assertDenied(HsmRequest<?> request, Fault fault, Denial reason) {
         Call call = client.call();
-        TestApplication.assertRefused(client.at().ask(call, request), fault);
-        assertThat(call.access().denial()).contains(reason);
+        Outcome<?> outcome = client.at().ask(call, request);
+        TestApplication.assertRefused(outcome, fault);
+        assertThat(Denial.of(outcome)).contains(reason);
     }
 
     <R> R asOwner(HsmRequest<R> request) {

@@ -88,7 +88,7 @@ class GrantedChangeTest {
         } else {
             assertRefused(outcome, otherwise);
         }
-        assertThat(call.access().denial().isEmpty()).isEqualTo(isGranted);
+        assertThat(Denial.of(outcome).isEmpty()).isEqualTo(isGranted);
     }
 
     private HsmRequest.SetAttributes rename(ObjectHandle object, String label) {

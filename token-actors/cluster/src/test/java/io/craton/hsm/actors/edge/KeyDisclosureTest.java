@@ -23,6 +23,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.rules.KeyRule;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -122,7 +123,7 @@ class KeyDisclosureTest {
                         derive(hkdf(Mechanism.HKDF_DERIVE, guarded, known), sensitive(1)),
                         derive(hkdf(Mechanism.HKDF_DERIVE, known, guarded), readable(16)),
                         derive(hkdf(Mechanism.HKDF_DATA, guarded, known), Attributes.builder())))
-                .containsOnly(Outcome.refused(Fault.TEMPLATE_INCONSISTENT));
+                .containsOnly(Outcome.refused(KeyRule.DERIVED_KEY_LESS_PROTECTED));
     }
 
     @Test
@@ -163,7 +164,7 @@ class KeyDisclosureTest {
                         derive(derivation, readable(32)),
                         decapsulate(pair.privateKey(), readable(32)),
                         decapsulate(pair.privateKey(), sensitive(1))))
-                .containsOnly(Outcome.refused(Fault.TEMPLATE_INCONSISTENT));
+                .containsOnly(Outcome.refused(KeyRule.DERIVED_KEY_LESS_PROTECTED));
     }
 
     private static Attributes.Builder withSecretOutput(Attributes.Builder key, AttributeType template) {

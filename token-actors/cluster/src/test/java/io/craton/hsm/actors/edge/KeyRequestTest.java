@@ -230,14 +230,14 @@ class KeyRequestTest {
                 .map(it -> new Call(it.principal(), it.application(), it.sequence(), 0, it.deadlineNanos(), 0))
                 .toList();
 
-        List<Boolean> created = calls.stream()
-                .gather(Gatherers.mapConcurrent(
-                        calls.size(), call -> generate(call, "www").isDone()))
+        List<Outcome<KeyPairHandles>> outcomes = calls.stream()
+                .gather(Gatherers.mapConcurrent(calls.size(), call -> generate(call, "www")))
                 .toList();
 
-        assertThat(created).containsOnlyOnce(true);
-        assertThat(calls.stream().flatMap(call -> call.rules().keyRefusal().stream()))
-                .containsOnly(KeyRefusal.NAME_TAKEN);
+        assertThat(outcomes).filteredOn(Outcome::isDone).hasSize(1);
+        assertThat(outcomes)
+                .filteredOn(it -> it.isRefused(KeyRefusal.NAME_TAKEN))
+                .hasSize(7);
     }
 
     @Test
@@ -261,8 +261,8 @@ class KeyRequestTest {
                 session, first, 1, 0, Staging.IF_NEEDED, List.of(TestApplication.data("second", true, true)));
         restrict("label=db allow=create,export");
         Call denied = app.call();
-        assertThat(app.at().ask(denied, request)).isEqualTo(Outcome.refused(Fault.ACTION_PROHIBITED));
-        assertThat(denied.access().denial()).contains(Denial.LIFECYCLE_NOT_GRANTED);
+        assertThat(app.at().ask(denied, request))
+                .isEqualTo(Outcome.refused(Fault.ACTION_PROHIBITED, Denial.LIFECYCLE_NOT_GRANTED));
         restrict("label=db allow=create,export,lifecycle");
 
         Key secret = done(keys.ask(request)).key().orElseThrow();
@@ -286,10 +286,9 @@ class KeyRequestTest {
                         new KeyRequest.Change(KeyScope.of(session), key.selected(), new KeyChange.DestroyIfDue()),
                         new KeyRequest.RotateIfDue(keys.slot, key.selected()),
                         new KeyRequest.StatefulSigning(keys.slot, Optional.of(true))))
-                .allSatisfy(request ->
-                        assertThat((Object) keys.ask(request)).isEqualTo(Outcome.refused(Fault.ACTION_PROHIBITED)));
+                .allSatisfy(request -> TestApplication.assertRefused(keys.ask(request), Fault.ACTION_PROHIBITED));
         assertThat(keys.asOperator(new KeyRequest.Change(slot, key.selected(), new KeyChange.Destroy(true))))
-                .isEqualTo(Outcome.refused(Fault.ACTION_PROHIBITED));
+                .isEqualTo(Outcome.refused(Fault.ACTION_PROHIBITED, Denial.LIFECYCLE_NOT_GRANTED));
     }
 
     @Test

@@ -299,11 +299,12 @@ public final class TestApplication {
     public static <T> T done(Outcome<T> outcome) {
         return switch (outcome) {
             case Outcome.Done<T>(T value) -> value;
-            case Outcome.Refused<T>(Fault fault) -> throw new AssertionError("refused: " + fault);
+            case Outcome.Refused<T>(Fault fault, var _) -> throw new AssertionError("refused: " + fault);
         };
     }
 
+    /** Whatever the reason. */
     public static void assertRefused(Outcome<?> outcome, Fault fault) {
-        assertThat((Object) outcome).isEqualTo(Outcome.refused(fault));
+        assertThat((Object) outcome).isEqualTo(new Outcome.Refused<>(fault, outcome.reason()));
     }
 }

@@ -68,6 +68,7 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.KeyCommand;
 import io.craton.hsm.core.token.NewObject;
@@ -244,7 +245,7 @@ class TravellingMessagesTest {
                         Optional.of(5L),
                         Optional.of(new HandleIndex.Entry(7, OBJECT)))),
                 new KeyQuestion.Refused(KeyRefusal.AMBIGUOUS),
-                new KeyQuestion.Failed(Fault.SESSION_HANDLE_INVALID));
+                new KeyQuestion.Refused(Fault.SESSION_HANDLE_INVALID, Optional.empty()));
 
         questions.forEach(it -> assertTravels(new TokenMessage.AskAboutKeys(REQUESTER, it, replyTo)));
         answers.forEach(it -> assertTravels(new TokenReply.KeysRead(it)));
@@ -413,7 +414,8 @@ class TravellingMessagesTest {
                         Optional.empty(),
                         4,
                         21),
-                new TokenReply.KeyRefused(KeyRefusal.NOT_DUE),
+                new TokenReply.Refusal(Fault.ACTION_PROHIBITED, Optional.of(KeyRefusal.NOT_DUE)),
+                new TokenReply.Refusal(Fault.ATTRIBUTE_READ_ONLY, Optional.of(KeyRule.KEY_GAINS_USE)),
                 new TokenReply.KeyDone(new KeyChangeResult(Optional.of(KEY), List.of(OBJECT))),
                 new TokenReply.KeysRead(new KeyQuestion.Found(KEY)),
                 new TokenReply.LeasedKeyState(OBJECT, KeyValidity.UNRESTRICTED, true, 3, 4),

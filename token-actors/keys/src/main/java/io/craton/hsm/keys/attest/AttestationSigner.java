@@ -72,7 +72,7 @@ final class AttestationSigner {
     private static <T> T value(Outcome<T> outcome) {
         return switch (outcome) {
             case Outcome.Done<T>(T value) -> value;
-            case Outcome.Refused<T>(Fault fault) ->
+            case Outcome.Refused<T>(Fault fault, var _) ->
                 throw failure("the cryptographic module refused ECDSA with P-256 (" + fault
                         + "); see 'craton-admin fips status'");
         };

@@ -231,7 +231,7 @@ public final class TokenBackupResource {
     }
 
     private static void checkLogin(String pin, Outcome<Outcome.Unit> login) {
-        if (login instanceof Outcome.Refused<Outcome.Unit>(Fault fault)) {
+        if (login instanceof Outcome.Refused<Outcome.Unit>(Fault fault, var _)) {
             throw Refusal.of(fault, "The login with the " + pin + " failed. " + FaultText.of(fault));
         }
     }

@@ -66,10 +66,10 @@ final class AdoptionResource {
         String name = "Device " + Wording.quote(device.name());
         return switch (answer) {
             case Outcome.Done<T>(T value) -> value;
-            case Outcome.Refused<T>(Fault fault)
+            case Outcome.Refused<T>(Fault fault, var _)
             when fault == Fault.KEY_HANDLE_INVALID ->
                 throw new Refusal(ProblemKind.NOT_FOUND, name + " has no such key. See 'craton-admin device keys'.");
-            case Outcome.Refused<T>(Fault fault)
+            case Outcome.Refused<T>(Fault fault, var _)
             when fault == Fault.TEMPLATE_INCOMPLETE ->
                 throw Refusal.conflict(name + " has several such keys. Give both the label and the ID.");
             case Outcome.Refused<T> _ ->

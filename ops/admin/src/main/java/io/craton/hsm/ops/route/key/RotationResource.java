@@ -232,7 +232,7 @@ final class RotationResource {
             return change.get();
         } catch (Refusal refusal) {
             throw key.versions().stream()
-                    .filter(_ -> refusal.detail().equals(Optional.of(KeyRefusal.WRONG_STATE.text())))
+                    .filter(_ -> refusal.is(KeyRefusal.WRONG_STATE))
                     .filter(it -> it.stage() != Key.Stage.PREVIOUS)
                     .filter(it -> it.state() == KeyState.SUSPENDED || it.state() == KeyState.PRE_ACTIVE)
                     .findFirst()

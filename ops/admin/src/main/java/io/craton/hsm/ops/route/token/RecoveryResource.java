@@ -96,7 +96,7 @@ public final class RecoveryResource {
 
     /** Throws the fault of a change to a whole token. */
     public static void require(Outcome<Outcome.Unit> outcome) {
-        if (outcome instanceof Outcome.Refused<Outcome.Unit>(Fault fault)) {
+        if (outcome instanceof Outcome.Refused<Outcome.Unit>(Fault fault, var _)) {
             throw refused(fault);
         }
     }

@@ -96,7 +96,7 @@ public final class SlotResource {
         Secret soPin = call.request().soPin().into(hsm.secrets());
         Outcome<Outcome.Unit> done = hsm.ask(
                 caller.next(call.principal(), call.deadlineNanos()), new HsmRequest.InitToken(slot, soPin, label));
-        if (done instanceof Outcome.Refused<Outcome.Unit>(Fault fault)) {
+        if (done instanceof Outcome.Refused<Outcome.Unit>(Fault fault, var _)) {
             // The token keeps state for an application that tried a PIN until the application leaves.
             caller.leave(access, slot, call.deadlineNanos());
             throw refused(fault, initDetail(fault), slot, call);
@@ -146,7 +146,7 @@ public final class SlotResource {
                             new HsmRequest.Login(session, Role.SECURITY_OFFICER, soPin.into(hsm.secrets())))
                     .flatMap(_ ->
                             hsm.ask(caller.next(call.principal(), call.deadlineNanos()), change.apply(hsm, session))));
-            if (done instanceof Outcome.Refused<Outcome.Unit>(Fault fault)) {
+            if (done instanceof Outcome.Refused<Outcome.Unit>(Fault fault, var _)) {
                 String detail = fault == Fault.PIN_INCORRECT ? "The SO PIN is incorrect." : FaultText.of(fault);
                 throw refused(fault, detail, slot, call);
             }

@@ -243,7 +243,7 @@ public final class TokenResource {
     }
 
     private static void require(Outcome<Outcome.Unit> outcome, String pin, int minPinBytes) {
-        if (outcome instanceof Outcome.Refused<Outcome.Unit>(Fault fault)) {
+        if (outcome instanceof Outcome.Refused<Outcome.Unit>(Fault fault, var _)) {
             throw fault == Fault.PIN_LEN_RANGE
                     ? SlotResource.wrongLength(pin, minPinBytes)
                     : RecoveryResource.refused(fault);

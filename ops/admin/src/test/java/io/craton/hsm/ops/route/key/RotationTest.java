@@ -217,9 +217,8 @@ class RotationTest {
         assertThat(keys.token()
                         .service()
                         .ask(early, new KeyRequest.RotateIfDue(SLOT, handle(key)))
-                        .isDone())
-                .isFalse();
-        assertThat(early.rules().keyRefusal()).contains(KeyRefusal.NOT_DUE);
+                        .reason())
+                .contains(KeyRefusal.NOT_DUE);
 
         keys.logOut();
         keys.token().clockOffset(Duration.ofDays(100));
@@ -321,7 +320,7 @@ class RotationTest {
                     return next.ask(call, request);
                 }
                 attempts.add(request);
-                return call.rules().refuse(KeyRefusal.DEVICE_UNAVAILABLE);
+                return Outcome.refused(KeyRefusal.DEVICE_UNAVAILABLE);
             }
         };
         RotationScheduler waiting = new RotationScheduler(

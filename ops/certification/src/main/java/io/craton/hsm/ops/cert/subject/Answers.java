@@ -26,13 +26,13 @@ final class Answers {
     static <T> T of(Outcome<T> outcome, Object what) {
         return switch (outcome) {
             case Outcome.Done<T>(T value) -> value;
-            case Outcome.Refused<T>(Fault fault) -> throw refusal(fault, what);
+            case Outcome.Refused<T>(Fault fault, var _) -> throw refusal(fault, what);
         };
     }
 
     /** Empty if the input is invalid. */
     static <T> Optional<T> unlessInvalid(Outcome<T> outcome, Object what) {
-        return outcome instanceof Outcome.Refused<T>(Fault fault) && INVALID_INPUT.contains(fault)
+        return outcome instanceof Outcome.Refused<T>(Fault fault, var _) && INVALID_INPUT.contains(fault)
                 ? Optional.empty()
                 : Optional.of(of(outcome, what));
     }

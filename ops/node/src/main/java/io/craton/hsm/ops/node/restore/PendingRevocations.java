@@ -18,6 +18,7 @@ import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.KeyRequest;
@@ -200,7 +201,7 @@ public record PendingRevocations(
                                         KeyScope.of(new SlotId(it.slot())),
                                         it.key(),
                                         new KeyChange.RepeatState(change)))
-                        instanceof Outcome.Refused<KeyChangeResult>(Fault fault)
+                        instanceof Outcome.Refused<KeyChangeResult>(Fault fault, var _)
                 && fault != Fault.SLOT_ID_INVALID) {
             throw new UnavailableException("slot " + it.slot() + " returned " + fault);
         }
@@ -211,9 +212,9 @@ public record PendingRevocations(
         Call call = Call.withoutSession(Principal.NODE, deadlineNanos);
         KeyChange change = new KeyChange.SetHold(it.hold() == KeyHold.DELETION ? KeyHold.APPLICATION : it.hold(), true);
         if (hsm.ask(call, new KeyRequest.Change(KeyScope.of(new SlotId(it.slot())), it.main(), change))
-                        instanceof Outcome.Refused<KeyChangeResult>(Fault fault)
+                        instanceof Outcome.Refused<KeyChangeResult>(Fault fault, Optional<Reason> reason)
                 && fault != Fault.SLOT_ID_INVALID
-                && call.rules().keyRefusal().isEmpty()) {
+                && !(reason.orElse(null) instanceof KeyRefusal)) {
             throw new UnavailableException("slot " + it.slot() + " returned " + fault);
         }
     }
@@ -229,9 +230,8 @@ public record PendingRevocations(
                             new Revocation.OfKey(it.slot(), part, KeyState.SUSPENDED), Instant.ofEpochMilli(atMillis));
                 }
             }
-            case Outcome.Refused<Key>(Fault fault) -> {
-                if (fault != Fault.SLOT_ID_INVALID
-                        && !call.rules().keyRefusal().equals(Optional.of(KeyRefusal.NO_SUCH_KEY))) {
+            case Outcome.Refused<Key>(Fault fault, Optional<Reason> reason) -> {
+                if (fault != Fault.SLOT_ID_INVALID && !reason.equals(Optional.of(KeyRefusal.NO_SUCH_KEY))) {
                     throw new UnavailableException("slot " + it.slot() + " returned " + fault);
                 }
             }
@@ -255,7 +255,7 @@ public record PendingRevocations(
         // The token records no result for the request, so its number only has to differ from those in progress.
         RequestId by = new RequestId(NO_PROCESS, ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE));
         if (admin.tokenManager().restrict(new SlotId(slot), change, by, deadlineNanos)
-                        instanceof Outcome.Refused<Outcome.Unit>(Fault fault)
+                        instanceof Outcome.Refused<Outcome.Unit>(Fault fault, var _)
                 && !Set.of(Fault.SLOT_ID_INVALID, Fault.ACTION_PROHIBITED, Fault.DEVICE_MEMORY)
                         .contains(fault)) {
             throw new UnavailableException("slot " + slot + " returned " + fault);

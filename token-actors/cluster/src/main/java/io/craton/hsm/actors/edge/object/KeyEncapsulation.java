@@ -78,7 +78,7 @@ public final class KeyEncapsulation {
         return KeyTransport.renamed(access.open(call, session, use.key()), KeyTransport::ofUnwrappingKey)
                 .map(privateKey -> privateKey.object().attributes())
                 .flatMap(privateKey -> ObjectRules.encapsulated(privateKey, template)
-                        .flatMap(attributes -> permitted(call, attributes, privateKey, use.mechanism()))
+                        .flatMap(attributes -> permitted(attributes, privateKey, use.mechanism()))
                         .flatMap(attributes -> KeyTransport.mayReceive(access, call, session, use, attributes))
                         .map(attributes -> factory.marked(
                                 attributes, List.of(privateKey), use.mechanism(), Operation.DECAPSULATE)))
@@ -96,13 +96,13 @@ public final class KeyEncapsulation {
     }
 
     /** A mechanism that can also unwrap or derive could recover the same key here, so the same rules apply. */
-    private Outcome<Attributes> permitted(Call call, Attributes key, Attributes privateKey, Mechanism mechanism) {
+    private Outcome<Attributes> permitted(Attributes key, Attributes privateKey, Mechanism mechanism) {
         Optional<KeyRule> violated = Optional.empty();
         if (mechanism.does(Operation.UNWRAP)) {
             violated = keyPolicy.get().checkUnwrap(key, privateKey, mechanism);
         } else if (mechanism.does(Operation.DERIVE) && mechanism.does(Operation.DECAPSULATE)) {
             violated = ObjectRules.checkDerive(mechanism, List.of(privateKey), key);
         }
-        return call.rules().enforce(violated).map(_ -> key);
+        return Outcome.enforce(violated).map(_ -> key);
     }
 }

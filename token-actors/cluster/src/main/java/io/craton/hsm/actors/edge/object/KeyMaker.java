@@ -80,7 +80,7 @@ public final class KeyMaker {
                         return custodians.run(call, device, pace, () -> work.apply(custodian));
                     }
                     return custodians
-                            .requireUp(call, device.orElseThrow())
+                            .requireUp(device.orElseThrow())
                             .flatMap(_ -> ownerOf(call, scope, key))
                             .flatMap(owner -> create(
                                     call,
@@ -103,7 +103,7 @@ public final class KeyMaker {
                 .of(slot)
                 .flatMap(custodian ->
                         source.deviceEntry().isPresent() || custodian.plan(copy).isPresent()
-                                ? call.rules().refuse(KeyRefusal.DEVICE_COPY)
+                                ? Outcome.refused(KeyRefusal.DEVICE_COPY)
                                 : Outcome.done(copy));
     }
 
@@ -120,8 +120,8 @@ public final class KeyMaker {
                 TimeUnit.NANOSECONDS.toMillis(call.remainingNanos()),
                 intent.owner().map(EdgeSession::handle));
         if (tokens.ask(intent.slot(), call.deadlineNanos(), to -> new TokenMessage.ChangeLedger(intend, to))
-                instanceof TokenReply.Refusal(Fault fault)) {
-            return Outcome.refused(fault);
+                instanceof TokenReply.Refusal refusal) {
+            return refusal.outcome();
         }
         Outcome<T> made = custodians.run(call, Optional.of(intent.device()), pace, work);
         if (made.isDone()) {
@@ -141,7 +141,7 @@ public final class KeyMaker {
         if (intents == null) {
             return;
         }
-        boolean isInDoubt = outcome instanceof Outcome.Refused<?>(Fault fault)
+        boolean isInDoubt = outcome instanceof Outcome.Refused<?>(Fault fault, var _)
                 && (fault == Fault.DEVICE_ERROR || fault == Fault.NO_MAJORITY);
         for (Intent intent : intents) {
             if (intent.owner()

@@ -85,7 +85,7 @@ public final class KeyRequestHandler {
     public Outcome<?> execute(Call call, KeyRequest<?> request) {
         KeyScope scope = request.scope();
         if (!isAllowed(call.principal(), request)) {
-            return call.access().deny(Denial.LIFECYCLE_NOT_GRANTED, Fault.ACTION_PROHIBITED);
+            return Outcome.refused(Fault.ACTION_PROHIBITED, Denial.LIFECYCLE_NOT_GRANTED);
         }
         Outcome<?> opened = scope.session()
                 .<Outcome<?>>map(session -> registry.session(call, session))
@@ -164,7 +164,7 @@ public final class KeyRequestHandler {
                         .device()
                         .map(device -> unwrapped.adopt(
                                 call, it, device, drafts -> placement.place(call, it.session(), drafts, it.creation())))
-                        .orElseGet(() -> call.rules().refuse(KeyRefusal.NO_DEVICE));
+                        .orElseGet(() -> Outcome.refused(KeyRefusal.NO_DEVICE));
             case KeyRequest.ReplaceCertificates it -> replaceCertificates(call, it);
         };
     }
@@ -176,7 +176,7 @@ public final class KeyRequestHandler {
             case KeySelector.WithHandle _ -> 0;
         };
         return length > MAX_TEXT
-                ? call.rules().refuse(KeyRefusal.NO_SUCH_KEY)
+                ? Outcome.refused(KeyRefusal.NO_SUCH_KEY)
                 : ask(call, scope, new KeyQuestion.Find(selector), KeyQuestion.Found.class)
                         .map(found -> named(call, found.key()));
     }
@@ -273,7 +273,7 @@ public final class KeyRequestHandler {
                 : sessions.ask(call, request.scope().slot(), new TokenCommand.FindResult(sessions.cause(call)));
         return earlier.flatMap(result -> result instanceof Result.Objects(List<ObjectHandle> objects)
                 ? find(call, request).map(key -> new KeyChangeResult(Optional.of(key), objects))
-                : denied(call, refused(call, refusal), Denial.LIFECYCLE_NOT_GRANTED));
+                : denied(refused(refusal), Denial.LIFECYCLE_NOT_GRANTED));
     }
 
     /** The templates get the labels of the current version first, because the grant to create them depends on these. */
@@ -308,14 +308,13 @@ public final class KeyRequestHandler {
     /** The leader decides, but by then a device would have created the next version. */
     private Outcome<Key> mayFollow(Call call, KeyScope scope, Key key) {
         return registry.token(scope.slot()).device().isEmpty()
-                        || call.access()
-                                .policy()
+                        || call.policy()
                                 .permits(
                                         Right.LIFECYCLE,
                                         scope.slot(),
                                         key.main().attributes())
                 ? Outcome.done(key)
-                : denied(call, call.rules().refuse(KeyRefusal.NOT_GRANTED), Denial.LIFECYCLE_NOT_GRANTED);
+                : Outcome.refused(Fault.ACTION_PROHIBITED, Denial.LIFECYCLE_NOT_GRANTED);
     }
 
     private Outcome<?> mayFollow(Call call, KeyRequest.Unwrap request) {
@@ -334,15 +333,17 @@ public final class KeyRequestHandler {
         Optional<Octets> publicKey = drafts.getFirst().attributes().bytes(AttributeType.PUBLIC_KEY_INFO);
         return find(call, request.scope(), new KeySelector.WithHandle(after.key()))
                 .flatMap(key -> publicKey.equals(Optional.of(key.main().bytes(AttributeType.PUBLIC_KEY_INFO)))
-                        ? repeated(call, key, drafts.getFirst())
+                        ? repeated(key, drafts.getFirst())
                         : addVersion(call, request, after, drafts).map(KeyChangeResult::objects));
     }
 
-    private static Outcome<List<ObjectHandle>> repeated(Call call, Key stored, Draft imported) {
+    private static Outcome<List<ObjectHandle>> repeated(Key stored, Draft imported) {
         Optional<ModeRefusal> refusal = ModeRefusal.ofKey(
                 stored.main().attributes(), imported.attributes().flag(AttributeType.VENDOR_FIPS_APPROVED));
-        refusal.ifPresent(call.indicator()::refuse);
-        return refusal.isEmpty() ? Outcome.done(List.of()) : Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED);
+
+        return refusal.isEmpty()
+                ? Outcome.done(List.of())
+                : Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED, refusal.get());
     }
 
     private static Template labelled(Template template, Key.Version current) {
@@ -399,7 +400,7 @@ public final class KeyRequestHandler {
     private Requester requester(Call call, KeyScope scope) {
         return new Requester(
                 KeyUser.of(call.principal().caller()),
-                Requester.grantsOf(call.access().policy(), scope.slot()),
+                Requester.grantsOf(call.policy(), scope.slot()),
                 scope.session().map(session -> new Requester.InSession(session, sessions.cause(call))));
     }
 
@@ -415,26 +416,23 @@ public final class KeyRequestHandler {
                     done.change().key().ifPresent(key -> named(call, key));
                     return done.change();
                 });
-        return denied(call, changed, denial);
+        return denied(changed, denial);
     }
 
-    private static <T> Outcome<T> denied(Call call, Outcome<T> changed, Denial denial) {
-        return call.rules().keyRefusal().equals(Optional.of(KeyRefusal.NOT_GRANTED))
-                ? call.access().deny(denial, Fault.ACTION_PROHIBITED)
-                : changed;
+    /** The token does not say which right is missing. */
+    private static <T> Outcome<T> denied(Outcome<T> changed, Denial denial) {
+        return changed.isRefused(KeyRefusal.NOT_GRANTED) ? Outcome.refused(Fault.ACTION_PROHIBITED, denial) : changed;
     }
 
     private <A extends KeyQuestion.Answer> Outcome<A> ask(
             Call call, KeyScope scope, KeyQuestion query, Class<A> expected) {
         return ask(call, scope, query)
-                .flatMap(answer ->
-                        expected.isInstance(answer) ? Outcome.done(expected.cast(answer)) : refused(call, answer));
+                .flatMap(answer -> expected.isInstance(answer) ? Outcome.done(expected.cast(answer)) : refused(answer));
     }
 
-    private static <T> Outcome<T> refused(Call call, KeyQuestion.Answer refusal) {
-        return refusal instanceof KeyQuestion.Refused(KeyRefusal reason)
-                ? call.rules().refuse(reason)
-                : Outcome.refused(((KeyQuestion.Failed) refusal).fault());
+    private static <T> Outcome<T> refused(KeyQuestion.Answer answer) {
+        KeyQuestion.Refused refusal = (KeyQuestion.Refused) answer;
+        return new Outcome.Refused<>(refusal.fault(), refusal.reason());
     }
 
     private Outcome<KeyQuestion.Answer> ask(Call call, KeyScope scope, KeyQuestion query) {
@@ -451,8 +449,8 @@ public final class KeyRequestHandler {
             reply = first;
         }
         return switch (reply) {
-            case TokenReply.Refusal(Fault fault) -> Outcome.refused(fault);
-            case TokenReply.KeyRefused(KeyRefusal reason) -> call.rules().refuse(reason);
+            case TokenReply.Refusal refusal -> refusal.outcome();
+
             case TokenReply other -> Outcome.done(expected.cast(other));
         };
     }

@@ -72,16 +72,14 @@ public final class KeyTransport {
         Attributes leaving = key.object().attributes();
         return renamed(access.open(call, session, use.key()), KeyTransport::ofWrappingKey)
                 .map(wrappingKey -> wrappingKey.object().attributes())
-                .flatMap(wrappingKey -> call.rules()
-                        .enforce(ObjectRules.checkWrap(leaving, wrappingKey))
+                .flatMap(wrappingKey -> Outcome.enforce(ObjectRules.checkWrap(leaving, wrappingKey))
                         .flatMap(_ -> renamed(
                                 data.withKey(
                                         call,
                                         session,
                                         Operation.WRAP,
                                         use,
-                                        usable -> call.rules()
-                                                .enforce(keyPolicy
+                                        usable -> Outcome.enforce(keyPolicy
                                                         .get()
                                                         .checkWrap(leaving, wrappingKey, use.mechanism()))
                                                 .flatMap(_ -> wrap(usable, use, key))),
@@ -126,8 +124,7 @@ public final class KeyTransport {
                                                 session,
                                                 Operation.UNWRAP,
                                                 use,
-                                                usable -> call.rules()
-                                                        .enforce(keyPolicy
+                                                usable -> Outcome.enforce(keyPolicy
                                                                 .get()
                                                                 .checkUnwrap(
                                                                         attributes, unwrappingKey, use.mechanism()))
@@ -166,15 +163,14 @@ public final class KeyTransport {
                     .flatMap(other -> ObjectRules.usable(other.object().attributes(), Operation.DERIVE, use.mechanism())
                             .flatMap(_ -> access.states()
                                     .permits(call, session.slot(), other.object(), Operation.DERIVE, use))
-                            .flatMap(_ -> call.rules()
-                                    .enforce(ObjectRules.checkDeriveInput(
-                                            use.parameters(), other.object().attributes())))
+                            .flatMap(_ -> Outcome.enforce(ObjectRules.checkDeriveInput(
+                                    use.parameters(), other.object().attributes())))
                             .map(usable -> {
                                 others.add(other);
                                 return usable;
                             }));
-            if (added instanceof Outcome.Refused<Outcome.Unit>(Fault fault)) {
-                return Outcome.refused(fault);
+            if (!added.isDone()) {
+                return added.asRefusal();
             }
         }
         return Outcome.done(others);
@@ -190,8 +186,7 @@ public final class KeyTransport {
         Template template = request.template();
         List<Attributes> sources = sources(base, others);
         return ObjectRules.derived(use.mechanism(), base.object().attributes(), template)
-                .flatMap(attributes -> call.rules()
-                        .enforce(ObjectRules.checkDerive(use.mechanism(), sources, attributes)
+                .flatMap(attributes -> Outcome.enforce(ObjectRules.checkDerive(use.mechanism(), sources, attributes)
                                 .or(() -> keyPolicy.get().checkDerive(use.mechanism(), sources, attributes)))
                         .map(_ -> ObjectRules.holding(use.mechanism(), sources, attributes)))
                 .map(attributes -> factory.marked(attributes, sources, use.mechanism(), Operation.DERIVE))
@@ -226,8 +221,8 @@ public final class KeyTransport {
         OperationSpec use = request.use();
         Template template = request.template();
         return ObjectRules.derivedData(base.object().attributes(), template)
-                .flatMap(attributes -> call.rules()
-                        .enforce(ObjectRules.checkDerive(use.mechanism(), sources(base, others), attributes))
+                .flatMap(attributes -> Outcome.enforce(
+                                ObjectRules.checkDerive(use.mechanism(), sources(base, others), attributes))
                         .map(_ -> attributes))
                 .flatMap(attributes -> derived(call, session, use, others, template.attributes())
                         .flatMap(value -> asData(call, session.slot(), value))
@@ -295,8 +290,8 @@ public final class KeyTransport {
                 return Outcome.refused(Fault.DEVICE_ERROR);
             }
             switch (others(call, session, use)) {
-                case Outcome.Refused<List<ObjectResolver.Resolved>>(Fault fault) -> {
-                    return Outcome.refused(fault);
+                case Outcome.Refused<List<ObjectResolver.Resolved>> refused -> {
+                    return refused.asRefusal();
                 }
                 case Outcome.Done<List<ObjectResolver.Resolved>>(List<ObjectResolver.Resolved> again) -> {
                     if (!attributesOf(again).equals(attributesOf(others))) {
@@ -336,7 +331,7 @@ public final class KeyTransport {
 
     /** The standard has separate codes for wrapping and unwrapping keys. */
     static <T> Outcome<T> renamed(Outcome<T> outcome, UnaryOperator<Fault> names) {
-        return outcome instanceof Outcome.Refused<T>(Fault fault) ? Outcome.refused(names.apply(fault)) : outcome;
+        return outcome.mapFault(names);
     }
 
     private static Fault ofWrappingKey(Fault fault) {

@@ -250,8 +250,8 @@ public final class ObjectFactory {
                 switch (draft) {
                     case Outcome.Done<Draft>(Draft made) ->
                         drafts.add(placement.ids().withDefault(made, template));
-                    case Outcome.Refused<Draft>(Fault fault) -> {
-                        return Outcome.refused(fault);
+                    case Outcome.Refused<Draft> refused -> {
+                        return refused.asRefusal();
                     }
                 }
             }
@@ -296,7 +296,7 @@ public final class ObjectFactory {
                         it -> it.checkValue(attributes.keyType().orElseThrow(), value)))
                 .orElseGet(() -> crypto.checkValue(
                         attributes.bytes(AttributeType.VALUE).orElseThrow().toByteArray()));
-        if (computed.equals(Outcome.refused(Fault.MECHANISM_INVALID)) && !attributes.has(AttributeType.CHECK_VALUE)) {
+        if (computed.isRefused(Fault.MECHANISM_INVALID) && !attributes.has(AttributeType.CHECK_VALUE)) {
             // A validated module without SHA-1 cannot compute it.
             return Outcome.done(draft);
         }

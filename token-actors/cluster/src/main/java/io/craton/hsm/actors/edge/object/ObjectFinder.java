@@ -81,7 +81,7 @@ public final class ObjectFinder {
             Outcome<FoundObjects> found = ofToken.flatMap(handles -> handles.size() == limit || !inSessions
                     ? Outcome.done(FoundObjects.at(handles, handles.size() < limit))
                     : findInSessions(call, session, wanted).map(more -> page(handles, more, after, limit)));
-            return found.equals(Outcome.refused(Fault.NO_MAJORITY))
+            return found.isRefused(Fault.NO_MAJORITY)
                     ? findInReplica(call, session, template.attributes(), after, limit)
                     : found;
         });
@@ -94,7 +94,7 @@ public final class ObjectFinder {
     private Outcome<FoundObjects> findInReplica(
             Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
         SlotId slot = session.handle().slot();
-        AccessPolicy policy = call.access().policy();
+        AccessPolicy policy = call.policy();
         // One more shows whether this is the last page.
         Outcome<List<ObjectHandle>> inToken = replica.read(
                 call,
@@ -146,8 +146,8 @@ public final class ObjectFinder {
     private Outcome<List<ObjectHandle>> findInSessions(Call call, EdgeSession session, Attributes wanted) {
         while (true) {
             switch (registry.owners(call, session.handle().slot())) {
-                case Outcome.Refused<List<EdgeSession>>(Fault fault) -> {
-                    return Outcome.refused(fault);
+                case Outcome.Refused<List<EdgeSession>> refused -> {
+                    return refused.asRefusal();
                 }
                 case Outcome.Done<List<EdgeSession>>(List<EdgeSession> all) -> {
                     Outcome<List<ObjectHandle>> found = findAmong(all, call, session, wanted);

@@ -123,7 +123,7 @@ public final class ObjectPlacement {
                 session,
                 objects,
                 by,
-                Requester.grantsOf(call.access().policy(), session.slot()),
+                Requester.grantsOf(call.policy(), session.slot()),
                 creation);
     }
 

@@ -159,9 +159,9 @@ public final class ObjectService {
                     : Outcome.done(new AttributeAnswer.Sensitive());
             switch (next) {
                 case Outcome.Done<AttributeAnswer>(AttributeAnswer answer) -> answers.add(answer);
-                case Outcome.Refused<AttributeAnswer>(Fault fault) -> {
+                case Outcome.Refused<AttributeAnswer> refused -> {
                     answers.forEach(ObjectService::close);
-                    return Outcome.refused(fault);
+                    return refused.asRefusal();
                 }
             }
         }
@@ -190,7 +190,7 @@ public final class ObjectService {
                         .<AttributeAnswer>map(AttributeAnswer.Value::new)
                         .orElseGet(AttributeAnswer.Absent::new));
             case MATERIAL ->
-                access.mayUseValue(call, object)
+                access.modeRefusal(object).isEmpty()
                         ? custodians
                                 .of(slot)
                                 .flatMap(custodian -> object.deviceEntry().isEmpty()
@@ -216,10 +216,10 @@ public final class ObjectService {
                     : custodian.read(keyType, whole, type);
             return switch (read) {
                 case Outcome.Done<Secret>(Secret part) -> Outcome.done(new AttributeAnswer.Material(part));
-                case Outcome.Refused<Secret>(Fault fault) ->
-                    fault == Fault.ATTRIBUTE_TYPE_INVALID
+                case Outcome.Refused<Secret> _ ->
+                    read.isRefused(Fault.ATTRIBUTE_TYPE_INVALID)
                             ? Outcome.done(new AttributeAnswer.Absent())
-                            : Outcome.refused(fault);
+                            : read.asRefusal();
             };
         }
     }
@@ -244,8 +244,7 @@ public final class ObjectService {
         }
         Outcome<Outcome.Unit> allowed = access.open(call, session, handle)
                 .flatMap(resolved -> ObjectRules.destroyable(resolved.object().attributes()));
-        boolean perhapsDestroyed =
-                handle.isWellFormed() && allowed.equals(Outcome.refused(Fault.OBJECT_HANDLE_INVALID));
+        boolean perhapsDestroyed = handle.isWellFormed() && allowed.isRefused(Fault.OBJECT_HANDLE_INVALID);
         if (!allowed.isDone() && !perhapsDestroyed) {
             return allowed;
         }
@@ -296,7 +295,7 @@ public final class ObjectService {
     private static boolean isRestricted(Call call, SessionHandle session, ObjectHandle handle) {
         return !handle.isSessionObject()
                 && !handle.isBuiltIn()
-                && !call.access().policy().isUnrestricted(session.slot());
+                && !call.policy().isUnrestricted(session.slot());
     }
 
     /**
@@ -307,29 +306,22 @@ public final class ObjectService {
     private Outcome<Outcome.Unit> withGranted(
             Call call, SessionHandle session, ObjectHandle handle, Function<Attributes, Outcome<Outcome.Unit>> change) {
         Outcome<Attributes> object = facts(call, session, handle);
-        if (object.equals(Outcome.refused(Fault.OBJECT_HANDLE_INVALID))
-                && call.access().denial().isEmpty()) {
+        if (object.isRefused(Fault.OBJECT_HANDLE_INVALID) && Denial.of(object).isEmpty()) {
             return tokenChange(call, session, new TokenCommand.FindResult(sessions.cause(call)))
                     .flatMap(_ -> call.retry().isSet() ? Outcome.OK : Outcome.refused(Fault.OBJECT_HANDLE_INVALID));
         }
         return object.flatMap(change);
     }
 
-    /**
-     * The token's leader decides, and replies with a fault only. If a key rule may be the cause, this node repeats the checks to record the rule in
-     * {@code call}. The leader's answer stands in any case.
-     */
+    /** The token's leader checks the key rules. */
     private Outcome<Outcome.Unit> changeOnToken(
             Call call, SessionHandle session, ObjectHandle handle, Attributes changes) {
-        Outcome<Result> result = sessions.ask(
-                call,
-                session.slot(),
-                replyTo -> new TokenMessage.ChangeAttributes(sessions.cause(call), session, handle, changes, replyTo));
-        if (result instanceof Outcome.Refused<Result>(Fault fault)
-                && (fault == Fault.ATTRIBUTE_READ_ONLY || fault == Fault.ACTION_PROHIBITED)) {
-            access.open(call, session, handle).flatMap(before -> changed(call, session, before.object(), changes));
-        }
-        return result.map(_ -> Outcome.Unit.UNIT);
+        return sessions.ask(
+                        call,
+                        session.slot(),
+                        replyTo -> new TokenMessage.ChangeAttributes(
+                                sessions.cause(call), session, handle, changes, replyTo))
+                .map(_ -> Outcome.Unit.UNIT);
     }
 
     private Outcome<Attributes> changed(Call call, SessionHandle session, EdgeObject object, Attributes changes) {
@@ -358,9 +350,8 @@ public final class ObjectService {
                 Outcome<Result> destroyed =
                         registry.execute(call, session.handle(), new SessionCommand.DestroyPrivateObjects());
                 // A session that has ended meanwhile has no objects left.
-                if (destroyed instanceof Outcome.Refused<Result>(Fault fault)
-                        && fault != Fault.SESSION_HANDLE_INVALID) {
-                    return Outcome.refused(fault);
+                if (!destroyed.isDone() && !destroyed.isRefused(Fault.SESSION_HANDLE_INVALID)) {
+                    return destroyed.asRefusal();
                 }
             }
             return Outcome.OK;
@@ -404,7 +395,7 @@ public final class ObjectService {
         }
         Outcome<PresentedReceipts> answer =
                 registry.change(call, session, here -> here.changes().restore(receipts));
-        return answer.equals(Outcome.refused(Fault.SESSION_HANDLE_INVALID))
+        return answer.isRefused(Fault.SESSION_HANDLE_INVALID)
                 ? Outcome.done(new PresentedReceipts(List.of(CommittedVersion.ofEnded(session)), 0))
                 : answer;
     }
@@ -413,8 +404,7 @@ public final class ObjectService {
             Call call, SessionHandle session, ObjectHandle handle, SessionCommand command) {
         Outcome<Result> result = registry.execute(call, handle.owner(session.slot()), command);
         // An application cannot see the objects of another application's session.
-        return result.equals(Outcome.refused(Fault.SESSION_HANDLE_INVALID))
-                ? Outcome.refused(Fault.OBJECT_HANDLE_INVALID)
-                : result.map(_ -> Outcome.Unit.UNIT);
+        return result.replaceFault(Fault.SESSION_HANDLE_INVALID, Fault.OBJECT_HANDLE_INVALID)
+                .map(_ -> Outcome.Unit.UNIT);
     }
 }

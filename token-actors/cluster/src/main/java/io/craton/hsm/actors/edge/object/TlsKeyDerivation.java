@@ -72,7 +72,7 @@ public final class TlsKeyDerivation {
     private Outcome<byte[]> version(
             Call call, SessionHandle session, ObjectHandle handle, ObjectResolver.Resolved premaster) {
         if (!premaster.object().isReadable()
-                || !access.mayUseValue(call, premaster.object())
+                || access.modeRefusal(premaster.object()).isPresent()
                 || !ObjectResolver.mayExport(
                         call, session.slot(), handle, premaster.object().attributes())) {
             return Outcome.done(new byte[] {3, 3});

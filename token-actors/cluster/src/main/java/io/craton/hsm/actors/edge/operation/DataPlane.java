@@ -145,10 +145,9 @@ public final class DataPlane {
             Pace pace,
             OperationSpec use,
             Computation<T> work) {
-        return key -> charge.pay(object, use) instanceof Outcome.Refused<Outcome.Unit>(Fault fault)
-                ? Outcome.refused(fault)
-                : charge.parameters(use, key)
-                        .flatMap(parameters -> custodians.run(call, slot, pace, () -> work.apply(key, parameters)));
+        return key -> charge.pay(object, use)
+                .flatMap(_ -> charge.parameters(use, key))
+                .flatMap(parameters -> custodians.run(call, slot, pace, () -> work.apply(key, parameters)));
     }
 
     Outcome<OpenKey> key(SlotId slot, EdgeObject object) {

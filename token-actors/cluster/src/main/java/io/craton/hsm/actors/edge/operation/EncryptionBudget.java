@@ -121,8 +121,8 @@ public final class EncryptionBudget {
             if (allowance.isExhausted()) {
                 return Outcome.refused(Fault.KEY_EXHAUSTED);
             }
-            if (tokens.answer(allowance.more(), call.deadlineNanos()) instanceof TokenReply.Refusal(Fault fault)) {
-                return Outcome.refused(fault);
+            if (tokens.answer(allowance.more(), call.deadlineNanos()) instanceof TokenReply.Refusal refusal) {
+                return refusal.outcome();
             }
             if (allowance.take()) {
                 return Outcome.OK;

@@ -8,6 +8,7 @@ import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
@@ -68,12 +69,15 @@ public final class KeyLoans {
      * it may have been destroyed since this request's first attempt.
      */
     public Outcome<Outcome.Unit> logIn(Call call, SessionHandle session, ObjectHandle key, long use, Secret pin) {
-        boolean asks = key.isWellFormed()
-                && !(access.open(call, session, key) instanceof Outcome.Done<ObjectResolver.Resolved>(var resolved)
-                        && !resolved.object().needsPinPerUse());
-        if (call.access().denial().isPresent()) {
-            return Outcome.refused(Fault.KEY_HANDLE_INVALID);
+        if (!key.isWellFormed()) {
+            return Outcome.refused(Fault.OPERATION_NOT_INITIALIZED);
         }
+        Outcome<ObjectResolver.Resolved> opened = access.open(call, session, key);
+        if (Denial.of(opened).isPresent()) {
+            return opened.mapFault(_ -> Fault.KEY_HANDLE_INVALID).asRefusal();
+        }
+        boolean asks = !(opened instanceof Outcome.Done<ObjectResolver.Resolved>(var resolved))
+                || resolved.object().needsPinPerUse();
         return asks
                 ? sessions.loginForUse(call, session, key, use, pin)
                 : Outcome.refused(Fault.OPERATION_NOT_INITIALIZED);
@@ -143,8 +147,8 @@ public final class KeyLoans {
             case TokenReply.LeasedObject lent ->
                 Outcome.done(new Loan(
                         new EdgeObject(session.slot(), lent.uid(), lent.attributes(), lent.material(), transit), true));
-            case TokenReply.Refusal(Fault fault) ->
-                Outcome.refused(fault == Fault.OBJECT_HANDLE_INVALID ? Fault.KEY_HANDLE_INVALID : fault);
+            case TokenReply.Refusal refusal ->
+                refusal.<Loan>outcome().replaceFault(Fault.OBJECT_HANDLE_INVALID, Fault.KEY_HANDLE_INVALID);
             case TokenReply other -> throw SessionService.unexpected(other);
         };
     }

@@ -260,7 +260,7 @@ public final class MultiPartOperations {
 
     /** The grants may have changed since the operation began. */
     private static boolean isRestricted(Call call, EdgeSession session) {
-        return !call.access().policy().isUnrestricted(session.handle().slot());
+        return !call.policy().isUnrestricted(session.handle().slot());
     }
 
     public Outcome<Outcome.Unit> cancel(Call call, SessionHandle handle, long number) {

@@ -167,7 +167,7 @@ public final class UsageBudget {
     Outcome<Long> takeIndex(Call call, SlotId slot, ObjectHandle key) {
         return switch (tokens.ask(slot, call.deadlineNanos(), replyTo -> new TokenMessage.TakeIndex(key, replyTo))) {
             case TokenReply.IndexTaken(long index) -> Outcome.done(index);
-            case TokenReply.Refusal(Fault fault) -> {
+            case TokenReply.Refusal(Fault fault, var _) -> {
                 if (fault == Fault.STATEFUL_SIGNING_OFF && explained.add(slot)) {
                     // An application sees only a return value.
                     LOG.warn("{}: {}. {}", name(call, slot), StatefulSigning.OFF, StatefulSigning.NEXT_STEP);
@@ -183,7 +183,7 @@ public final class UsageBudget {
     public Outcome<LimitStatus> status(Call call, SlotId slot, ObjectHandle key) {
         return switch (tokens.ask(slot, call.deadlineNanos(), replyTo -> new TokenMessage.ReadLimits(key, replyTo))) {
             case TokenReply.Limits(LimitStatus status) -> Outcome.done(status);
-            case TokenReply.Refusal(Fault fault) -> Outcome.refused(fault);
+            case TokenReply.Refusal refusal -> refusal.outcome();
             case TokenReply other -> throw SessionService.unexpected(other);
         };
     }

@@ -52,12 +52,12 @@ public final class Custodians {
     }
 
     /** Refuses after the device has stopped answering, so that repeated attempts do not fill the ledger with tombstones. */
-    public Outcome<?> requireUp(Call call, DeviceBinding device) {
+    public Outcome<?> requireUp(DeviceBinding device) {
         return of(device)
                 .flatMap(it -> it.status().instances().stream().anyMatch(DeviceStatus.Instance::isUp)
                                 || it.mechanisms().isEmpty()
                         ? Outcome.OK
-                        : call.rules().refuse(KeyRefusal.DEVICE_UNAVAILABLE));
+                        : Outcome.refused(KeyRefusal.DEVICE_UNAVAILABLE));
     }
 
     public List<ServedMechanism> mechanisms(Optional<DeviceBinding> device) {
@@ -76,8 +76,6 @@ public final class Custodians {
         long deadline = System.nanoTime() + Math.min(call.remainingNanos(), DeviceLedger.MAX_WORK.toNanos());
         Outcome<T> outcome = permits.computeIfAbsent(device.get(), it -> CryptoDispatcher.of(devices.permits(it)))
                 .onCallerThread(call, pace, () -> DeviceCustodian.until(deadline, work));
-        return outcome instanceof Outcome.Refused<T>(Fault fault) && fault == Fault.DEVICE_ERROR
-                ? call.rules().refuse(KeyRefusal.DEVICE_UNAVAILABLE)
-                : outcome;
+        return outcome.isRefused(Fault.DEVICE_ERROR) ? Outcome.refused(KeyRefusal.DEVICE_UNAVAILABLE) : outcome;
     }
 }

@@ -3,6 +3,7 @@ package io.craton.hsm.actors.edge.session;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Denial;
+import io.craton.hsm.core.access.MissingRight;
 import io.craton.hsm.core.access.PartGrants;
 import io.craton.hsm.core.access.RequiredRights;
 import io.craton.hsm.core.access.Right;
@@ -59,7 +60,7 @@ public final class GrantChecks {
 
     /** Whether the object exists for the application. */
     Outcome<Boolean> isVisible(Call call, EdgeSession session, EdgeObject object) {
-        return call.access().policy().selects(slot(session), object.attributes())
+        return call.policy().selects(slot(session), object.attributes())
                 ? Outcome.done(true)
                 : hasOneOf(call, session, Right.USE, object);
     }
@@ -67,12 +68,12 @@ public final class GrantChecks {
     /** Refuses with {@code fault} unless each of the rights is granted on a token object. */
     Outcome<Unit> requireAll(Call call, EdgeSession session, Set<Right> rights, EdgeObject object, Fault fault) {
         for (Right right : rights) {
-            if (call.access().policy().permits(right, slot(session), object.attributes())) {
+            if (call.policy().permits(right, slot(session), object.attributes())) {
                 continue;
             }
             Denial reason = right == Right.EXPORT ? Denial.EXPORT_NOT_GRANTED : Denial.USE_NOT_GRANTED;
             Outcome<Unit> related = hasOneOf(call, session, Set.of(right), object)
-                    .flatMap(has -> has ? Outcome.OK : call.access().deny(reason, right, fault));
+                    .flatMap(has -> has ? Outcome.OK : Outcome.refused(fault, new MissingRight(reason, right)));
             if (!related.isDone()) {
                 return related;
             }
@@ -82,14 +83,14 @@ public final class GrantChecks {
 
     /** A public key or certificate has the rights of its key. An object that a grant selects needs no request. */
     private Outcome<Boolean> hasOneOf(Call call, EdgeSession session, Set<Right> rights, EdgeObject object) {
-        AccessPolicy policy = call.access().policy();
+        AccessPolicy policy = call.policy();
         SlotId slot = slot(session);
         if (policy.permitsOneOf(rights, slot, object.attributes())
                 || PartGrants.isGrantedIssuer(policy, slot, object.attributes())) {
             return Outcome.done(true);
         }
         Outcome<Boolean> related = isRelated(call, session, rights, object);
-        return related.equals(Outcome.refused(Fault.NO_MAJORITY))
+        return related.isRefused(Fault.NO_MAJORITY)
                 ? replica.read(
                         call,
                         slot,
@@ -100,7 +101,7 @@ public final class GrantChecks {
     private Outcome<Boolean> isRelated(Call call, EdgeSession session, Set<Right> rights, EdgeObject object) {
         return read(call, session, object.holders())
                 .map(keys -> keys.stream().map(EdgeObject::attributes).toList())
-                .map(keys -> PartGrants.hasGrantedKey(call.access().policy(), rights, slot(session), keys));
+                .map(keys -> PartGrants.hasGrantedKey(call.policy(), rights, slot(session), keys));
     }
 
     /** Skips objects that were destroyed since, and private ones that the login hides. */
@@ -109,9 +110,9 @@ public final class GrantChecks {
         for (ObjectHandle handle : handles) {
             switch (source.read(call, session, handle)) {
                 case Outcome.Done<EdgeObject>(EdgeObject object) -> objects.add(object);
-                case Outcome.Refused<EdgeObject>(Fault fault) -> {
-                    if (fault != Fault.OBJECT_HANDLE_INVALID) {
-                        return Outcome.refused(fault);
+                case Outcome.Refused<EdgeObject> refused -> {
+                    if (!refused.isRefused(Fault.OBJECT_HANDLE_INVALID)) {
+                        return refused.asRefusal();
                     }
                 }
             }
@@ -122,10 +123,10 @@ public final class GrantChecks {
     /** Like {@link TokenSearch#find}, without the objects that the application may not see. */
     public Outcome<List<ObjectHandle>> find(
             Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
-        if (wanted.has(AttributeType.VALUE) && !call.access().policy().permitsAll(Right.EXPORT, slot(session))) {
+        if (wanted.has(AttributeType.VALUE) && !call.policy().permitsAll(Right.EXPORT, slot(session))) {
             return search.findGranted(call, session, wanted, after, limit);
         }
-        if (call.access().policy().seesAllObjects(slot(session))) {
+        if (call.policy().seesAllObjects(slot(session))) {
             return search.find(call, session, wanted, after, limit);
         }
         if (!after.equals(FoundObjects.START)) {
@@ -144,8 +145,8 @@ public final class GrantChecks {
             ObjectHandle handle = FoundObjects.handleAt(position);
             Outcome<Boolean> isSeen =
                     source.read(call, session, handle).flatMap(object -> isVisible(call, session, object));
-            if (isSeen instanceof Outcome.Refused<Boolean>(Fault fault) && fault != Fault.OBJECT_HANDLE_INVALID) {
-                return Outcome.refused(fault);
+            if (!isSeen.isDone() && !isSeen.isRefused(Fault.OBJECT_HANDLE_INVALID)) {
+                return isSeen.asRefusal();
             }
             if (isSeen.equals(Outcome.done(true))) {
                 seen.add(position);
@@ -158,8 +159,8 @@ public final class GrantChecks {
         if (!object.flag(AttributeType.TOKEN)) {
             return Outcome.OK;
         }
-        if (!call.access().policy().permitsOwner(slot(session), object)) {
-            return call.access().deny(Denial.CREATE_NOT_GRANTED, Right.CREATE, Fault.ACTION_PROHIBITED);
+        if (!call.policy().permitsOwner(slot(session), object)) {
+            return Outcome.refused(Fault.ACTION_PROHIBITED, new MissingRight(Denial.CREATE_NOT_GRANTED, Right.CREATE));
         }
         return require(call, slot(session), Right.CREATE, object, Denial.CREATE_NOT_GRANTED)
                 .flatMap(_ -> checkNames(call, session, Attributes.NONE, object));
@@ -180,7 +181,7 @@ public final class GrantChecks {
             return require(call, slot(session), Right.EXPORT, original, Denial.EXPORT_NOT_GRANTED);
         }
         return hasOneOf(call, session, Right.USE, source)
-                .flatMap(may -> may ? Outcome.OK : call.access().deny(Denial.USE_NOT_GRANTED, Fault.ACTION_PROHIBITED));
+                .flatMap(may -> may ? Outcome.OK : Outcome.refused(Fault.ACTION_PROHIBITED, Denial.USE_NOT_GRANTED));
     }
 
     /**
@@ -188,7 +189,7 @@ public final class GrantChecks {
      * give the application a right that it did not have on the object, not even together with a concurrent change.
      */
     public Outcome<Unit> checkChange(Call call, EdgeSession session, Attributes before, Attributes after) {
-        AccessPolicy policy = call.access().policy();
+        AccessPolicy policy = call.policy();
         SlotId slot = slot(session);
         boolean isGranted = policy.permits(Right.DESTROY, slot, before)
                 && policy.permits(Right.CREATE, slot, before)
@@ -197,7 +198,7 @@ public final class GrantChecks {
                         .allMatch(right -> policy.permits(right, slot, before)
                                 || !policy.bringsCloserTo(right, slot, before, after));
         if (!isGranted) {
-            return call.access().deny(Denial.CHANGE_NOT_GRANTED, Fault.ACTION_PROHIBITED);
+            return Outcome.refused(Fault.ACTION_PROHIBITED, Denial.CHANGE_NOT_GRANTED);
         }
         Outcome<Unit> lifecycle = changesLifecycle(before, after)
                 ? require(call, slot, Right.LIFECYCLE, before, Denial.LIFECYCLE_NOT_GRANTED)
@@ -217,9 +218,9 @@ public final class GrantChecks {
     }
 
     public static Outcome<Unit> require(Call call, SlotId slot, Right right, Attributes object, Denial reason) {
-        return call.access().policy().permits(right, slot, object)
+        return call.policy().permits(right, slot, object)
                 ? Outcome.OK
-                : call.access().deny(reason, right, Fault.ACTION_PROHIBITED);
+                : Outcome.refused(Fault.ACTION_PROHIBITED, new MissingRight(reason, right));
     }
 
     /**
@@ -255,7 +256,7 @@ public final class GrantChecks {
     }
 
     private Outcome<Unit> checkName(Call call, EdgeSession session, Attributes name) {
-        if (call.access().policy().permits(Right.CREATE, slot(session), name)) {
+        if (call.policy().permits(Right.CREATE, slot(session), name)) {
             // The grant selects by this name alone, so it covers every object that has it.
             return Outcome.OK;
         }
@@ -268,13 +269,13 @@ public final class GrantChecks {
                         ? Outcome.done(false)
                         : read(call, session, FoundObjects.at(handles, true).handles())
                                 .flatMap(others -> areOwn(call, session, others)))
-                .flatMap(own -> own ? Outcome.OK : call.access().deny(Denial.NAME_IN_USE, Fault.ACTION_PROHIBITED));
+                .flatMap(own -> own ? Outcome.OK : Outcome.refused(Fault.ACTION_PROHIBITED, Denial.NAME_IN_USE));
     }
 
     /** Whether the application could have created each of these objects, or the key that it belongs to. */
     private Outcome<Boolean> areOwn(Call call, EdgeSession session, List<EdgeObject> objects) {
         for (EdgeObject object : objects) {
-            if (!call.access().policy().permits(Right.CREATE, slot(session), object.attributes())) {
+            if (!call.policy().permits(Right.CREATE, slot(session), object.attributes())) {
                 Outcome<Boolean> related = isRelated(call, session, Set.of(Right.CREATE), object);
                 if (!related.equals(Outcome.done(true))) {
                     return related;

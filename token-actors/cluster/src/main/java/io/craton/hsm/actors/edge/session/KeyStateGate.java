@@ -64,8 +64,8 @@ public final class KeyStateGate {
                 .flatMap(_ -> validity(call, slot, key))
                 .flatMap(validity -> {
                     long now = time.millis();
-                    call.rules().noteState(validity.stateAt(now));
-                    return call.rules().enforce(validity.checkUse(operation, use.mechanism(), use.parameters(), now));
+                    call.names().noteState(validity.stateAt(now));
+                    return Outcome.enforce(validity.checkUse(operation, use.mechanism(), use.parameters(), now));
                 });
     }
 
@@ -75,7 +75,7 @@ public final class KeyStateGate {
             return Outcome.done(after);
         }
         return validity(call, slot, key)
-                .flatMap(validity -> call.rules().enforce(validity.checkChange(key.attributes(), after, time.millis())))
+                .flatMap(validity -> Outcome.enforce(validity.checkChange(key.attributes(), after, time.millis())))
                 .map(_ -> after);
     }
 
@@ -84,12 +84,9 @@ public final class KeyStateGate {
         return withoutLimitedOriginal(call, slot, key, KeyRule.KEY_HAS_USAGE_LIMITS)
                 .flatMap(_ -> state(call, slot, key))
                 .flatMap(state -> {
-                    call.rules().noteState(state);
-                    return call.rules()
-                            .enforce(
-                                    state == KeyState.ACTIVE
-                                            ? Optional.empty()
-                                            : Optional.of(KeyRule.WRAPPED_KEY_NOT_ACTIVE));
+                    call.names().noteState(state);
+                    return Outcome.enforce(
+                            state == KeyState.ACTIVE ? Optional.empty() : Optional.of(KeyRule.WRAPPED_KEY_NOT_ACTIVE));
                 });
     }
 
@@ -98,7 +95,7 @@ public final class KeyStateGate {
         Outcome<Outcome.Unit> all = Outcome.OK;
         for (ObjectHandle original : key.originals()) {
             all = all.flatMap(_ -> original(call, slot, original))
-                    .flatMap(it -> call.rules().enforce(it.isLimited() ? Optional.of(rule) : Optional.empty()));
+                    .flatMap(it -> Outcome.enforce(it.isLimited() ? Optional.of(rule) : Optional.empty()));
         }
         return all;
     }
@@ -126,7 +123,7 @@ public final class KeyStateGate {
                 slot,
                 call.deadlineNanos(),
                 replyTo -> new TokenMessage.Change(new TokenCommand.Duplicate(handle, false), replyTo));
-        return reply instanceof TokenReply.Refusal(Fault fault) ? Outcome.refused(fault) : Outcome.OK;
+        return reply instanceof TokenReply.Refusal refusal ? refusal.outcome() : Outcome.OK;
     }
 
     private static boolean holdsKeyMaterial(Attributes object) {
@@ -191,8 +188,8 @@ public final class KeyStateGate {
                     call.deadlineNanos(),
                     replyTo -> new TokenMessage.LeaseKeyState(key, self, token.stamp(), replyTo))) {
                 case TokenReply.LeasedKeyState leased -> token.store(leased, asked);
-                case TokenReply.Refusal(Fault fault) -> {
-                    return Outcome.refused(fault);
+                case TokenReply.Refusal refusal -> {
+                    return refusal.outcome();
                 }
                 case TokenReply other -> throw SessionService.unexpected(other);
             }

@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves a session's object handles, under a lease for token objects, and checks afterwards whether a result computed
@@ -132,7 +131,7 @@ public final class ObjectResolver {
     /** The object {@code handle}, as {@code session} may see it. Refused: SESSION_HANDLE_INVALID, OBJECT_HANDLE_INVALID. */
     public Outcome<Resolved> open(Call call, SessionHandle session, ObjectHandle handle) {
         return switch (registry.session(call, session)) {
-            case Outcome.Refused<EdgeSession>(Fault fault) -> Outcome.refused(fault);
+            case Outcome.Refused<EdgeSession> refused -> refused.asRefusal();
             case Outcome.Done<EdgeSession>(EdgeSession here) -> open(call, here, handle);
         };
     }
@@ -151,24 +150,24 @@ public final class ObjectResolver {
         if (opened instanceof Outcome.Done<Resolved>(Resolved resolved)) {
             call.names().note(handle, resolved.object().name());
             if (!handle.isSessionObject()
-                    && !call.access().policy().seesAllObjects(session.handle().slot())) {
+                    && !call.policy().seesAllObjects(session.handle().slot())) {
                 return grants.isVisible(call, session, resolved.object())
-                        .flatMap(isVisible -> isVisible ? opened : hidden(call, session));
+                        .flatMap(isVisible -> isVisible ? opened : hidden(session));
             }
         }
         return opened;
     }
 
     /** An object that is not granted gets the same answer as one that does not exist. */
-    private Outcome<Resolved> hidden(Call call, EdgeSession session) {
+    private Outcome<Resolved> hidden(EdgeSession session) {
         return tokens.isWithoutMajority(session.handle().slot())
                 ? Outcome.refused(Fault.NO_MAJORITY)
-                : call.access().deny(Denial.OBJECT_NOT_GRANTED, Fault.OBJECT_HANDLE_INVALID);
+                : Outcome.refused(Fault.OBJECT_HANDLE_INVALID, Denial.OBJECT_NOT_GRANTED);
     }
 
     /** Whether the grants allow reading the secret values of an object that the caller has opened. */
     public static boolean mayExport(Call call, SlotId slot, ObjectHandle handle, Attributes object) {
-        return !needsGrant(handle) || call.access().policy().permits(Right.EXPORT, slot, object);
+        return !needsGrant(handle) || call.policy().permits(Right.EXPORT, slot, object);
     }
 
     /** Whether grants apply to the object. Session objects belong to the caller. */
@@ -182,15 +181,14 @@ public final class ObjectResolver {
      */
     public Outcome<Resolved> openKey(Call call, SessionHandle session, ObjectHandle handle, Purpose purpose) {
         return switch (registry.session(call, session)) {
-            case Outcome.Refused<EdgeSession>(Fault fault) -> Outcome.refused(fault);
+            case Outcome.Refused<EdgeSession> refused -> refused.asRefusal();
             case Outcome.Done<EdgeSession>(EdgeSession here) -> openKey(call, here, handle, purpose);
         };
     }
 
     public Outcome<Resolved> openKey(Call call, EdgeSession session, ObjectHandle handle, Purpose purpose) {
-        Outcome<Resolved> opened = withOriginals(call, session, asKey(call, open(call, session, handle)));
-        if (!needsGrant(handle)
-                || call.access().policy().isUnrestricted(session.handle().slot())) {
+        Outcome<Resolved> opened = withOriginals(call, session, asKey(open(call, session, handle)));
+        if (!needsGrant(handle) || call.policy().isUnrestricted(session.handle().slot())) {
             return opened;
         }
         return opened.map(Resolved::object)
@@ -211,8 +209,8 @@ public final class ObjectResolver {
             Function<Resolved, Outcome<T>> work) {
         while (true) {
             switch (openKey(call, session, handle, purpose)) {
-                case Outcome.Refused<Resolved>(Fault fault) -> {
-                    return Outcome.refused(fault);
+                case Outcome.Refused<Resolved> refused -> {
+                    return refused.asRefusal();
                 }
                 case Outcome.Done<Resolved>(Resolved resolved) -> {
                     Outcome<T> result = work.apply(resolved);
@@ -234,20 +232,17 @@ public final class ObjectResolver {
                 : opened;
     }
 
-    private Outcome<Resolved> asKey(Call call, Outcome<Resolved> opened) {
-        return switch (opened) {
-            case Outcome.Refused<Resolved>(Fault fault) ->
-                Outcome.refused(fault == Fault.OBJECT_HANDLE_INVALID ? Fault.KEY_HANDLE_INVALID : fault);
-            case Outcome.Done<Resolved>(Resolved resolved) ->
-                mayUseValue(call, resolved.object()) ? opened : Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED);
-        };
+    private Outcome<Resolved> asKey(Outcome<Resolved> opened) {
+        if (!(opened instanceof Outcome.Done<Resolved>(Resolved key))) {
+            return opened.replaceFault(Fault.OBJECT_HANDLE_INVALID, Fault.KEY_HANDLE_INVALID);
+        }
+        Optional<ModeRefusal> refusal = modeRefusal(key.object());
+        return refusal.isEmpty() ? opened : Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED, refusal.get());
     }
 
-    /** Whether this node may use the key's value in any way, including returning it to a caller. */
-    public boolean mayUseValue(Call call, EdgeObject object) {
-        Optional<ModeRefusal> refusal = ModeRefusal.ofKey(object.attributes(), isInApprovedMode);
-        refusal.ifPresent(call.indicator()::refuse);
-        return refusal.isEmpty();
+    /** Present if this node may not use the key's value in any way, including returning it to a caller. */
+    public Optional<ModeRefusal> modeRefusal(EdgeObject object) {
+        return ModeRefusal.ofKey(object.attributes(), isInApprovedMode);
     }
 
     private Outcome<Resolved> tokenObject(Call call, EdgeSession session, ObjectHandle handle) {
@@ -258,11 +253,11 @@ public final class ObjectResolver {
             if (known != null) {
                 return Outcome.done(new ResolvedTokenObject(known, token, session));
             }
-            Fault fault = fetch(call, session, handle, needsLease);
-            if (fault != null) {
-                return fault == Fault.NO_MAJORITY
+            Outcome<Outcome.Unit> fetched = fetch(call, session, handle, needsLease);
+            if (!fetched.isDone()) {
+                return fetched.isRefused(Fault.NO_MAJORITY)
                         ? replicaObject(call, session.handle().slot(), handle)
-                        : Outcome.refused(fault);
+                        : fetched.asRefusal();
             }
             // The object did not match our lease (a new leader, or a revocation in progress), so request a new lease.
             needsLease = true;
@@ -272,8 +267,8 @@ public final class ObjectResolver {
         }
     }
 
-    /** Requests the object, and a lease if needed, from the leader. Returns the fault, or null on success. */
-    private @Nullable Fault fetch(Call call, EdgeSession session, ObjectHandle handle, boolean needsLease) {
+    /** Requests the object, and a lease if needed, from the leader.  */
+    private Outcome<Outcome.Unit> fetch(Call call, EdgeSession session, ObjectHandle handle, boolean needsLease) {
         SlotId slot = session.handle().slot();
         EdgeToken token = session.token();
         long asked = System.nanoTime();
@@ -285,9 +280,9 @@ public final class ObjectResolver {
         return switch (reply) {
             case TokenReply.LeasedObject leased -> {
                 token.store(call.application(), leased, asked);
-                yield null;
+                yield Outcome.OK;
             }
-            case TokenReply.Refusal(Fault fault) -> fault;
+            case TokenReply.Refusal refusal -> refusal.outcome();
             case TokenReply other -> throw SessionService.unexpected(other);
         };
     }
@@ -306,8 +301,8 @@ public final class ObjectResolver {
     private Outcome<Resolved> sessionObject(Call call, EdgeSession session, ObjectHandle handle) {
         while (true) {
             switch (readyOwner(call, session, handle)) {
-                case Outcome.Refused<EdgeSession>(Fault fault) -> {
-                    return Outcome.refused(fault);
+                case Outcome.Refused<EdgeSession> refused -> {
+                    return refused.asRefusal();
                 }
                 case Outcome.Done<EdgeSession>(EdgeSession owner) -> {
                     Optional<Outcome<Resolved>> answer = certainObject(call, owner, handle);
@@ -322,8 +317,8 @@ public final class ObjectResolver {
     private Outcome<EdgeSession> readyOwner(Call call, EdgeSession session, ObjectHandle handle) {
         Outcome<EdgeSession> found = registry.owner(call, session.handle().slot(), handle);
         return switch (found) {
-            case Outcome.Refused<EdgeSession>(Fault fault) ->
-                Outcome.refused(fault == Fault.SESSION_HANDLE_INVALID ? Fault.OBJECT_HANDLE_INVALID : fault);
+            case Outcome.Refused<EdgeSession> _ ->
+                found.replaceFault(Fault.SESSION_HANDLE_INVALID, Fault.OBJECT_HANDLE_INVALID);
             case Outcome.Done<EdgeSession>(EdgeSession owner) ->
                 owner.ready().state() == Future.State.SUCCESS && !owner.isAheadOf(call)
                         ? found
@@ -347,8 +342,8 @@ public final class ObjectResolver {
         }
         if (object.get().isPrivate()) {
             Outcome<Optional<Role>> login = sessions.login(call, owner);
-            if (login instanceof Outcome.Refused<Optional<Role>>(Fault fault)) {
-                return Outcome.refused(fault);
+            if (!login.isDone()) {
+                return login.asRefusal();
             }
             if (!login.equals(Outcome.done(Optional.of(Role.USER)))) {
                 return Outcome.refused(Fault.OBJECT_HANDLE_INVALID);

@@ -139,7 +139,7 @@ public final class SessionRegistry {
             }
             switch (awaitReady(session, call)) {
                 case Outcome.Done<EdgeSession>(EdgeSession ready) -> all.add(ready);
-                case Outcome.Refused<EdgeSession>(Fault fault) -> {
+                case Outcome.Refused<EdgeSession>(Fault fault, var _) -> {
                     // A session that has ended meanwhile has no objects left.
                     if (fault != Fault.SESSION_HANDLE_INVALID) {
                         return Outcome.refused(fault);
@@ -154,7 +154,7 @@ public final class SessionRegistry {
     private void bring(Call call, Queue<SessionHandle> waiting, AtomicBoolean lacksMemory) {
         while (call.remainingNanos() > 0 && !lacksMemory.get() && waiting.poll() instanceof SessionHandle handle) {
             Outcome<EdgeSession> arrived = session(call, handle).flatMap(session -> awaitReady(session, call));
-            if (arrived.equals(Outcome.refused(Fault.DEVICE_MEMORY))) {
+            if (arrived.isRefused(Fault.DEVICE_MEMORY)) {
                 lacksMemory.set(true);
             }
         }
@@ -187,7 +187,7 @@ public final class SessionRegistry {
                 residencies.happened(application, new Event.Listed(residency, slot, call.moves(), all));
                 yield Outcome.OK;
             }
-            case TokenReply.Refusal(Fault fault) -> {
+            case TokenReply.Refusal(Fault fault, var _) -> {
                 residencies.happened(application, new Event.Unanswered(residency, slot));
                 yield Outcome.refused(fault);
             }
@@ -244,8 +244,8 @@ public final class SessionRegistry {
             EdgeSession here;
             switch (session(call, handle)) {
                 case Outcome.Done<EdgeSession>(EdgeSession found) -> here = found;
-                case Outcome.Refused<EdgeSession>(Fault fault) -> {
-                    return Outcome.refused(fault);
+                case Outcome.Refused<EdgeSession> refused -> {
+                    return refused.asRefusal();
                 }
             }
             if (tokens.isWithoutMajority(handle.slot()) || here.isBehind(call)) {
@@ -289,8 +289,7 @@ public final class SessionRegistry {
         if (first != null) {
             // The other call may predate a move, or may have had an earlier deadline.
             Outcome<EdgeSession> joined = await(first, call);
-            boolean mayTry =
-                    joined.isDone() || joined.equals(Outcome.refused(Fault.DEVICE_ERROR)) && call.remainingNanos() > 0;
+            boolean mayTry = joined.isDone() || joined.isRefused(Fault.DEVICE_ERROR) && call.remainingNanos() > 0;
             return mayTry ? session(call, handle) : joined;
         }
         Outcome<EdgeSession> arrived = Outcome.refused(Fault.DEVICE_ERROR);
@@ -332,7 +331,7 @@ public final class SessionRegistry {
                         .map(Outcome::done)
                         .orElse(Outcome.refused(Fault.SESSION_HANDLE_INVALID)); // it was closed meanwhile
             }
-            case TokenReply.Refusal(Fault fault) -> {
+            case TokenReply.Refusal(Fault fault, var _) -> {
                 boolean hasEnded = fault == Fault.SESSION_HANDLE_INVALID;
                 residencies.happened(application, new Event.Unconfirmed(residency, handle, hasEnded));
                 yield Outcome.refused(fault);

@@ -21,7 +21,6 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.id.TokenSlots;
-import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.memory.Footprint;
 import io.craton.hsm.core.object.AttributeType;
@@ -79,7 +78,7 @@ public final class SessionService {
      * not answer, because a missing slot would look unplugged.
      */
     public Outcome<List<TokenView>> views(Call call, SlotSet wanted) {
-        SlotSet seen = wanted.and(call.access().policy().slots());
+        SlotSet seen = wanted.and(call.policy().slots());
         TokenSlots used = tokens.slots(call.deadlineNanos());
         Stream<SlotId> asked = Stream.concat(
                 used.found().stream().filter(seen::has),
@@ -117,8 +116,8 @@ public final class SessionService {
         for (CompletionStage<TokenReply> reply : asked) {
             switch (view(tokens.answer(reply, deadlineNanos))) {
                 case Outcome.Done<TokenView>(TokenView view) -> views.add(view);
-                case Outcome.Refused<TokenView>(Fault fault) -> {
-                    return Outcome.refused(fault);
+                case Outcome.Refused<TokenView> refused -> {
+                    return refused.asRefusal();
                 }
             }
         }
@@ -138,7 +137,7 @@ public final class SessionService {
     private Outcome<TokenView> view(TokenReply reply) {
         return switch (reply) {
             case TokenReply.Viewed(TokenView view) -> Outcome.done(newPins.withMinimum(view));
-            case TokenReply.Refusal(Fault fault) -> Outcome.refused(fault);
+            case TokenReply.Refusal refusal -> refusal.outcome();
             case TokenReply other -> throw unexpected(other);
         };
     }
@@ -175,14 +174,14 @@ public final class SessionService {
                     }
                     Octets sealedOld = transit.seal(oldPin, SealContext.ofPin(slot));
                     // Changing a PIN that applications share would lock out the others.
-                    boolean mayChangeShared = call.access().policy().permitsAny(Right.SO, slot);
+                    boolean mayChangeShared = call.policy().permitsAny(Right.SO, slot);
                     Outcome<Outcome.Unit> changed = change(
                             call,
                             slot,
                             replyTo -> new TokenMessage.ChangePin(
                                     cause(call), session, sealedOld, sealedNew, mayChangeShared, replyTo));
-                    return changed.equals(Outcome.refused(Fault.ACTION_PROHIBITED))
-                            ? call.access().deny(Denial.SO_NOT_GRANTED, Fault.ACTION_PROHIBITED)
+                    return changed.isRefused(Fault.ACTION_PROHIBITED)
+                            ? Outcome.refused(Fault.ACTION_PROHIBITED, Denial.SO_NOT_GRANTED)
                             : changed;
                 }));
     }
@@ -215,9 +214,9 @@ public final class SessionService {
             }
             case Outcome.Done<Result>(Result other) ->
                 throw new IllegalStateException("not an answer to OpenSession: " + other);
-            case Outcome.Refused<Result>(Fault fault) -> {
+            case Outcome.Refused<Result> refused -> {
                 residencies.happened(application, new Event.Unanswered(residency, slot));
-                yield Outcome.refused(fault);
+                yield refused.asRefusal();
             }
         };
     }
@@ -267,11 +266,11 @@ public final class SessionService {
                 session.token().store(call.application(), facts);
                 yield Outcome.done(facts.login());
             }
-            case TokenReply.Refusal(Fault fault) -> {
-                if (fault == Fault.SESSION_HANDLE_INVALID) {
+            case TokenReply.Refusal refusal -> {
+                if (refusal.fault() == Fault.SESSION_HANDLE_INVALID) {
                     residencies.happened(call.application(), new Event.Ended(session.handle()));
                 }
-                yield Outcome.refused(fault);
+                yield refusal.outcome();
             }
             case TokenReply other -> throw unexpected(other);
         };
@@ -357,9 +356,7 @@ public final class SessionService {
             call.retry().set();
             return result(first);
         }
-        return reply instanceof TokenReply.KeyRefused(KeyRefusal reason)
-                ? call.rules().refuse(reason)
-                : result(reply);
+        return result(reply);
     }
 
     private Outcome<Outcome.Unit> change(Call call, SlotId slot, Function<ActorRef<TokenReply>, TokenMessage> message) {
@@ -369,37 +366,8 @@ public final class SessionService {
     private static Outcome<Result> result(TokenReply reply) {
         return switch (reply) {
             case TokenReply.Answer(Result result) -> Outcome.done(result);
-            case TokenReply.Refusal(Fault fault) -> Outcome.refused(fault);
-            case TokenReply.Repeated _,
-                    TokenReply.Slots _,
-                    TokenReply.Viewed _,
-                    TokenReply.Found _,
-                    TokenReply.FoundSoFar _,
-                    TokenReply.LeasedSearch _,
-                    TokenReply.SessionFacts _,
-                    TokenReply.Attached _,
-                    TokenReply.LeasedObject _,
-                    TokenReply.Renewed _,
-                    TokenReply.SealedAgain _,
-                    TokenReply.Reserved _,
-                    TokenReply.ReservedForAnyKey _,
-                    TokenReply.UsesReserved _,
-                    TokenReply.IndexTaken _,
-                    TokenReply.StatefulSigningIs _,
-                    TokenReply.Limits _,
-                    TokenReply.Described _,
-                    TokenReply.Statistics _,
-                    TokenReply.LeasedKeyState _,
-                    TokenReply.Busiest _,
-                    TokenReply.KeyRefused _,
-                    TokenReply.KeyDone _,
-                    TokenReply.KeysRead _,
-                    TokenReply.LookedUp _,
-                    TokenReply.Inspected _,
-                    TokenReply.InDevice _,
-                    TokenReply.LedgerRead _,
-                    TokenReply.Applications _,
-                    TokenReply.Sessions _ -> throw unexpected(reply);
+            case TokenReply.Refusal refusal -> refusal.outcome();
+            case TokenReply _ -> throw unexpected(reply);
         };
     }
 
@@ -413,8 +381,8 @@ public final class SessionService {
      */
     public Outcome<Outcome.Unit> mayBecome(Call call, SessionHandle handle, Attributes before, Attributes after) {
         return entrusted(call, handle, before, after)
-                .flatMap(_ -> call.rules().enforce(KeyDates.checkChange(before, after)))
-                .flatMap(_ -> call.rules().enforce(keyPolicy.get().checkChange(before, after)));
+                .flatMap(_ -> Outcome.enforce(KeyDates.checkChange(before, after)))
+                .flatMap(_ -> Outcome.enforce(keyPolicy.get().checkChange(before, after)));
     }
 
     /** Checks that the application may create this object. */
@@ -429,8 +397,8 @@ public final class SessionService {
         return registry.session(call, handle)
                 .flatMap(session -> login(call, session))
                 // A login can outlast the grant that allowed it.
-                .map(login -> login.filter(_ -> call.access().policy().permitsAny(Right.SO, handle.slot())))
-                .flatMap(login -> call.rules().enforce(ObjectRules.checkTrust(before, after, login)));
+                .map(login -> login.filter(_ -> call.policy().permitsAny(Right.SO, handle.slot())))
+                .flatMap(login -> Outcome.enforce(ObjectRules.checkTrust(before, after, login)));
     }
 
     private <T> Outcome<T> inSlotOf(SessionHandle session, Function<SlotId, Outcome<T>> next) {

@@ -5,7 +5,6 @@ import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.codec.AttributesCodec;
-import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.FoundObjects;
@@ -51,7 +50,7 @@ public final class TokenSearch {
     Outcome<List<ObjectHandle>> findGranted(
             Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
         SlotId slot = session.handle().slot();
-        List<String> grants = Requester.grantsOf(call.access().policy(), slot);
+        List<String> grants = Requester.grantsOf(call.policy(), slot);
         return inSteps(
                 after,
                 limit,
@@ -110,7 +109,7 @@ public final class TokenSearch {
                 found.addAll(last);
                 yield Outcome.done(FoundObjects.page(List.copyOf(found), limit));
             }
-            case TokenReply.Refusal(Fault fault) -> Outcome.refused(fault);
+            case TokenReply.Refusal refusal -> refusal.outcome();
             case TokenReply other -> throw SessionService.unexpected(other);
         };
     }

@@ -220,7 +220,7 @@ class KeyStateGateTest {
 
         done(keys.app.at().ask(call, verify));
 
-        assertThat(call.rules().keyState()).contains(KeyState.COMPROMISED);
+        assertThat(call.names().keyState()).contains(KeyState.COMPROMISED);
     }
 
     @ParameterizedTest
