@@ -1,6 +1,7 @@
 package io.craton.hsm.core;
 
 import com.google.protobuf.ByteString;
+import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
@@ -71,9 +72,10 @@ public final class Octets implements Comparable<Octets> {
         return Arrays.compareUnsigned(bytes, other.bytes);
     }
 
+    /** Takes a time that depends only on the length of this string, because the value of a data object can be a password. */
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof Octets that && Arrays.equals(bytes, that.bytes);
+        return other instanceof Octets that && MessageDigest.isEqual(bytes, that.bytes);
     }
 
     @Override

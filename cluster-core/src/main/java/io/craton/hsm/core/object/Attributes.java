@@ -107,14 +107,16 @@ public final class Attributes {
         return values.size();
     }
 
-    /** Whether this set contains every value of {@code wanted}. An empty {@code wanted} matches everything. */
+    /**
+     * Whether this set contains every value of {@code wanted}. An empty {@code wanted} matches everything. It compares all
+     * values, so that the time does not tell which of them differs, or where.
+     */
     public boolean matches(Attributes wanted) {
+        boolean matches = true;
         for (Map.Entry<AttributeType, AttributeValue> entry : wanted.values.entrySet()) {
-            if (!entry.getValue().equals(valueOf(entry.getKey()))) {
-                return false;
-            }
+            matches &= entry.getValue().equals(valueOf(entry.getKey()));
         }
-        return true;
+        return matches;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.craton.hsm.actors.token;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenKeys;
@@ -56,9 +57,13 @@ final class SearchStep {
 
     private static boolean matches(
             TokenKeys keys, StoredObject object, Attributes wanted, BiPredicate<StoredObject, Attributes> isShown) {
+        // The grants are checked only for a match, which is faster, unless the time would then confirm a guessed value.
+        boolean isByValue = wanted.has(AttributeType.VALUE);
         return keys.reader()
                 .read(object)
-                .filter(it -> keys.matches(object.handle(), it, wanted) && isShown.test(object, it))
+                .filter(it -> !isByValue || isShown.test(object, it))
+                .filter(it -> keys.matches(object.handle(), it, wanted))
+                .filter(it -> isByValue || isShown.test(object, it))
                 .isPresent();
     }
 }

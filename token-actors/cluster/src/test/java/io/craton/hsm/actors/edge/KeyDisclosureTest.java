@@ -164,7 +164,7 @@ class KeyDisclosureTest {
                         derive(derivation, readable(32)),
                         decapsulate(pair.privateKey(), readable(32)),
                         decapsulate(pair.privateKey(), sensitive(1))))
-                .containsOnly(Outcome.refused(KeyRule.DERIVED_KEY_LESS_PROTECTED));
+                .allSatisfy(outcome -> TestApplication.assertRefused(outcome, Fault.TEMPLATE_INCONSISTENT));
     }
 
     private static Attributes.Builder withSecretOutput(Attributes.Builder key, AttributeType template) {

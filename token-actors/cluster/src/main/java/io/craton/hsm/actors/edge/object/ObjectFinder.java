@@ -106,8 +106,8 @@ public final class ObjectFinder {
                                 wanted,
                                 after,
                                 limit + 1,
-                                object -> matches(object.attributes(), wanted)
-                                        && PartGrants.maySearch(policy, slot, object.attributes(), wanted)
+                                object -> PartGrants.maySearch(policy, slot, object.attributes(), wanted)
+                                        && matches(object.attributes(), wanted)
                                         && PartGrants.isVisible(
                                                 policy, slot, object.attributes(), () -> token.holders(object))));
         return inToken.flatMap(ofToken -> {
