@@ -10,16 +10,23 @@ public final class InvalidNameException extends Exception {
     private static final String TOO_LARGE =
             "A request can have " + MAX_NAMES + " names of up to " + MAX_NAME_CHARS + " characters.";
 
+    private final boolean isTooLarge;
+
     InvalidNameException(String message) {
+        this(message, false);
+    }
+
+    private InvalidNameException(String message, boolean isTooLarge) {
         super(message);
+        this.isTooLarge = isTooLarge;
     }
 
     static InvalidNameException tooLarge() {
-        return new InvalidNameException(TOO_LARGE);
+        return new InvalidNameException(TOO_LARGE, true);
     }
 
     /** Whether there are too many names, or one is too long. */
     public boolean isTooLarge() {
-        return TOO_LARGE.equals(getMessage());
+        return isTooLarge;
     }
 }

@@ -156,7 +156,7 @@ public final class DeviceClient {
             MessageReader.require(!in.hasMore());
             return value;
         } catch (IOException e) {
-            throw Pkcs11Exception.unavailable(String.valueOf(e.getMessage()));
+            throw Pkcs11Exception.of(e);
         } finally {
             MessageWriter.wipe(request);
             MessageWriter.wipe(reply);

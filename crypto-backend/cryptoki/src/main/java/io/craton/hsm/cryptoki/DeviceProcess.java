@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingDeque;
@@ -63,7 +64,7 @@ public final class DeviceProcess implements DeviceTransport {
     private final Duration timeout;
     private final List<LocalConnection> connections = new CopyOnWriteArrayList<>();
     private final BlockingDeque<LocalConnection> idle = new LinkedBlockingDeque<>();
-    private final AtomicReference<@Nullable String> endReason = new AtomicReference<>();
+    private final AtomicReference<@Nullable Ending> endReason = new AtomicReference<>();
 
     /** When each running RSA generation began. Many devices answer nothing else during one. */
     private final Map<LocalConnection, Long> slowSince = new ConcurrentHashMap<>();
@@ -142,8 +143,27 @@ public final class DeviceProcess implements DeviceTransport {
             }
             idle.addAll(connections);
         } catch (IOException e) {
-            throw new IOException(
-                    kill("did not start" + (process.isAlive() ? "" : " (exit status " + process.exitValue() + ")")), e);
+            String status = process.isAlive() ? "" : " (exit status " + process.exitValue() + ")";
+            throw kill(new Ending("did not start" + status, false)).failure(e);
+        }
+    }
+
+    /** The helper ended by itself during a request. */
+    static final class CrashException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private CrashException(String message, @Nullable IOException cause) {
+            super(message, cause);
+        }
+    }
+
+    /** @param words complete "the helper process" */
+    private record Ending(String words, boolean isCrash) {
+        static final Ending CRASHED = new Ending("ended unexpectedly", true);
+
+        IOException failure(@Nullable IOException cause) {
+            String message = "the helper process " + words;
+            return isCrash ? new CrashException(message, cause) : new IOException(message, cause);
         }
     }
 
@@ -169,7 +189,7 @@ public final class DeviceProcess implements DeviceTransport {
             connection.send(request, began + timeout.toNanos());
             reply = await(connection, began, limit, deadline);
         } catch (IOException e) {
-            throw new IOException(fail(connection), e);
+            throw fail(connection).failure(e);
         }
         if (reply.isEmpty()) {
             Background.NOW.execute(() -> awaitAbandoned(connection, began, limit));
@@ -210,8 +230,11 @@ public final class DeviceProcess implements DeviceTransport {
                 return reply;
             }
             if (hangs(connection, began, limit)) {
-                throw new IOException(kill("was stopped because the module did not answer within "
-                        + TimeUnit.NANOSECONDS.toMillis(limit) + " ms"));
+                throw kill(new Ending(
+                                "was stopped because the module did not answer within "
+                                        + TimeUnit.NANOSECONDS.toMillis(limit) + " ms",
+                                false))
+                        .failure(null);
             }
         } while (System.nanoTime() - deadline < 0 && !Thread.currentThread().isInterrupted());
         return Optional.empty();
@@ -236,19 +259,19 @@ public final class DeviceProcess implements DeviceTransport {
     }
 
     /** The closed connection is released, so that the callers who wait for one fail at once. */
-    private String fail(LocalConnection connection) {
-        String reason = kill(Pkcs11Exception.CRASHED);
+    private Ending fail(LocalConnection connection) {
+        Ending reason = kill(Ending.CRASHED);
         idle.addFirst(connection);
         return reason;
     }
 
-    /** Returns a message with the first reason. */
-    private String kill(String reason) {
+    /** Returns the first reason. */
+    private Ending kill(Ending reason) {
         if (endReason.compareAndSet(null, reason)) {
             process.destroyForcibly();
             connections.forEach(LocalConnection::close);
         }
-        return "the helper process " + endReason.get();
+        return Objects.requireNonNull(endReason.get());
     }
 
     boolean isAlive() {
@@ -258,7 +281,7 @@ public final class DeviceProcess implements DeviceTransport {
     /** Lets the helper finalise the module, and waits until it has ended. */
     @Override
     public void close() {
-        endReason.compareAndSet(null, "was stopped");
+        endReason.compareAndSet(null, new Ending("was stopped", false));
         LocalConnection.discard(process.getOutputStream());
         try {
             var _ = process.waitFor(STOP_SECONDS, TimeUnit.SECONDS);

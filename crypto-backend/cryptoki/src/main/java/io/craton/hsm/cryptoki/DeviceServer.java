@@ -144,9 +144,8 @@ final class DeviceServer {
             return device.exchange(
                     request, DeviceRequest.limit(request, settings.device().timeout()));
         } catch (IOException e) {
-            String reason = String.valueOf(e.getMessage());
-            log("The device is unavailable", reason);
-            return DeviceRequest.refusal(Pkcs11Exception.unavailable(reason));
+            log("The device is unavailable", String.valueOf(e.getMessage()));
+            return DeviceRequest.refusal(Pkcs11Exception.of(e));
         } finally {
             MessageWriter.wipe(request);
         }

@@ -1,16 +1,15 @@
 package io.craton.hsm.cryptoki;
 
+import java.io.IOException;
 import java.util.Set;
 
 /** A module could not be loaded or has refused a call. The message contains no secrets. */
 public final class Pkcs11Exception extends Exception {
     private static final long serialVersionUID = 1;
-    /** Ends the message about a crash. Only the message passes through every transport. */
-    static final String CRASHED = "ended unexpectedly";
-
     private static final long NO_CODE = -1;
     private static final long UNAVAILABLE = -2;
     private static final long MISSING_KEY = -3;
+    private static final long CRASHED = -4;
 
     private static final Set<String> LOST_DEVICE = Set.of(
             "SLOT_ID_INVALID",
@@ -43,6 +42,13 @@ public final class Pkcs11Exception extends Exception {
         return new Pkcs11Exception(UNAVAILABLE, reason);
     }
 
+    /** The request did not reach the helper, or got no answer. */
+    static Pkcs11Exception of(IOException failure) {
+        return new Pkcs11Exception(
+                failure instanceof DeviceProcess.CrashException ? CRASHED : UNAVAILABLE,
+                String.valueOf(failure.getMessage()));
+    }
+
     static Pkcs11Exception missingKey() {
         return new Pkcs11Exception(MISSING_KEY, "the device does not have the key");
     }
@@ -59,12 +65,12 @@ public final class Pkcs11Exception extends Exception {
 
     /** Whether the helper or the device has failed. The request may have been executed. */
     public boolean isUnavailable() {
-        return code == UNAVAILABLE;
+        return code == UNAVAILABLE || code == CRASHED;
     }
 
     /** Whether the helper ended during the request, which may have caused it. */
     public boolean isCrash() {
-        return isUnavailable() && String.valueOf(getMessage()).endsWith(CRASHED);
+        return code == CRASHED;
     }
 
     /** Whether the device works, but lacks a key that the request names. */

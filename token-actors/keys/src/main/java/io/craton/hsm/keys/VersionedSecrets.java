@@ -4,6 +4,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.HsmRequest;
@@ -42,11 +43,11 @@ public final class VersionedSecrets {
     /** In Base64, it fits into one request of every protocol. */
     public static final int MAX_BYTES = 32 * 1024;
 
-    /** The details of the refusals for a missing and an outdated version, for protocols with their own words. */
-    public static final String VERSION_MISSING = "A write to this secret must name its current version.";
-
-    public static final String VERSION_OUTDATED =
-            "The secret has another current version. If you are repeating a request, it may have taken effect.";
+    /** Why a write is refused that has to name the current version. */
+    public enum VersionRefusal implements Reason {
+        VERSION_MISSING,
+        VERSION_OUTDATED
+    }
 
     /** Each failed attempt means that another write has succeeded. */
     private static final int MAX_ATTEMPTS = 32;
@@ -207,11 +208,14 @@ public final class VersionedSecrets {
 
     private static void checkVersion(Optional<StoredSecret> present, SecretSettings settings, OptionalInt ifVersion) {
         if (ifVersion.isEmpty() && settings.needsVersion()) {
-            throw Refusal.malformed(VERSION_MISSING);
+            throw Refusal.malformed("A write to this secret must name its current version.")
+                    .because(VersionRefusal.VERSION_MISSING);
         }
         int current = present.map(StoredSecret::currentVersion).orElse(0);
         if (ifVersion.orElse(current) != current) {
-            throw Refusal.conflict(VERSION_OUTDATED);
+            throw Refusal.conflict(
+                            "The secret has another current version. If you are repeating a request, it may have taken effect.")
+                    .because(VersionRefusal.VERSION_OUTDATED);
         }
     }
 

@@ -41,8 +41,15 @@ public final class ApprovalExecutor {
         /** @param response of the operation, as JSON */
         record Succeeded(String response) implements Result {}
 
-        /** @param reason one or more sentences for operators */
-        record Failed(String reason) implements Result {}
+        /**
+         * @param reason one or more sentences for operators
+         * @param isOutdated whether the request needs a new approval
+         */
+        record Failed(String reason, boolean isOutdated) implements Result {
+            public Failed(String reason) {
+                this(reason, false);
+            }
+        }
     }
 
     private record Registration(
@@ -144,7 +151,7 @@ public final class ApprovalExecutor {
                 && stored.request().isApproved()
                 && registration.attempted().compareAndSet(false, true)) {
             Result result = execute(registration, stored);
-            if (result instanceof Result.Failed(String reason)) {
+            if (result instanceof Result.Failed(String reason, boolean _)) {
                 LOG.warn("approved request {} failed: {}", stored.id(), reason);
             } else {
                 LOG.info("executed approved request {}", stored.id());

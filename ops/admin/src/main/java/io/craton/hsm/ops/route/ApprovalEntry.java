@@ -55,8 +55,9 @@ public record ApprovalEntry(
         String response = result.orElse(null) instanceof Result.Succeeded(String json) ? json : null;
         boolean unfinished =
                 request.progress() instanceof Progress.Open || request.progress() instanceof Progress.Begun;
-        String failure = unfinished && result.orElse(null) instanceof Result.Failed(String reason) ? reason : null;
-        boolean outdated = failure != null && failure.startsWith(OUTDATED);
+        String failure =
+                unfinished && result.orElse(null) instanceof Result.Failed(String reason, boolean _) ? reason : null;
+        boolean outdated = failure != null && result.orElse(null) instanceof Result.Failed it && it.isOutdated();
         return new ApprovalEntry(
                 stored.id(),
                 request.requester().toString(),

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.keys.FaultText;
 import java.util.Locale;
@@ -16,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param type ends in the name of its {@link ProblemKind}, in lower case with hyphens
  * @param instance the request ID as a URN; the node's log has the same ID
  * @param fault the token's PKCS#11 return value without its prefix
+ * @param reason names the cause for programs, such as {@code name-taken}, if the type and the fault have several
  */
-@JsonPropertyOrder({"type", "title", "status", "detail", "instance", "fault"})
+@JsonPropertyOrder({"type", "title", "status", "detail", "instance", "fault", "reason"})
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Problem(
         String type,
@@ -25,7 +27,15 @@ public record Problem(
         int status,
         String detail,
         @Nullable String instance,
-        @Nullable String fault) {
+        @Nullable String fault,
+        @Nullable String reason) {
+    /** The reasons for which the admin API refuses by itself. */
+    public enum Cause implements Reason {
+        NODE_STARTING,
+        /** Repeating the request cannot execute it; it needs a new approval. */
+        APPROVAL_OUTDATED
+    }
+
     public static final String CONTENT_TYPE = "application/problem+json";
 
     private static final String ROTATE_INSTEAD =
@@ -33,7 +43,7 @@ public record Problem(
 
     /** @param detail one sentence for people; must not contain secrets */
     public static Problem of(ProblemKind kind, String detail) {
-        return new Problem(kind.urn(), kind.title(), kind.httpStatus(), detail, null, null);
+        return new Problem(kind.urn(), kind.title(), kind.httpStatus(), detail, null, null, null);
     }
 
     /** The problem for a thrown refusal. */
@@ -46,16 +56,21 @@ public record Problem(
                 kind.httpStatus(),
                 kind == ProblemKind.NAME_TAKEN ? detail + ROTATE_INSTEAD : detail,
                 null,
-                refusal.fault().map(Fault::name).orElse(null));
+                refusal.fault().map(Fault::name).orElse(null),
+                refusal.reason().map(Reason::wireName).orElse(null));
     }
 
     /** A problem of another kind, with the same fault. */
     Problem as(ProblemKind kind, String newDetail) {
-        return new Problem(kind.urn(), kind.title(), kind.httpStatus(), newDetail, instance, fault);
+        return new Problem(kind.urn(), kind.title(), kind.httpStatus(), newDetail, instance, fault, reason);
     }
 
     public Problem about(String requestId) {
-        return new Problem(type, title, status, detail, "urn:craton-hsm:request:" + requestId, fault);
+        return new Problem(type, title, status, detail, "urn:craton-hsm:request:" + requestId, fault, reason);
+    }
+
+    public boolean is(Reason wanted) {
+        return wanted.wireName().equals(reason);
     }
 
     /** The name of its {@link ProblemKind}. */

@@ -29,7 +29,8 @@ public final class ServingNode {
 
     public static Refusal starting() {
         return new Refusal(
-                ProblemKind.UNAVAILABLE,
-                "This node is starting or joining the cluster. Try again when it serves, or use another node.");
+                        ProblemKind.UNAVAILABLE,
+                        "This node is starting or joining the cluster. Try again when it serves, or use another node.")
+                .because(Problem.Cause.NODE_STARTING);
     }
 }

@@ -76,7 +76,7 @@ public final class UnknownOutcome {
     private static <R> RouteResult<R> reported(RouteResult<R> result, ApiCall<?> call) {
         if (!(result instanceof RouteResult.Refused<R>(Problem problem))
                 || !problem.kind().equals(ProblemKind.UNAVAILABLE.name())
-                || problem.equals(Problem.of(ServingNode.starting()))) {
+                || problem.is(Problem.Cause.NODE_STARTING)) {
             return result;
         }
         boolean isFollowed = OF_CALL.isBound() && OF_CALL.get().check != null;

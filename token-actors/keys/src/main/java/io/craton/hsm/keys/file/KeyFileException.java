@@ -6,16 +6,23 @@ public final class KeyFileException extends Exception {
 
     private static final String WRONG_PASSWORD = "the password is wrong, or the file is damaged";
 
+    private final boolean isWrongPassword;
+
     KeyFileException(String message) {
+        this(message, false);
+    }
+
+    private KeyFileException(String message, boolean isWrongPassword) {
         super(message);
+        this.isWrongPassword = isWrongPassword;
     }
 
     static KeyFileException wrongPassword() {
-        return new KeyFileException(WRONG_PASSWORD);
+        return new KeyFileException(WRONG_PASSWORD, true);
     }
 
     public boolean isWrongPassword() {
-        return WRONG_PASSWORD.equals(getMessage());
+        return isWrongPassword;
     }
 
     static KeyFileException unsupported(String what) {

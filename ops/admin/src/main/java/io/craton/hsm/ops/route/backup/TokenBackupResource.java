@@ -231,8 +231,9 @@ public final class TokenBackupResource {
     }
 
     private static void checkLogin(String pin, Outcome<Outcome.Unit> login) {
-        if (login instanceof Outcome.Refused<Outcome.Unit>(Fault fault, var _)) {
-            throw Refusal.of(fault, "The login with the " + pin + " failed. " + FaultText.of(fault));
+        if (login instanceof Outcome.Refused<Outcome.Unit> refused) {
+            throw Refusal.of(
+                    refused.fault(), "The login with the " + pin + " failed. " + FaultText.of(Refusal.of(refused)));
         }
     }
 

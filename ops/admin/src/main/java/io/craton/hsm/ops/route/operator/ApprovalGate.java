@@ -178,8 +178,7 @@ public final class ApprovalGate {
                         "The requester is signed out or locked, their certificate is no longer valid, or they no longer have the permission.");
             }
             if (needed(route, original) > stored.request().needed()) {
-                throw Refusal.conflict(
-                        ApprovalEntry.OUTDATED + "The change now needs more approvals. Request it again.");
+                throw outdated("The change now needs more approvals. Request it again.");
             }
             return audit.handle(
                     route.handledBy(call -> claimAndExecute(route, call, unchanged(route, call, stored), stored)),
@@ -204,8 +203,8 @@ public final class ApprovalGate {
         if (!now.request().equals(approved.request())
                 || !now.basis().equals(approved.basis())
                 || !(summary.mayBeReworded() || now.description().equals(approved.description()))) {
-            throw Refusal.conflict(ApprovalEntry.OUTDATED + "What it refers to has changed, and it would now do this: "
-                    + now.description() + ". Request it again.");
+            throw outdated("What it refers to has changed, and it would now do this: " + now.description()
+                    + ". Request it again.");
         }
         return summary;
     }
@@ -241,11 +240,19 @@ public final class ApprovalGate {
                 result, stored.id(), List.copyOf(stored.request().approvals().keySet()));
     }
 
+    private static Refusal outdated(String why) {
+        return Refusal.conflict(ApprovalEntry.OUTDATED + why).because(Problem.Cause.APPROVAL_OUTDATED);
+    }
+
+    private static Result failed(Problem problem) {
+        return new Result.Failed(problem.detail(), problem.is(Problem.Cause.APPROVAL_OUTDATED));
+    }
+
     private static Result resultOf(Supplier<RouteResult<?>> execution) {
         try {
             return result(execution.get());
         } catch (Refusal refusal) {
-            return new Result.Failed(Problem.of(refusal).detail());
+            return failed(Problem.of(refusal));
         }
     }
 
@@ -254,7 +261,7 @@ public final class ApprovalGate {
             case RouteResult.Value<?>(Object value) ->
                 new Result.Succeeded(JSON.valueToTree(value).toString());
             case RouteResult.Approved<?> approved -> result(approved.answer());
-            case RouteResult.Refused<?>(Problem problem) -> new Result.Failed(problem.detail());
+            case RouteResult.Refused<?>(Problem problem) -> failed(problem);
             case RouteResult.Pending<?> _ -> throw new IllegalStateException("an approved change cannot be pending");
         };
     }

@@ -159,7 +159,8 @@ public final class ApprovalResource {
                 .filter(later -> isWaitingForRequester(stored) && replaces(later.request(), stored.request()))
                 .findFirst()
                 .map(later -> new Result.Failed(
-                        ApprovalEntry.OUTDATED + "What it refers to has changed; see request " + later.id() + "."));
+                        ApprovalEntry.OUTDATED + "What it refers to has changed; see request " + later.id() + ".",
+                        true));
         return ApprovalEntry.of(stored, replaced.or(() -> approvals.executor().result(stored.id())));
     }
 

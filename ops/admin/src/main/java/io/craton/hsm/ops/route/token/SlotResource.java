@@ -2,6 +2,7 @@ package io.craton.hsm.ops.route.token;
 
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.NodeRefusal;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
@@ -79,10 +80,13 @@ public final class SlotResource {
                 pin + " must have " + minPinBytes + " to " + TokenLimits.MAX_PIN_BYTES + " bytes.");
     }
 
-    private Refusal refused(Fault fault, String detail, SlotId slot, ApiCall<?> call) {
-        return fault == Fault.PIN_LEN_RANGE
+    private Refusal refused(Outcome.Refused<?> refused, String detail, SlotId slot, ApiCall<?> call) {
+        if (refused.reason(NodeRefusal.class).isPresent()) {
+            return Refusal.of(refused);
+        }
+        return refused.isRefused(Fault.PIN_LEN_RANGE)
                 ? wrongLength(slots.token(slot, call).minPinLength())
-                : Refusal.of(fault, detail);
+                : Refusal.of(refused.fault(), detail);
     }
 
     private Done init(ApiCall<InitRequest> call) {
@@ -96,10 +100,10 @@ public final class SlotResource {
         Secret soPin = call.request().soPin().into(hsm.secrets());
         Outcome<Outcome.Unit> done = hsm.ask(
                 caller.next(call.principal(), call.deadlineNanos()), new HsmRequest.InitToken(slot, soPin, label));
-        if (done instanceof Outcome.Refused<Outcome.Unit>(Fault fault, var _)) {
+        if (done instanceof Outcome.Refused<Outcome.Unit> refused) {
             // The token keeps state for an application that tried a PIN until the application leaves.
             caller.leave(access, slot, call.deadlineNanos());
-            throw refused(fault, initDetail(fault), slot, call);
+            throw refused(refused, initDetail(refused.fault()), slot, call);
         }
         return Done.DONE;
     }
@@ -146,9 +150,10 @@ public final class SlotResource {
                             new HsmRequest.Login(session, Role.SECURITY_OFFICER, soPin.into(hsm.secrets())))
                     .flatMap(_ ->
                             hsm.ask(caller.next(call.principal(), call.deadlineNanos()), change.apply(hsm, session))));
-            if (done instanceof Outcome.Refused<Outcome.Unit>(Fault fault, var _)) {
+            if (done instanceof Outcome.Refused<Outcome.Unit> refused) {
+                Fault fault = refused.fault();
                 String detail = fault == Fault.PIN_INCORRECT ? "The SO PIN is incorrect." : FaultText.of(fault);
-                throw refused(fault, detail, slot, call);
+                throw refused(refused, detail, slot, call);
             }
             return Done.DONE;
         } finally {

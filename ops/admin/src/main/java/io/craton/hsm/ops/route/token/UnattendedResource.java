@@ -169,7 +169,7 @@ public final class UnattendedResource {
                             fault,
                             "The token has no room: its memory is full, or it has the PINs of "
                                     + TokenLimits.MAX_APPLICATION_PINS + " applications.");
-                default -> Refusal.of(fault);
+                default -> Refusal.of(refused);
             };
         }
     }

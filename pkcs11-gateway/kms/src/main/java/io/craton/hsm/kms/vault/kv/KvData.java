@@ -2,6 +2,7 @@ package io.craton.hsm.kms.vault.kv;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.keys.KeyOperations;
 import io.craton.hsm.keys.SecretSettings;
@@ -24,10 +25,10 @@ import java.util.function.UnaryOperator;
 /** The paths of KV version 2 that read, write, delete and destroy versions. */
 public final class KvData {
     /** Clients search for these words. */
-    private static final Map<String, String> CAS_ERRORS = Map.of(
-            VersionedSecrets.VERSION_MISSING,
+    private static final Map<Reason, String> CAS_ERRORS = Map.of(
+            VersionedSecrets.VersionRefusal.VERSION_MISSING,
             "check-and-set parameter required for this call. Send the current version.",
-            VersionedSecrets.VERSION_OUTDATED,
+            VersionedSecrets.VersionRefusal.VERSION_OUTDATED,
             "check-and-set parameter did not match the current version");
 
     private KvData() {}
@@ -129,7 +130,7 @@ public final class KvData {
         try {
             written = call.keys().secrets().put(path(call), cas, value);
         } catch (Refusal refusal) {
-            throw refusal.detail().map(CAS_ERRORS::get).map(Refusal::malformed).orElse(refusal);
+            throw refusal.reason().map(CAS_ERRORS::get).map(Refusal::malformed).orElse(refusal);
         }
         written.notTrimmed()
                 .ifPresent(
