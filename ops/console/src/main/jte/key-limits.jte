@@ -56,7 +56,7 @@
 @endif
 @if(loggedIn && !operations.isEmpty() && frame.may(AdminOperation.KEY_LIMIT_SET))
   @template.ui.dialog(frame = frame, label = isBlocked ? "Unblock or set limit" : "Set limit", style = "primary", action = shown.forms() + "/limits", cli = "craton-admin key limit set" + shown.selection() + " --operation " + operations.getFirst() + " --total 1000", content = @`
-    <p class="muted">Empty fields stay as they are. A key with a limit cannot be copied, wrapped or read.</p>
+    <p class="muted">Empty fields stay as they are. A key with a limit on a single operation cannot be copied, wrapped or read.</p>
     @template.ui.select(label = "Operation", name = "operation", options = operations)
     <div class="fields">
       @template.ui.field(label = "Limit in total", name = "total", pattern = "0|[1-9][0-9]{0,15}", hint = "Includes the uses counted so far.")

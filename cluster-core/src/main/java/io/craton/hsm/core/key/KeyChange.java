@@ -4,6 +4,7 @@ import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.limit.LimitChange;
+import io.craton.hsm.core.limit.LimitedOperation;
 
 /** A change of a key that stores no new object. The request names the key by the handle of one of its parts. */
 public sealed interface KeyChange {
@@ -33,6 +34,12 @@ public sealed interface KeyChange {
      * LimitChange#problem}, and with DEVICE_MEMORY if too many keys have limits.
      */
     record SetLimits(LimitChange change) implements KeyChange {}
+
+    /**
+     * Takes uses from a limit of exactly the named part, for a caller that applies the key itself. It needs a right with
+     * which the caller could use up the limit or stop the key anyway. Refused with KEY_EXHAUSTED if fewer are left.
+     */
+    record AllocateUses(LimitedOperation operation, long units) implements KeyChange {}
 
     /**
      * Makes the named, staged version current. Idempotent.

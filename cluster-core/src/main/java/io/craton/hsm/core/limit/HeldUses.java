@@ -29,10 +29,10 @@ public final class HeldUses {
         this.holder = holder;
     }
 
-    /** Takes one use, if there is one. */
-    public boolean take(long nowNanos) {
-        boolean has = hasUses(nowNanos);
-        used += has ? 1 : 0;
+    /** Takes all of these uses, or none. */
+    public boolean take(long units, long nowNanos) {
+        boolean has = hasUses(nowNanos) && units <= size - used;
+        used += has ? units : 0;
         return has;
     }
 
@@ -50,12 +50,19 @@ public final class HeldUses {
      *
      * @param sequence higher than in all earlier requests of the holder
      * @param waiting the number of calls that need a use; 0 to ask for nothing
+     * @param units how many uses the call that asks needs at once
      */
-    public BlockRequest request(long sequence, int waiting, long nowNanos) {
+    public BlockRequest request(long sequence, int waiting, long units, long nowNanos) {
         if (unanswered == null) {
             demand = size == 0 ? demand : Math.max(FIRST_BLOCK, 2 * used);
             unanswered = new BlockRequest(
-                    key, operation, holder, sequence, used, waiting == 0 ? 0 : Math.max(waiting, demand));
+                    key,
+                    operation,
+                    holder,
+                    sequence,
+                    used,
+                    units,
+                    waiting == 0 ? 0 : Math.max(waiting * units, demand));
             askedNanos = nowNanos;
             size = 0;
             used = 0;

@@ -42,11 +42,21 @@ public record KeyLimits(List<Limit> limits, long oneTimeKeys) {
         }
     }
 
-    /** Whether the attributes are those of a key with limits. Its value must not leave the object. */
+    /** Whether the attributes are those of a key with limits. It must not be copied inside the token. */
     public static boolean areOn(Attributes key) {
         return key.bytes(AttributeType.VENDOR_USAGE_LIMITS)
                 .filter(text -> !text.isEmpty())
                 .isPresent();
+    }
+
+    /**
+     * Whether limits keep the value of the key in the token. Those on a {@linkplain LimitedOperation#isGroup group} do
+     * not, because they also serve callers that fetch the key and take their uses in advance.
+     */
+    public static boolean confine(Attributes key) {
+        KeyLimits all = of(key);
+        return all.oneTimeKeys > 0
+                || all.limits.stream().anyMatch(it -> !it.operation().isGroup());
     }
 
     /** The limits in attributes that the object rules have accepted. */
@@ -138,6 +148,11 @@ public record KeyLimits(List<Limit> limits, long oneTimeKeys) {
         return false;
     }
 
+    /** Whether some limit counts the operations of this type. */
+    public boolean count(LimitedOperation type) {
+        return limits.stream().anyMatch(it -> it.operation().counts(type));
+    }
+
     /** Whether these limits allow nothing that {@code earlier} forbids. */
     public boolean tighten(KeyLimits earlier) {
         return oneTimeKeys == earlier.oneTimeKeys
@@ -146,14 +161,14 @@ public record KeyLimits(List<Limit> limits, long oneTimeKeys) {
     }
 
     /** Adds a limit, or replaces the one for the same operation and period. */
-    KeyLimits with(Limit limit) {
+    public KeyLimits with(Limit limit) {
         return new KeyLimits(
                 Stream.concat(limits.stream().filter(it -> !it.countsLike(limit)), Stream.of(limit))
                         .toList(),
                 oneTimeKeys);
     }
 
-    KeyLimits without(Predicate<Limit> removed) {
+    public KeyLimits without(Predicate<Limit> removed) {
         return new KeyLimits(limits.stream().filter(removed.negate()).toList(), oneTimeKeys);
     }
 }

@@ -19,10 +19,13 @@ public record LimitCounter(long total, int day, long today, boolean isBlocked, L
     /** The most that a failed node can cost. */
     public static final long MAX_BLOCK = 1_024;
 
+    /** The same for a limit in bytes, unless one operation needs more. */
+    public static final long MAX_BLOCK_BYTES = 1 << 20;
+
     /** More than a cluster has nodes. Beyond it, the oldest holder is forgotten. */
     public static final int MAX_HOLDERS = 16;
 
-    /** A block is at most this fraction (1/n) of what is left, but at least one use. */
+    /** A block is at most this fraction (1/n) of what is left, but enough for one operation. */
     private static final int REMAINDER_DIVISOR = 16;
 
     public LimitCounter {
@@ -73,10 +76,18 @@ public record LimitCounter(long total, int day, long today, boolean isBlocked, L
             }
         }
         long left = settled.left(limits);
-        long size = Math.min(Math.min(left, request.wanted()), Math.clamp(left / REMAINDER_DIVISOR, 1, MAX_BLOCK));
+        long most = request.operation() == LimitedOperation.PROTECT_BYTES ? MAX_BLOCK_BYTES : MAX_BLOCK;
+        long share = Math.max(request.least(), Math.min(left / REMAINDER_DIVISOR, most));
+        long size = left < request.least() ? 0 : Math.min(request.wanted(), share);
         return size == 0 && settled.equals(this)
                 ? this
                 : settled.with(new UseBlock(request.holder(), request.sequence(), size, day));
+    }
+
+    /** Counts uses that no block has reserved. */
+    LimitCounter plus(long units) {
+        return new LimitCounter(
+                Math.min(total + units, Limit.MAX), day, Math.min(today + units, Limit.MAX), isBlocked, blocks);
     }
 
     private LimitCounter closed(UseBlock block, long reported) {

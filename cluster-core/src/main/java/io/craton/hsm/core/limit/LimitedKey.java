@@ -49,6 +49,16 @@ public record LimitedKey(
         return after.equals(before) ? this : with(request.operation(), after);
     }
 
+    /** Counts uses that a caller makes outside the token. Refused: KEY_EXHAUSTED if fewer are left. */
+    public Outcome<LimitedKey> afterAllocation(LimitedOperation operation, long units, int day) {
+        if (units < 0 || !limits.restrict(operation)) {
+            return Outcome.refused(Fault.ARGUMENTS_BAD);
+        }
+        return units > left(operation, day)
+                ? Outcome.refused(Fault.KEY_EXHAUSTED)
+                : Outcome.done(with(operation, counter(operation).on(day).plus(units)));
+    }
+
     /** Hands out the index {@link #nextIndex}. Refused: KEY_EXHAUSTED. */
     public Outcome<LimitedKey> afterIndex() {
         return isIndexLost || nextIndex >= limits.oneTimeKeys()

@@ -7,9 +7,11 @@ import io.craton.hsm.core.object.ObjectClass;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** The types of operation that have limits of their own. */
+/** What a limit can count: the operations of one type, or all that protect data. */
 public enum LimitedOperation {
     SIGN(ObjectClass.PRIVATE_KEY, AttributeType.SIGN, AttributeType.SIGN_RECOVER),
     VERIFY(ObjectClass.PUBLIC_KEY, AttributeType.VERIFY, AttributeType.VERIFY_RECOVER),
@@ -19,21 +21,50 @@ public enum LimitedOperation {
     UNWRAP(ObjectClass.PRIVATE_KEY, AttributeType.UNWRAP),
     DERIVE(ObjectClass.PRIVATE_KEY, AttributeType.DERIVE),
     ENCAPSULATE(ObjectClass.PUBLIC_KEY, AttributeType.ENCAPSULATE),
-    DECAPSULATE(ObjectClass.PRIVATE_KEY, AttributeType.DECAPSULATE);
+    DECAPSULATE(ObjectClass.PRIVATE_KEY, AttributeType.DECAPSULATE),
+    /** All operations that protect data, together. With the next one, these are the Usage Limits of KMIP. */
+    PROTECT(SIGN, ENCRYPT, WRAP, DERIVE, ENCAPSULATE),
+    /** The bytes that those operations sign, encrypt, wrap or derive, and at least one for each operation. */
+    PROTECT_BYTES(SIGN, ENCRYPT, WRAP, DERIVE, ENCAPSULATE);
 
-    private final ObjectClass halfOfPair;
+    private final @Nullable ObjectClass halfOfPair;
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
     private final List<AttributeType> flags;
 
+    @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
+    private final List<LimitedOperation> members;
+
     LimitedOperation(ObjectClass halfOfPair, AttributeType... flags) {
         this.halfOfPair = halfOfPair;
         this.flags = List.of(flags);
+        this.members = List.of();
     }
 
-    /** The key of a pair that performs the operation. */
+    LimitedOperation(LimitedOperation... members) {
+        this.halfOfPair = null;
+        this.flags = Arrays.stream(members).flatMap(it -> it.flags.stream()).toList();
+        this.members = List.of(members);
+    }
+
+    /** The key of a pair that performs the operation. Not defined for a {@linkplain #isGroup group}. */
     public ObjectClass halfOfPair() {
-        return halfOfPair;
+        return Objects.requireNonNull(halfOfPair);
+    }
+
+    /** Whether it counts several types of operation together. */
+    public boolean isGroup() {
+        return !members.isEmpty();
+    }
+
+    /** Whether an operation of this type counts here. */
+    public boolean counts(LimitedOperation type) {
+        return this == type || members.contains(type);
+    }
+
+    /** How much an operation on this many bytes counts. */
+    public long units(long bytes) {
+        return this == PROTECT_BYTES ? Math.max(1, bytes) : 1;
     }
 
     /** The attributes that permit the operation. */
@@ -75,6 +106,6 @@ public enum LimitedOperation {
 
     /** The name in attributes and in the API. It is persisted. */
     public String label() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

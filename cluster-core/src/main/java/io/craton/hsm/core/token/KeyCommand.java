@@ -38,6 +38,7 @@ public sealed interface KeyCommand {
                         change instanceof LimitChange.SetLimits set
                                 && set.usedToday().isPresent();
                     case KeyChange.CompleteRotation _,
+                            KeyChange.AllocateUses _,
                             KeyChange.SetSchedule _,
                             KeyChange.ScheduleDeletion _,
                             KeyChange.DestroyIfDue _ -> true;

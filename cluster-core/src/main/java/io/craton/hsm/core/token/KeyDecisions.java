@@ -15,6 +15,8 @@ import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.usage.UserAndTime;
@@ -89,6 +91,7 @@ final class KeyDecisions {
             case KeyChange.SetHold it -> setHold(it);
             case KeyChange.SetLimits it ->
                 access.refusal(version(), Right.LIFECYCLE).orElseGet(() -> setLimits(it));
+            case KeyChange.AllocateUses it -> allocate(it);
             case KeyChange.CompleteRotation it -> rotation().complete(key, it);
             case KeyChange.SetSchedule it -> rotation().schedule(key, it);
             case KeyChange.RemoveSchedule _ -> rotation().unschedule(key);
@@ -187,6 +190,21 @@ final class KeyDecisions {
         return isKey
                 ? new LimitDecisions(clock.epoch()).change(keys.state(), key, it.change(), clock.today())
                 : Decision.refused(KeyRefusal.NOT_A_KEY);
+    }
+
+    private Decision<TokenEvent> allocate(KeyChange.AllocateUses it) {
+        Stream<Right> counted = Stream.of(Operation.values())
+                .filter(use ->
+                        LimitedOperation.of(use).filter(it.operation()::counts).isPresent())
+                .filter(use -> keys.part(key)
+                        .filter(part -> LimitedOperation.of(use).orElseThrow().isPermittedBy(part.attributes()))
+                        .isPresent())
+                .map(Right::of);
+        Right sufficient = counted.filter(right -> access.permits(right, keys.mainOf(key)))
+                .findFirst()
+                .orElse(Right.LIFECYCLE);
+        return access.refusal(version(), sufficient)
+                .orElseGet(() -> new LimitDecisions(clock.epoch()).allocate(keys.state(), key, it, clock.today()));
     }
 
     private Decision<TokenEvent> scheduleDeletion(KeyChange.ScheduleDeletion it) {

@@ -29,6 +29,7 @@ import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.usage.KeyTotals;
 import io.craton.hsm.core.usage.UseCount;
 import io.craton.hsm.core.usage.UserAndTime;
@@ -313,7 +314,7 @@ public final class KeyViews {
             Optional<Part> object = Optional.of(reached)
                     .filter(access::sees)
                     .flatMap(keys::part)
-                    .filter(it -> it.attributes().matches(query.wanted()) && hasInLabel(it, text))
+                    .filter(it -> ObjectRules.isFoundBy(it.attributes(), query.wanted()) && hasInLabel(it, text))
                     .map(this::brief);
             object.ifPresent(found::add);
             bytes += object.map(it -> bytesOf(it.attributes())).orElse(0L);

@@ -3,6 +3,7 @@ package io.craton.hsm.core.token;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.LimitChange;
@@ -73,6 +74,11 @@ public record LimitDecisions(long epoch) {
 
     public Decision<TokenEvent> change(TokenState state, ObjectHandle key, LimitChange change, int day) {
         return updated(state, key, key(state, key).after(change, day), true);
+    }
+
+    /** Counts uses in advance. Nodes keep their blocks. */
+    public Decision<TokenEvent> allocate(TokenState state, ObjectHandle key, KeyChange.AllocateUses it, int day) {
+        return updated(state, key, key(state, key).afterAllocation(it.operation(), it.units(), day), false);
     }
 
     /**

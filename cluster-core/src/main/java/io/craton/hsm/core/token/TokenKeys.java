@@ -18,6 +18,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.SearchTerms;
 import io.craton.hsm.core.object.VersionLabels;
+import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.usage.KeyUser;
 import java.util.Iterator;
 import java.util.List;
@@ -240,7 +241,7 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
                 && !state.lifecycles().states().of(object).holds().isEmpty()) {
             return false;
         }
-        return attributes.matches(wanted)
+        return ObjectRules.isFoundBy(attributes, wanted)
                 || (VersionLabels.namesVersion(wanted)
                         && VersionLabels.matchesByName(
                                 attributes, versionOf(object).number(), wanted));

@@ -30,6 +30,16 @@ class LimitedKeyTest {
         return ((Outcome.Done<LimitedKey>) outcome).value();
     }
 
+    @Test
+    void allocatesNothingThatANodeHolds() {
+        LimitedKey held = key("sign=32").after(request("n1/a", 1, 0), DAY);
+
+        assertThat(held.afterAllocation(SIGN, 31, DAY)).isEqualTo(Outcome.refused(Fault.KEY_EXHAUSTED));
+        assertThat(held.afterAllocation(SIGN, -1, DAY)).isEqualTo(Outcome.refused(Fault.ARGUMENTS_BAD));
+        assertThat(done(held.afterAllocation(SIGN, 30, DAY)).left(SIGN, DAY)).isZero();
+        assertThat(held.restored().afterAllocation(SIGN, 1, DAY)).isEqualTo(Outcome.refused(Fault.KEY_EXHAUSTED));
+    }
+
     @ParameterizedTest
     @CsvSource({"1000000,1024", "1600,100", "32,2", "31,1", "1,1", "0,0"})
     void blocksShrinkToOneNearTheLimit(long limit, long size) {

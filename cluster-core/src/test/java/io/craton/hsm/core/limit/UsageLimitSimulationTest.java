@@ -70,7 +70,7 @@ class UsageLimitSimulationTest {
             if (choice < 35) {
                 use(node, random.nextInt(40));
             } else if (choice < 40) {
-                requests.add(node.held.request(++node.sequence, 0, now));
+                requests.add(node.held.request(++node.sequence, 0, 1, now));
             } else if (choice < 70) {
                 deliver(requests, request -> replies.add(decide(request)));
             } else if (choice < 99) {
@@ -93,8 +93,8 @@ class UsageLimitSimulationTest {
 
         void use(Node node, long times) {
             for (long i = 0; i < times; i++) {
-                if (!node.held.take(now)) {
-                    requests.add(node.held.request(++node.sequence, 1, now));
+                if (!node.held.take(1, now)) {
+                    requests.add(node.held.request(++node.sequence, 1, 1, now));
                     return;
                 }
                 uses++;
@@ -139,8 +139,8 @@ class UsageLimitSimulationTest {
         /** The network heals, all blocks are recalled, and one node uses what is left. */
         void finish() {
             for (Node node : nodes) {
-                accept(decide(node.held.request(++node.sequence, 0, now)));
-                accept(decide(node.held.request(++node.sequence, 0, now)));
+                accept(decide(node.held.request(++node.sequence, 0, 1, now)));
+                accept(decide(node.held.request(++node.sequence, 0, 1, now)));
             }
             Node last = nodes.getFirst();
             do {

@@ -42,7 +42,7 @@ final class Allowances {
                 key -> new Allowance(
                         new HeldUses(key, LimitedOperation.SIGN, "n" + node.index() + "/" + world.nextUnique())));
         boolean isForEntry = allowance.askedFor == entry || world.deviates(Deviation.BLOCK_OUTLIVES_ITS_LIMIT);
-        if (isForEntry && allowance.held.take(node.clock().nanos())) {
+        if (isForEntry && allowance.held.take(1, node.clock().nanos())) {
             return true;
         }
         if (!allowance.isAsking) {
@@ -59,7 +59,10 @@ final class Allowances {
         send(
                 allowance,
                 allowance.held.request(
-                        allowance.sequence, entry == null ? 0 : 1, node.clock().nanos()));
+                        allowance.sequence,
+                        entry == null ? 0 : 1,
+                        1,
+                        node.clock().nanos()));
     }
 
     private void send(Allowance allowance, BlockRequest request) {

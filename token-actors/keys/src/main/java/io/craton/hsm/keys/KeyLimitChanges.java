@@ -65,8 +65,9 @@ public final class KeyLimitChanges {
                 .filter(limit -> status.used(limit) >= limit.max())
                 .toList();
         boolean noneRemains = Stream.of(LimitedOperation.values())
-                .filter(operation -> operation.isPermittedBy(part.attributes()))
-                .allMatch(operation -> reached.stream().anyMatch(limit -> limit.operation() == operation));
+                .filter(operation -> !operation.isGroup() && operation.isPermittedBy(part.attributes()))
+                .allMatch(operation ->
+                        reached.stream().anyMatch(limit -> limit.operation().counts(operation)));
         return reached.stream().anyMatch(limit -> limit.max() > 0 || noneRemains)
                 || (status.limits().oneTimeKeys() > 0 && status.oneTimeKeysLeft() == 0);
     }
@@ -81,7 +82,7 @@ public final class KeyLimitChanges {
             }
             return status;
         }
-        if (!key.is(ObjectClass.SECRET_KEY) && !key.is(operation.halfOfPair())) {
+        if (!operation.isGroup() && !key.is(ObjectClass.SECRET_KEY) && !key.is(operation.halfOfPair())) {
             throw refused("The other key of the pair is used to " + operation.label() + ". Select it by its handle.");
         }
         boolean computesHmacs = (operation == LimitedOperation.SIGN || operation == LimitedOperation.VERIFY)
@@ -113,6 +114,19 @@ public final class KeyLimitChanges {
                     ? refused("At most " + LimitLedger.MAX_KEYS + " keys of a token can have usage limits.")
                     : refusal;
         }
+    }
+
+    /** Counts uses that the caller makes outside the token. Refused with KEY_EXHAUSTED if fewer are left. */
+    public void allocate(TokenObject key, LimitedOperation operation, long units) {
+        // This also makes the nodes return the uses that they have reserved.
+        LimitStatus status = status(key);
+        for (Limit limit : status.limits().on(operation)) {
+            if (units < 0 || units > status.left(limit)) {
+                throw Refusal.of(
+                        Fault.KEY_EXHAUSTED, "The usage limit of the key has " + status.left(limit) + " units left.");
+            }
+        }
+        token.ask(new KeyRequest.Change(token.scope(), key.handle(), new KeyChange.AllocateUses(operation, units)));
     }
 
     /**

@@ -25,6 +25,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.rules.ObjectRules;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -266,6 +267,10 @@ public final class VersionedSecrets {
         AttributeAnswer answer = token.auditedValue(handle, AttributeType.VALUE);
         if (answer instanceof AttributeAnswer.Value(AttributeValue.Bytes(Octets value))) {
             return value;
+        }
+        if (ObjectRules.isWithheldData(keys.object(handle).attributes())) {
+            throw Refusal.conflict("Version " + version.number()
+                    + " of the secret is sensitive or not extractable, so nobody can read it.");
         }
         throw version.state() == KeyState.DISABLED
                 ? TokenAccess.refusal(KeyRefusal.of(version.holds()))

@@ -155,7 +155,7 @@ final class KeyUse {
         if (key.flag(AttributeType.ALWAYS_AUTHENTICATE)) {
             return Optional.of(KeyRule.KEY_ALWAYS_AUTHENTICATES);
         }
-        if (KeyLimits.areOn(key)) {
+        if (KeyLimits.confine(key)) {
             return Optional.of(KeyRule.KEY_HAS_USAGE_LIMITS);
         }
         if (key.flag(AttributeType.WRAP_WITH_TRUSTED) && !wrappingKey.flag(AttributeType.TRUSTED)) {

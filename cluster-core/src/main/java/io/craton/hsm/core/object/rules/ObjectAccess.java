@@ -19,6 +19,9 @@ final class ObjectAccess {
         if (ObjectSchema.of(object).isKeyMaterial(type)) {
             return isReadable(object) ? Reading.MATERIAL : Reading.SENSITIVE;
         }
+        if (type == AttributeType.VALUE && isWithheldData(object)) {
+            return Reading.SENSITIVE;
+        }
         return value(object, type).isPresent() ? Reading.VALUE : Reading.ABSENT;
     }
 
@@ -40,12 +43,18 @@ final class ObjectAccess {
         };
     }
 
-    /** A key that requires the PIN for each use or has usage limits is never readable, because that would bypass them. */
+    /** A key that requires the PIN for each use or is confined by usage limits is never readable. */
     static boolean isReadable(Attributes key) {
         return key.flag(AttributeType.EXTRACTABLE)
                 && !key.flag(AttributeType.SENSITIVE)
                 && !key.flag(AttributeType.ALWAYS_AUTHENTICATE)
-                && !KeyLimits.areOn(key);
+                && !KeyLimits.confine(key);
+    }
+
+    static boolean isWithheldData(Attributes object) {
+        return object.objectClass().orElse(null) == ObjectClass.DATA
+                && (object.flag(AttributeType.SENSITIVE)
+                        || (object.has(AttributeType.EXTRACTABLE) && !object.flag(AttributeType.EXTRACTABLE)));
     }
 
     static boolean visible(Attributes object, boolean userLoggedIn) {

@@ -76,7 +76,8 @@ final class ObjectChange {
             // Repeating what a copy inherits anyway changes nothing (section 4.1.1, item 6).
             case NEVER -> readOnlyUnless(inCopy && same);
             case TO_TRUE -> readOnlyUnless(same || on);
-            case TO_FALSE -> readOnlyUnless(same || !on);
+            // Data without CKA_EXTRACTABLE is extractable.
+            case TO_FALSE -> readOnlyUnless(same || !on || !current.has(type));
             case TO_NOTHING -> readOnlyUnless(same || value.equals(NOTHING));
             case TIGHTER -> readOnlyUnless(LimitRules.tightens(current, value));
             case NEXT_REVISION ->

@@ -316,4 +316,14 @@ public final class ObjectRules {
     public static boolean visible(Attributes object, boolean userLoggedIn) {
         return ObjectAccess.visible(object, userLoggedIn);
     }
+
+    /** Whether this is a data object whose value nobody can read, because it is sensitive or not extractable. */
+    public static boolean isWithheldData(Attributes object) {
+        return ObjectAccess.isWithheldData(object);
+    }
+
+    /** Whether a search finds the object. It never confirms a guess of a value that cannot be read. */
+    public static boolean isFoundBy(Attributes object, Attributes wanted) {
+        return !(wanted.has(AttributeType.VALUE) && isWithheldData(object)) && object.matches(wanted);
+    }
 }

@@ -239,11 +239,14 @@ public final class ObjectSchema {
                 .with(AttributeType.VENDOR_METADATA, optional(AttributeRule.Change.NEXT_REVISION));
     }
 
-    /** Section 4.5. */
+    /** Section 4.5, and the restrictions of a secret. Without them, its value can be read. */
     private static ObjectSchema data() {
         return new ObjectSchema(ObjectClass.DATA)
                 .managed()
                 .with(optional(NEVER, EMPTY), AttributeType.APPLICATION, AttributeType.OBJECT_ID, AttributeType.VALUE)
+                .with(AttributeType.SENSITIVE, optional(TO_TRUE))
+                .with(AttributeType.EXTRACTABLE, optional(TO_FALSE))
+                .with(AttributeType.DERIVE, optional(NEVER))
                 .with(AttributeType.VENDOR_TAGS, optional(FREE))
                 .with(AttributeType.VENDOR_KEY_VERSION, byToken());
     }

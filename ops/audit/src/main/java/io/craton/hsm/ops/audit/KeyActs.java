@@ -37,6 +37,8 @@ final class KeyActs {
             case KeyChange.RepeatState it ->
                 Act.of("RepeatKeyState", detail("state", it.change().to().word()));
             case KeyChange.SetLimits it -> limits(it.change());
+            case KeyChange.AllocateUses it ->
+                Act.of("AllocateKeyUses", detail("use", it.operation().label()), detail("units", it.units()));
             case KeyChange.CompleteRotation it ->
                 Act.of("CompleteRotation", detail("overlap_millis", it.overlapMillis()), detail("force", it.force()));
             case KeyChange.SetSchedule it ->

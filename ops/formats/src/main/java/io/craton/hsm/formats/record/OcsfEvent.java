@@ -45,6 +45,7 @@ final class OcsfEvent {
             "RepeatKeyState",
             "SetKeyLimits",
             "RemoveKeyLimits",
+            "AllocateKeyUses",
             "CompleteRotation",
             "SetRotationSchedule",
             "RemoveRotationSchedule",

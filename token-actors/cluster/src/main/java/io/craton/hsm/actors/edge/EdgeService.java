@@ -315,11 +315,12 @@ final class EdgeService implements HsmService {
     }
 
     private Outcome<byte[]> encrypt(Call call, SessionHandle session, OperationSpec use, Input data) {
-        return this.data.withKey(
+        return this.data.protecting(
                 call,
                 session,
                 Operation.ENCRYPT,
                 use,
+                data.length(),
                 (key, parameters) ->
                         key.encrypt(use.mechanism(), parameters, data.array(), data.offset(), data.length()));
     }

@@ -147,7 +147,7 @@ final class LimitHandler {
                             block.get().size(), Math.clamp(validMillis, 0, DAY_MILLIS), Optional.empty()));
         } else if (!state.lifecycles().limits().keys().containsKey(request.key())) {
             it.replyTo().tell(nothing(Optional.of(Fault.KEY_HANDLE_INVALID)));
-        } else if (request.wanted() == 0 || key.left(request.operation(), today()) > 0) {
+        } else if (request.wanted() == 0 || key.left(request.operation(), today()) >= request.least()) {
             it.replyTo().tell(nothing(Optional.empty()));
         } else {
             List<EdgeMessage.RecallUses> open = recalls.recall(state, request.key(), List.of(request.operation()));

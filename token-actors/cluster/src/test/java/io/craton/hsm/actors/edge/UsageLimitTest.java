@@ -175,6 +175,47 @@ final class UsageLimitTest {
     }
 
     @Test
+    void countsBytesOnAllNodesAndLeavesTheRestToSmallerOperations() {
+        ObjectHandle key = key("protect-bytes=1000");
+        for (String node : FakeCluster.NODES) {
+            application.moveTo(node);
+            done(sign(key));
+        }
+
+        assertThat(signUntilExhausted(key)).isEqualTo(1000 / DATA.length - FakeCluster.NODES.size());
+        assertRefused(application.sign(session, Mechanism.SHA256_HMAC, key, new byte[9]), Fault.KEY_EXHAUSTED);
+        done(application.sign(session, Mechanism.SHA256_HMAC, key, new byte[8]));
+        assertRefused(application.sign(session, Mechanism.SHA256_HMAC, key, new byte[0]), Fault.KEY_EXHAUSTED);
+        assertText(key, AttributeType.VENDOR_USAGE_COUNTS, "protect-bytes=1000");
+    }
+
+    @Test
+    void countsTheBytesOfEveryPart() {
+        ObjectHandle key = key("protect-bytes=64");
+        OperationSpec use = new OperationSpec(Mechanism.SHA256_HMAC, MechanismParameters.None.NONE, key);
+        done(ask(new HsmRequest.BeginOperation(session, 1, Operation.SIGN, use)));
+        done(ask(new HsmRequest.UpdateOperation(session, 1, Input.of(DATA))));
+        done(ask(new HsmRequest.UpdateOperation(session, 1, Input.of(DATA))));
+
+        assertRefused(ask(new HsmRequest.UpdateOperation(session, 1, Input.of(new byte[1]))), Fault.KEY_EXHAUSTED);
+        assertRefused(ask(new HsmRequest.FinishOperation(session, 1)), Fault.OPERATION_NOT_INITIALIZED);
+    }
+
+    @Test
+    void letsAKeyWithOnlyALimitOnProtectingBeReadButNotCopied() {
+        ObjectHandle key = key("protect=1");
+
+        assertThat(read(key, AttributeType.VALUE))
+                .isInstanceOfSatisfying(
+                        AttributeAnswer.Material.class, it -> it.value().close());
+        assertRefused(
+                ask(new HsmRequest.CopyObject(session, key, Template.of(Attributes.NONE))), Fault.ACTION_PROHIBITED);
+        done(set(key, limits("sign=5,protect=1")));
+        assertThat(read(key, AttributeType.VALUE)).isInstanceOf(AttributeAnswer.Sensitive.class);
+        assertThat(signUntilExhausted(key)).isEqualTo(1);
+    }
+
+    @Test
     void applicationsCanOnlyTightenLimits() {
         ObjectHandle key = key("");
         done(sign(key));

@@ -201,6 +201,7 @@ class TravellingMessagesTest {
                 new KeyChange.CancelDeletion(),
                 new KeyChange.SetHold(KeyHold.OPERATOR, true),
                 new KeyChange.Destroy(false),
+                new KeyChange.AllocateUses(LimitedOperation.PROTECT_BYTES, 16),
                 new KeyChange.DestroyIfDue(),
                 new KeyChange.RepeatState(SUSPENSION));
         List<NewObject> objects = List.of(new NewObject(BLOB, true, BLOB, Optional.empty()));

@@ -7,6 +7,7 @@ import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
@@ -35,6 +36,8 @@ public final class ReadableKey implements AutoCloseable {
     static final List<AttributeType> VALUE = Arrays.stream(AttributeType.values())
             .filter(type -> type.isKeyMaterial() && type != AttributeType.VENDOR_HMAC_KEY)
             .toList();
+
+    private static final String LIMITED = "it has usage limits, which a copy would not enforce";
 
     private final Template key;
 
@@ -166,7 +169,8 @@ public final class ReadableKey implements AutoCloseable {
 
     /** A copy has no state, so a key may leave only if it is active, or in the state {@code tolerated}. */
     static void check(KeyService keys, TokenObject key, KeyState tolerated) {
-        Optional<String> obstacle = obstacle(key.attributes());
+        Optional<String> obstacle = obstacle(key.attributes())
+                .or(() -> Optional.of(LIMITED).filter(_ -> KeyLimits.areOn(key.attributes())));
         if (obstacle.isPresent()) {
             throw refused(obstacle.get());
         }
@@ -196,8 +200,8 @@ public final class ReadableKey implements AutoCloseable {
         if (key.flag(AttributeType.SENSITIVE)) {
             return Optional.of("it is sensitive (CKA_SENSITIVE), so it leaves the token only wrapped by another key");
         }
-        if (key.has(AttributeType.VENDOR_USAGE_LIMITS)) {
-            return Optional.of("it has usage limits, which a copy would not enforce");
+        if (KeyLimits.confine(key)) {
+            return Optional.of(LIMITED);
         }
         if (key.flag(AttributeType.ALWAYS_AUTHENTICATE)) {
             return Optional.of("it needs the PIN for each use, and a copy would not");

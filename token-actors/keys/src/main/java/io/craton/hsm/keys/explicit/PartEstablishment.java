@@ -15,6 +15,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
@@ -41,6 +42,7 @@ import io.craton.hsm.keys.managed.ManagedObjects;
 import java.util.Arrays;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Like {@link KeyEstablishment}, with one object and parameters that the caller gives.
@@ -86,6 +88,7 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
                     "This key wraps at most " + KeyEstablishment.MAX_SECRET_BYTES
                             + " bytes, or a private key as plain PKCS#8.");
         }
+        countOutside(Operation.WRAP, value.length);
         return withCopy(
                 Operation.WRAP,
                 AttributeType.ENCRYPT,
@@ -163,6 +166,7 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
                                 .mechanisms(AttributeType.ALLOWED_MECHANISMS)
                                 .isEmpty())
                 .orElseThrow(() -> Refusal.of(Fault.MECHANISM_INVALID, "This derivation needs another type of key."));
+        countOutside(Operation.DERIVE, bytes);
         if (how.parameters() instanceof MechanismParameters.Password password) {
             return taken(keys.token()
                     .inSession(session -> new HsmRequest.DerivePasswordKey(
@@ -240,6 +244,14 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
         } finally {
             Arrays.fill(value, (byte) 0);
         }
+    }
+
+    /** The token cannot count what a temporary copy does, so the uses are taken in advance. */
+    private void countOutside(Operation operation, int bytes) {
+        LimitedOperation type = LimitedOperation.of(operation).orElseThrow();
+        Stream.of(LimitedOperation.values())
+                .filter(it -> it.counts(type) && object.limits().restrict(it))
+                .forEach(it -> keys.limits().allocate(object.object(), it, it.units(bytes)));
     }
 
     private byte[] value() {

@@ -9,6 +9,7 @@ import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -120,9 +121,27 @@ public record ManagedObject(SearchPage.Hit hit) {
         return attributes().flag(AttributeType.NEVER_EXTRACTABLE);
     }
 
+    public boolean isSensitive() {
+        return attributes().flag(AttributeType.SENSITIVE);
+    }
+
+    /** Only private and secret keys always have the attribute. */
+    public boolean isExtractable() {
+        return attributes().flag(AttributeType.EXTRACTABLE) || !attributes().has(AttributeType.EXTRACTABLE);
+    }
+
+    /** Whether it has a usage attribute for the operation, which permits or forbids that. */
+    public boolean hasUsage(Operation operation) {
+        return ObjectSettings.usage(operation).filter(attributes()::has).isPresent();
+    }
+
     /** Whether its usage attributes permit the operation. */
     public boolean permits(Operation operation) {
         return ObjectSettings.usage(operation).filter(attributes()::flag).isPresent();
+    }
+
+    public KeyLimits limits() {
+        return KeyLimits.of(attributes());
     }
 
     /** When it became or will become active; empty while it waits for an activation. */

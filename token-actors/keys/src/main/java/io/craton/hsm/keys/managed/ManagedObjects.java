@@ -206,6 +206,9 @@ public record ManagedObjects(KeyService keys) {
         if (object.object().holdsKeyMaterial()) {
             try (ReadableKey key = ReadableKey.readInAnyState(keys, object.object())) {
                 return key.encoded();
+            } catch (Refusal refusal) {
+                requireNotWithheld(object);
+                throw refusal;
             }
         }
         AttributeType value =
@@ -214,7 +217,21 @@ public record ManagedObjects(KeyService keys) {
                 instanceof AttributeAnswer.Value(AttributeValue.Bytes(Octets bytes))) {
             return bytes.toByteArray();
         }
+        requireNotWithheld(object);
         throw new Refusal(ProblemKind.NOT_ALLOWED, "The application needs the right export on the object.");
+    }
+
+    /** Explains a refusal to read a value, if the object's own attributes are the reason. */
+    public static void requireNotWithheld(ManagedObject object) {
+        if (!object.isExtractable()) {
+            throw Refusal.of(
+                    Fault.KEY_UNEXTRACTABLE,
+                    "The object is not extractable. A key is extractable only if its application had the right export when it created the key.");
+        }
+        if (object.isSensitive()) {
+            throw Refusal.of(
+                    Fault.ATTRIBUTE_SENSITIVE, "The object is sensitive, so it never leaves the token in plain text.");
+        }
     }
 
     /** @throws Refusal if the object is suspended or has a hold */

@@ -4,6 +4,7 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.lifecycle.KeyDates;
+import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
@@ -56,14 +57,31 @@ public final class ObjectSettings {
         attributes.put(AttributeType.VENDOR_END_TIME, millis);
     }
 
-    /** For a private or secret key. An existing one can only become sensitive. */
+    /** An existing object can only become sensitive. */
     public void sensitive(boolean isSensitive) {
-        attributes.put(AttributeType.SENSITIVE, isSensitive);
+        protect(AttributeType.SENSITIVE, isSensitive, isSensitive);
     }
 
-    /** For a private or secret key. An existing one can only stop being extractable. */
+    /** An existing object can only stop being extractable. */
     public void extractable(boolean isExtractable) {
-        attributes.put(AttributeType.EXTRACTABLE, isExtractable);
+        protect(AttributeType.EXTRACTABLE, isExtractable, !isExtractable);
+    }
+
+    private void protect(AttributeType flag, boolean value, boolean restricts) {
+        if (objectClass.holdsKeyMaterial() || objectClass == ObjectClass.DATA) {
+            attributes.put(flag, value);
+        } else if (restricts) {
+            throw Refusal.malformed(
+                    "Public keys and certificates can always be read, so they cannot be sensitive or unextractable.");
+        }
+    }
+
+    /** For a key. An existing one can only get stricter limits. */
+    public void limits(KeyLimits limits) {
+        if (!objectClass.isKey()) {
+            throw Refusal.malformed("Only keys can have usage limits.");
+        }
+        attributes.putAll(limits.applyTo(Attributes.NONE));
     }
 
     /** @throws Refusal TOO_LARGE if it exceeds a limit */

@@ -48,7 +48,8 @@ final class KeyLimitResource {
                 LocalDate.ofEpochDay(status.day()).toString(),
                 limits.limits().stream().map(limit -> entry(limit, status)).toList(),
                 Stream.of(LimitedOperation.values())
-                        .filter(it -> it.isPermittedBy(key.attributes()) && !limits.restrict(it) && !isStateful)
+                        .filter(it ->
+                                !it.isGroup() && it.isPermittedBy(key.attributes()) && !limits.count(it) && !isStateful)
                         .map(LimitedOperation::label)
                         .toList(),
                 isStateful

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
         subcommands = {KeyLimitCommands.Show.class, KeyLimitCommands.SetLimit.class, KeyLimitCommands.Remove.class})
 final class KeyLimitCommands {
     private static final String OPERATION_HELP =
-            "sign, verify, encrypt, decrypt, wrap, unwrap, derive, encapsulate or decapsulate.";
+            "sign, verify, encrypt, decrypt, wrap, unwrap, derive, encapsulate or decapsulate; protect or protect-bytes for all operations that protect data.";
 
     private KeyLimitCommands() {}
 
@@ -45,7 +45,7 @@ final class KeyLimitCommands {
             name = "set",
             description = {
                 "Set a usage limit of a key, or unblock the key after a restore.",
-                "A key with a limit cannot be copied, wrapped or read.",
+                "A key with a limit on a single operation cannot be copied, wrapped or read.",
                 "",
                 "Example: craton-admin key limit set --token payments signing --operation sign --total 10000 --per-day 500",
                 "Example: craton-admin key limit set --token payments signing --operation sign --used 7200 --used-today 90"

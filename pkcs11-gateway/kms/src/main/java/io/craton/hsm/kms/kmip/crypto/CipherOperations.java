@@ -54,13 +54,13 @@ public final class CipherOperations {
             if (payload.flag(Tag.INIT_INDICATOR) || payload.has(Tag.AUTHENTICATED_ENCRYPTION_ADDITIONAL_DATA)) {
                 throw CryptoParameters.bad("Only the first part has the Init Indicator and additional data.");
             }
-            object.use(operation, request.data().length);
+            object.use(operation);
             return next(request, key, CryptoParameters.octets(payload, Tag.CORRELATION_VALUE), Octets.EMPTY);
         }
         CryptoParameters parameters = CryptoParameters.of(payload, object);
         CipherChoice cipher = parameters.cipher(
                 payload, operation == Operation.ENCRYPT && parameters.fields().flag(Tag.RANDOM_IV));
-        object.use(operation, request.data().length);
+        object.use(operation);
         if (!request.isLast()) {
             return next(request, key, streams.begin(key, operation, cipher), cipher.randomIv());
         }

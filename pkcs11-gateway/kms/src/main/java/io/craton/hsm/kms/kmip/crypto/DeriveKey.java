@@ -15,6 +15,7 @@ import io.craton.hsm.keys.explicit.CipherChoice;
 import io.craton.hsm.keys.explicit.Padding;
 import io.craton.hsm.keys.explicit.PartEstablishment;
 import io.craton.hsm.keys.explicit.PartEstablishment.Kdf;
+import io.craton.hsm.keys.managed.ManagedObjects;
 import io.craton.hsm.kms.kmip.KmipAttributes;
 import io.craton.hsm.kms.kmip.KmipCall;
 import io.craton.hsm.kms.kmip.material.KeyAlgorithms;
@@ -79,7 +80,7 @@ public final class DeriveKey {
                     "A derivation gives a symmetric key or secret data, with a multiple of 8 bits.");
         }
         int bytes = length.integer() / Byte.SIZE;
-        base.use(Operation.DERIVE, bytes);
+        base.use(Operation.DERIVE);
         PartEstablishment establishment = new PartEstablishment(call.keys(), base.stored());
         if (spec != null && !establishment.isReadable()) {
             return Creation.create(
@@ -88,7 +89,7 @@ public final class DeriveKey {
                     attributes,
                     (label, properties) -> establishment.deriveKey(how, new NewKey(label, spec, properties)));
         }
-        base.requireReadable();
+        ManagedObjects.requireNotWithheld(base.stored());
         Ttlv form = spec == null
                 ? Tag.SECRET_DATA.of(SecretDataType.SEED.item(), Tag.KEY_BLOCK.of(KeyFormatType.OPAQUE.item()))
                 : Tag.SYMMETRIC_KEY.of(
@@ -194,7 +195,7 @@ public final class DeriveKey {
             throw ResultReason.INVALID_FIELD.because(
                     "A second object must be secret data, in place of the Derivation Data.");
         }
-        data.use(Operation.DERIVE, 0);
+        data.use(Operation.DERIVE);
         try (Material material = data.material()) {
             return fields.withItems(Stream.concat(
                             fields.items().stream(),

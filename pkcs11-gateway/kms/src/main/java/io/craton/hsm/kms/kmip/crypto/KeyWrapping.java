@@ -105,14 +105,16 @@ public final class KeyWrapping {
         Optional<Ttlv> format = chosen.or(() -> formatOfToken(kind));
         boolean fitsToken = format.isPresent() && format.equals(formatOfToken(kind));
         // The token wraps keys in fewer states than those in which a client may read them.
-        if (fitsToken && object.isExtractable() && (object.isSensitive() || object.state() == State.ACTIVE)) {
-            key.use(Operation.WRAP, object.stored().version().main().secretBytes());
+        if (fitsToken
+                && object.stored().isExtractable()
+                && (object.stored().isSensitive() || object.state() == State.ACTIVE)) {
+            key.use(Operation.WRAP);
             Material outline = Material.of(kind, object.spec().orElse(null), new byte[0], object.form());
             return wrapped(
                     outline.withKeyValue(format.orElseThrow(), Tag.KEY_VALUE.of()),
                     establishment.wrap(cipher, object.stored().handle()));
         }
-        if (object.isSensitive() && object.isExtractable()) {
+        if (object.stored().isSensitive() && object.stored().isExtractable()) {
             throw ResultReason.ENCODING_OPTION_ERROR.because(
                     "Of sensitive objects, only keys are wrapped, with No Encoding and as Raw or PKCS#8.");
         }
@@ -126,7 +128,7 @@ public final class KeyWrapping {
             bytes = isEncoded
                     ? TtlvCodec.encode(value)
                     : value.get(Tag.KEY_MATERIAL).bytes();
-            key.use(Operation.WRAP, bytes.length);
+            key.use(Operation.WRAP);
             return wrapped(plain, establishment.wrapValue(cipher, bytes));
         } finally {
             Arrays.fill(bytes, (byte) 0);
@@ -178,7 +180,7 @@ public final class KeyWrapping {
             value.allowOnly(Tag.KEY_MATERIAL);
         }
         byte[] wrapped = (value.type() == ItemType.STRUCTURE ? value.get(Tag.KEY_MATERIAL) : value).bytes();
-        key.use(Operation.UNWRAP, wrapped.length);
+        key.use(Operation.UNWRAP);
         List<Ttlv> attributes = new ArrayList<>(given);
         attributes.add(KmipObject.linkTo(LinkType.WRAPPING_KEY_LINK, key.id()));
         if (establishment.isReadable()) {

@@ -41,7 +41,7 @@ public final class SignatureOperations {
         KmipObject object = KmipObject.of(call, payload);
         MechanismChoice choice = choice(CryptoParameters.of(payload, object), what, MechanismChoice.SALT_OF_HASH);
         byte[] data = data(payload, what);
-        object.use(Operation.SIGN, data.length);
+        object.use(Operation.SIGN);
         return List.of(
                 object.identifier(),
                 result.of(new PartOperations(call.keys(), object.stored().key()).sign(what, choice, data)));
@@ -51,7 +51,7 @@ public final class SignatureOperations {
         KmipObject object = KmipObject.of(call, payload);
         MechanismChoice choice = choice(CryptoParameters.of(payload, object), what, MechanismChoice.SALT_ANY);
         byte[] data = data(payload, what);
-        object.use(Operation.VERIFY, data.length);
+        object.use(Operation.VERIFY);
         boolean isValid = new PartOperations(call.keys(), object.stored().key())
                 .verify(what, choice, data, payload.get(signature).bytes());
         return List.of(object.identifier(), (isValid ? ValidityIndicator.VALID : ValidityIndicator.INVALID).item());

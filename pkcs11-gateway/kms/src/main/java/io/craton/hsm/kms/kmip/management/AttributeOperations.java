@@ -212,7 +212,7 @@ public final class AttributeOperations {
     private static Ttlv checked(KmipCall call, KmipObject object, Ttlv attribute, String replacedId) {
         checkState(call, object, attribute.tag());
         KmipObject.check(call, attribute, replacedId);
-        object.checkProtection(attribute);
+
         return attribute;
     }
 
@@ -228,7 +228,7 @@ public final class AttributeOperations {
                                 .filter(it ->
                                         it.time().isBefore(call.keys().time().instant()))
                                 .isPresent();
-            case USAGE_LIMITS -> object.unitsUsed() > 0;
+
             default -> false;
         };
         if (isFixed) {

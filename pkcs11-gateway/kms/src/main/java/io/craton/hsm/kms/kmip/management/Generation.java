@@ -96,7 +96,7 @@ public final class Generation {
                         ManagedObject.uniqueId(pair, ObjectClass.PUBLIC_KEY).orElseThrow()));
     }
 
-    /** The attributes of one half override the common ones. */
+    /** The attributes of one half override the common ones. A common protection of the value is for the private key. */
     private static List<Ttlv> ofHalf(Ttlv payload, Tag half) {
         List<Ttlv> own = KmipAttributes.read(payload, half);
         Set<Tag> overridden = own.stream()
@@ -106,7 +106,9 @@ public final class Generation {
         return Stream.concat(
                         own.stream(),
                         KmipAttributes.read(payload, Tag.COMMON_ATTRIBUTES).stream()
-                                .filter(it -> !overridden.contains(it.tag())))
+                                .filter(it -> !overridden.contains(it.tag()))
+                                .filter(it -> half == Tag.PRIVATE_KEY_ATTRIBUTES
+                                        || !(it.is(Tag.SENSITIVE) || it.is(Tag.EXTRACTABLE))))
                 .toList();
     }
 

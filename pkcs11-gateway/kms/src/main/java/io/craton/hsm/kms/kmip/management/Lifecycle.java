@@ -5,6 +5,7 @@ import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.keys.managed.ManagedObjects;
 import io.craton.hsm.kms.kmip.KmipCall;
 import io.craton.hsm.kms.kmip.object.KmipObject;
+import io.craton.hsm.kms.kmip.object.UsageLimit;
 import io.craton.hsm.kms.kmip.ttlv.ResultReason;
 import io.craton.hsm.kms.kmip.ttlv.Tag;
 import io.craton.hsm.kms.kmip.ttlv.Ttlv;
@@ -91,12 +92,12 @@ public final class Lifecycle {
         object.requireOnline();
         ManagedObjects.requireAvailable(object.stored());
         payload.find(Tag.CRYPTOGRAPHIC_USAGE_MASK).ifPresent(it -> object.checkUsages(it.integer()));
-        if (payload.find(Tag.USAGE_LIMITS_COUNT)
-                .filter(it -> it.longInteger() > object.unitsLeft())
-                .isPresent()) {
-            throw ResultReason.USAGE_LIMIT_EXCEEDED.because(
-                    "The Usage Limits of the object have " + object.unitsLeft() + " units left.");
-        }
+        payload.find(Tag.USAGE_LIMITS_COUNT)
+                .flatMap(wanted -> object.usageLimit().filter(it -> it.left() < wanted.longInteger()))
+                .ifPresent(it -> {
+                    throw ResultReason.USAGE_LIMIT_EXCEEDED.because(
+                            "The Usage Limits of the object have " + it.left() + " units left.");
+                });
         Duration lease = object.attribute(Tag.LEASE_TIME).orElseThrow().interval();
         if (payload.find(Tag.LEASE_TIME)
                 .filter(it -> it.interval().compareTo(lease) > 0)
@@ -121,10 +122,14 @@ public final class Lifecycle {
         KmipObject object = KmipObject.of(call, payload);
         object.checkPeriod(true);
         ManagedObjects.requireAvailable(object.stored());
-        if (object.attribute(Tag.USAGE_LIMITS).isEmpty()) {
-            throw ResultReason.ATTRIBUTE_NOT_FOUND.because("The object has no Usage Limits.");
-        }
-        object.allocate(payload.get(Tag.USAGE_LIMITS_COUNT).longInteger());
+        UsageLimit shown = object.usageLimit()
+                .orElseThrow(() -> ResultReason.ATTRIBUTE_NOT_FOUND.because("The object has no Usage Limits."));
+        call.keys()
+                .limits()
+                .allocate(
+                        object.stored().object(),
+                        shown.limit().operation(),
+                        payload.get(Tag.USAGE_LIMITS_COUNT).longInteger());
         return List.of(object.identifier());
     }
 }

@@ -37,7 +37,9 @@ public final class RecentObjects {
 
     /** A digest confirms guesses of a value, so only a caller that can read the value gets it, and the first time is audited. */
     Optional<Ttlv> digest(KmipCall call, KmipObject object) {
-        if (!object.isExtractable() || object.isSensitive() || object.stored().isArchived()) {
+        if (!object.stored().isExtractable()
+                || object.stored().isSensitive()
+                || object.stored().isArchived()) {
             return Optional.empty();
         }
         Subject subject = new Subject(call, object.stored().uniqueId(), Tag.DIGEST);

@@ -10,6 +10,7 @@ import io.craton.hsm.kms.kmip.crypto.KeyWrapping;
 import io.craton.hsm.kms.kmip.object.AttributeTable;
 import io.craton.hsm.kms.kmip.object.KmipObject;
 import io.craton.hsm.kms.kmip.object.RecordedAttributes;
+import io.craton.hsm.kms.kmip.object.UsageLimit;
 import io.craton.hsm.kms.kmip.ttlv.KmipError;
 import io.craton.hsm.kms.kmip.ttlv.ResultReason;
 import io.craton.hsm.kms.kmip.ttlv.Tag;
@@ -111,11 +112,7 @@ public final class Transfers {
         attributes.removeIf(it -> passed.contains(it.tag()));
         passed.forEach(date -> attributes.add(
                 given.find(date).filter(it -> it.time().isBefore(now)).orElseGet(() -> date.of(now))));
-        given.find(Tag.USAGE_LIMITS)
-                .filter(it -> it.has(Tag.USAGE_LIMITS_COUNT))
-                .map(it -> it.get(Tag.USAGE_LIMITS_TOTAL).longInteger()
-                        - it.get(Tag.USAGE_LIMITS_COUNT).longInteger())
-                .ifPresent(used -> attributes.add(RecordedAttributes.USED.longInteger(Math.max(0, used))));
+        attributes.replaceAll(it -> it.is(Tag.USAGE_LIMITS) ? UsageLimit.remainderOf(it) : it);
         return attributes;
     }
 

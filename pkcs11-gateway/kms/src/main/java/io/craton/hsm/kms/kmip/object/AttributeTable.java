@@ -57,8 +57,7 @@ public final class AttributeTable {
                 Tag.OPERATION_POLICY_NAME,
                 Tag.PKCS12_FRIENDLY_NAME,
                 Tag.PROTECTION_LEVEL,
-                Tag.PROTECTION_PERIOD,
-                Tag.USAGE_LIMITS);
+                Tag.PROTECTION_PERIOD);
         row(Set.of(Trait.CHANGEABLE, Trait.DELETABLE, Trait.MULTIPLE), Tag.LINK);
         row(
                 Set.of(Trait.CHANGEABLE),
@@ -66,6 +65,7 @@ public final class AttributeTable {
                 Tag.DEACTIVATION_DATE,
                 Tag.PROCESS_START_DATE,
                 Tag.PROTECT_STOP_DATE,
+                Tag.USAGE_LIMITS,
                 Tag.SENSITIVE,
                 Tag.EXTRACTABLE);
         row(

@@ -7,6 +7,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.lifecycle.KeyDates;
+import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.NewObjects;
 import io.craton.hsm.keys.managed.ManagedObject;
@@ -103,7 +104,7 @@ public final class Creation {
     private static ObjectSettings settings(KmipCall call, Part part) {
         String importedId =
                 part.find(RecordedAttributes.IMPORTED_ID).map(Ttlv::text).orElse("");
-        RecordedAttributes recorded = new RecordedAttributes(part.objectClass(), List.of());
+        RecordedAttributes recorded = new RecordedAttributes(part.objectClass(), KeyLimits.NONE, List.of());
         List<Ttlv> attributes = part.attributes().stream().distinct().toList();
         attributes.forEach(recorded::put);
         // First, because this limits the number of attributes.
@@ -121,9 +122,8 @@ public final class Creation {
                 && !call.application().profile().has(ClientProfile.Quirk.OMITS_ACTIVATE)) {
             settings.start(KeyDates.NEVER);
         }
-        part.find(Tag.CRYPTOGRAPHIC_USAGE_MASK)
-                .filter(_ -> part.objectClass().isKey())
-                .ifPresent(it -> settings.usages(UsageMask.operations(it.integer())));
+        part.find(Tag.CRYPTOGRAPHIC_USAGE_MASK).ifPresent(it -> settings.usages(UsageMask.operations(it.integer())));
+
         return settings;
     }
 }

@@ -21,7 +21,6 @@ import io.craton.hsm.kms.kmip.ttlv.value.CryptographicUsageMask;
 import io.craton.hsm.kms.kmip.ttlv.value.LinkType;
 import io.craton.hsm.kms.kmip.ttlv.value.ObjectType;
 import io.craton.hsm.kms.kmip.ttlv.value.State;
-import io.craton.hsm.kms.kmip.ttlv.value.UsageLimitsUnit;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -164,6 +163,12 @@ public final class KmipObject {
 
     /** The Digest has no value here, because that takes a read of the object. */
     public List<Ttlv> attributes() {
+        return Stream.concat(uncounted().stream(), usageLimit().map(UsageLimit::item).stream())
+                .toList();
+    }
+
+    /** Reading a count makes the nodes return their reserved uses, so operations do without it. */
+    private List<Ttlv> uncounted() {
         if (all == null) {
             all = new ServerAttributes(call.keys(), this).with(recorded);
         }
@@ -171,9 +176,12 @@ public final class KmipObject {
     }
 
     public List<Ttlv> attributes(Tag tag) {
+        if (tag == Tag.USAGE_LIMITS) {
+            return usageLimit().map(UsageLimit::item).stream().toList();
+        }
         // These are only ever recorded, and are needed often.
         boolean isRecorded = AttributeTable.is(tag, AttributeTable.Trait.MULTIPLE) && tag != Tag.LINK;
-        return (isRecorded ? recorded : attributes())
+        return (isRecorded ? recorded : uncounted())
                 .stream().filter(it -> it.is(tag)).toList();
     }
 
@@ -190,17 +198,6 @@ public final class KmipObject {
         return recorded(Tag.FRESH).map(Ttlv::bool).orElse(stored.metadata().revision() > 0);
     }
 
-    public boolean isSensitive() {
-        return stored.object().holdsKeyMaterial()
-                ? stored.object().isSensitive()
-                : recorded(Tag.SENSITIVE).map(Ttlv::bool).orElse(false);
-    }
-
-    public boolean isExtractable() {
-        return (!stored.object().holdsKeyMaterial() || stored.object().isExtractable())
-                && recorded(Tag.EXTRACTABLE).map(Ttlv::bool).orElse(true);
-    }
-
     public Optional<KeySpec> spec() {
         return KeyAlgorithms.specOf(new Key.Part(stored.handle(), stored.attributes()));
     }
@@ -212,26 +209,15 @@ public final class KmipObject {
 
     /** Reads the value, which the audit log records. The caller closes it. */
     public Material material() {
-        requireReadable();
+        requireOnline();
         return Material.of(stored.objectClass(), spec().orElse(null), objects.read(stored), form());
     }
 
-    public void requireReadable() {
-        requireOnline();
-        if (!isExtractable()) {
-            throw ResultReason.NOT_EXTRACTABLE.because(
-                    "The object is not extractable. A key is extractable only if its application had the right export when it created the key.");
-        }
-        if (isSensitive()) {
-            throw ResultReason.SENSITIVE.because("The object is sensitive, so it leaves the server only wrapped.");
-        }
-    }
-
     /**
-     * Checks an operation that is about to be done, and counts it against the Usage Limits. The token checks the state and
+     * Checks an operation that is about to be done. The token checks the state and
      * the usage again.
      */
-    public void use(Operation operation, long bytes) {
+    public void use(Operation operation) {
         boolean protects = !KeyState.DEACTIVATED.permits(operation);
         checkPeriod(protects);
         if (attribute(Tag.CRYPTOGRAPHIC_USAGE_MASK)
@@ -241,9 +227,6 @@ public final class KmipObject {
                     "The Cryptographic Usage Mask of the object does not allow it to " + KeyWords.word(operation)
                             + ".");
         }
-        recorded(Tag.USAGE_LIMITS)
-                .filter(_ -> protects)
-                .ifPresent(it -> allocate(it.get(UsageLimitsUnit.class) == UsageLimitsUnit.BYTE ? bytes : 1));
     }
 
     /** Checks the uses that a client plans. It may ask before it activates the object. */
@@ -274,29 +257,9 @@ public final class KmipObject {
         }
     }
 
-    /** The units of its Usage Limits that are not used up. */
-    public long unitsLeft() {
-        return recorded(Tag.USAGE_LIMITS)
-                .map(it -> Math.max(0, it.get(Tag.USAGE_LIMITS_TOTAL).longInteger() - unitsUsed()))
-                .orElse(Long.MAX_VALUE);
-    }
-
-    public long unitsUsed() {
-        return recorded(RecordedAttributes.USED).map(Ttlv::longInteger).orElse(0L);
-    }
-
-    public void allocate(long units) {
-        if (!objects.isChangeable(stored)) {
-            throw ResultReason.PERMISSION_DENIED.because(
-                    "Counting against Usage Limits changes the object, which needs the rights create and destroy.");
-        }
-        update((present, next) -> {
-            if (units < 0 || units > present.unitsLeft()) {
-                throw ResultReason.PERMISSION_DENIED.because(
-                        "The Usage Limits of the object have " + present.unitsLeft() + " units left.");
-            }
-            next.put(RecordedAttributes.USED.longInteger(present.unitsUsed() + units));
-        });
+    /** Asks the token for the present count. */
+    public Optional<UsageLimit> usageLimit() {
+        return UsageLimit.of(call.keys(), stored);
     }
 
     public static Ttlv linkTo(LinkType type, String id) {
@@ -321,15 +284,17 @@ public final class KmipObject {
 
     /** Checks that the object has room for these attributes too, and that they would not weaken it. */
     public void checkAddition(List<Ttlv> attributes) {
-        RecordedAttributes trial = new RecordedAttributes(stored.objectClass(), recorded);
+        RecordedAttributes trial = new RecordedAttributes(stored.objectClass(), stored.limits(), recorded);
         attributes.forEach(this::checkProtection);
         attributes.forEach(trial::put);
         var _ = trial.settings(1, true);
     }
 
-    public void checkProtection(Ttlv attribute) {
-        if ((attribute.equals(Tag.SENSITIVE.of(false)) && isSensitive())
-                || (attribute.equals(Tag.EXTRACTABLE.of(true)) && !isExtractable())) {
+    private void checkProtection(Ttlv attribute) {
+        if ((attribute.equals(Tag.SENSITIVE.of(false)) && stored.isSensitive())
+                || (attribute.equals(Tag.EXTRACTABLE.of(true)) && !stored.isExtractable())
+                || (attribute.is(Tag.USAGE_LIMITS)
+                        && !stored.limits().with(UsageLimit.parse(attribute)).tighten(stored.limits()))) {
             throw ResultReason.ATTRIBUTE_READ_ONLY.because("The protection of an object cannot be weakened.");
         }
     }
@@ -338,7 +303,8 @@ public final class KmipObject {
     public void update(BiConsumer<KmipObject, RecordedAttributes> change) {
         KmipObject present = this;
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            RecordedAttributes next = new RecordedAttributes(stored.objectClass(), present.recorded);
+            RecordedAttributes next =
+                    new RecordedAttributes(stored.objectClass(), present.stored.limits(), present.recorded);
             next.put(Tag.FRESH.of(present.isFresh()));
             next.put(Tag.LAST_CHANGE_DATE.of(call.keys().time().instant()));
             change.accept(present, next);

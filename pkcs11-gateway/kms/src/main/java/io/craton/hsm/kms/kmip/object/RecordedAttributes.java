@@ -1,6 +1,7 @@
 package io.craton.hsm.kms.kmip.object;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectMetadata;
 import io.craton.hsm.core.usage.UsageLimits;
@@ -15,7 +16,6 @@ import io.craton.hsm.kms.kmip.ttlv.Ttlv;
 import io.craton.hsm.kms.kmip.ttlv.TtlvCodec;
 import io.craton.hsm.kms.kmip.ttlv.Vocabulary;
 import io.craton.hsm.kms.kmip.ttlv.value.NameType;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -30,15 +30,13 @@ public final class RecordedAttributes {
     /** The note with the identifier that Import has chosen. */
     public static final Tag IMPORTED_ID = Tag.REPLACED_UNIQUE_IDENTIFIER;
 
-    /** The note with the units of the Usage Limits that are used up. */
-    public static final Tag USED = Tag.USAGE_LIMITS_COUNT;
-
-    private final ObjectClass objectClass;
+    private final KeyLimits limits;
     private final ObjectSettings settings;
     private final List<Ttlv> items;
 
-    RecordedAttributes(ObjectClass objectClass, List<Ttlv> before) {
-        this.objectClass = objectClass;
+    RecordedAttributes(ObjectClass objectClass, KeyLimits limits, List<Ttlv> before) {
+        this.limits = limits;
+
         this.settings = new ObjectSettings(objectClass);
         this.items = new ArrayList<>(before);
     }
@@ -65,8 +63,7 @@ public final class RecordedAttributes {
             return items;
         } catch (KmipError _) {
             // PKCS#11 applications can store any bytes. One such object must not make every Locate fail.
-            // Its restrictions are unknown, so it gets the strictest.
-            return List.of(Tag.EXTRACTABLE.of(false), Tag.PROTECT_STOP_DATE.of(Instant.EPOCH));
+            return List.of();
         }
     }
 
@@ -77,7 +74,7 @@ public final class RecordedAttributes {
         }
         var _ = switch (item.tag()) {
             case LAST_CHANGE_DATE, ARCHIVE_DATE, COMPROMISE_OCCURRENCE_DATE -> item.time();
-            case USAGE_LIMITS_COUNT -> item.longInteger();
+
             default -> isNote(item) && !item.is(IMPORTED_ID) ? Material.formOf(item) : AttributeTable.term(item);
         };
     }
@@ -124,9 +121,11 @@ public final class RecordedAttributes {
             settings.start(millis(attribute));
         } else if (attribute.is(Tag.DEACTIVATION_DATE)) {
             settings.end(millis(attribute));
-        } else if (attribute.is(Tag.SENSITIVE) && objectClass.holdsKeyMaterial()) {
+        } else if (attribute.is(Tag.USAGE_LIMITS)) {
+            settings.limits(limits.with(UsageLimit.parse(attribute)));
+        } else if (attribute.is(Tag.SENSITIVE)) {
             settings.sensitive(attribute.bool());
-        } else if (attribute.is(Tag.EXTRACTABLE) && objectClass.holdsKeyMaterial()) {
+        } else if (attribute.is(Tag.EXTRACTABLE)) {
             settings.extractable(attribute.bool());
         } else {
             return false;

@@ -53,9 +53,9 @@ record ServerAttributes(KeyService keys, KmipObject object) {
                 date(Tag.INITIAL_DATE, stored.hit().createdMillis()),
                 date(Tag.LAST_CHANGE_DATE, lastChangeMillis()),
                 Tag.FRESH.of(object.isFresh()),
-                Tag.SENSITIVE.of(object.isSensitive()),
+                Tag.SENSITIVE.of(stored.isSensitive()),
                 Tag.ALWAYS_SENSITIVE.of(stored.wasAlwaysSensitive()),
-                Tag.EXTRACTABLE.of(object.isExtractable()),
+                Tag.EXTRACTABLE.of(stored.isExtractable()),
                 Tag.NEVER_EXTRACTABLE.of(stored.wasNeverExtractable()),
                 Tag.DIGEST.of(HashingAlgorithm.SHA_256.item()),
                 Tag.LEASE_TIME.of(LEASE),
@@ -65,11 +65,14 @@ record ServerAttributes(KeyService keys, KmipObject object) {
         stored.startMillis().ifPresent(it -> facts.add(date(Tag.ACTIVATION_DATE, it)));
         stored.endMillis().ifPresent(it -> facts.add(date(Tag.DEACTIVATION_DATE, it)));
         stored.changedTo(KeyState.COMPROMISED).ifPresent(it -> facts.add(date(Tag.COMPROMISE_DATE, it)));
-        object.recorded(Tag.USAGE_LIMITS)
-                .ifPresent(it -> facts.add(Tag.USAGE_LIMITS.of(
-                        it.get(Tag.USAGE_LIMITS_TOTAL),
-                        Tag.USAGE_LIMITS_COUNT.longInteger(object.unitsLeft()),
-                        it.get(Tag.USAGE_LIMITS_UNIT))));
+
+        if (stored.object().isKey()) {
+            facts.add(Tag.CRYPTOGRAPHIC_USAGE_MASK.of(UsageMask.of(
+                    stored,
+                    object.recorded(Tag.CRYPTOGRAPHIC_USAGE_MASK)
+                            .map(Ttlv::integer)
+                            .orElse(0))));
+        }
         if (object.type() == ObjectType.CERTIFICATE) {
             ParsedCertificate.of(keys.object(stored.handle()))
                     .ifPresent(it -> facts.addAll(CertificateAttributes.of(it)));
@@ -102,9 +105,7 @@ record ServerAttributes(KeyService keys, KmipObject object) {
             defaults.addAll(KeyAlgorithms.attributes(spec));
             defaults.add(Material.defaultFormat(stored.objectClass(), spec));
         });
-        if (stored.object().isKey()) {
-            defaults.add(Tag.CRYPTOGRAPHIC_USAGE_MASK.of(UsageMask.of(stored)));
-        }
+
         if (stored.isGenerated()) {
             defaults.add(date(Tag.ORIGINAL_CREATION_DATE, stored.hit().createdMillis()));
             defaults.add(Tag.RANDOM_NUMBER_GENERATOR.of(

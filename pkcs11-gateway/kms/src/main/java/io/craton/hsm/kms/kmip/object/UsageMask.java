@@ -7,6 +7,7 @@ import io.craton.hsm.kms.kmip.ttlv.MaskBit;
 import io.craton.hsm.kms.kmip.ttlv.value.CryptographicUsageMask;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Translates between the Cryptographic Usage Mask and the usages that the token enforces. */
@@ -37,11 +38,24 @@ final class UsageMask {
                 .collect(Collectors.toSet());
     }
 
-    static int of(ManagedObject key) {
-        int all = OPERATIONS.entrySet().stream()
-                .filter(it -> key.permits(it.getValue()))
+    /**
+     * The present usages of a key, in the words of its creator as far as these are still true.
+     *
+     * @param given the mask with which it was created; 0 for none
+     */
+    static int of(ManagedObject key, int given) {
+        Set<Operation> named = operations(given);
+        int lost = bits(it -> named.contains(it) && key.hasUsage(it) && !key.permits(it));
+        int kept = lost == 0 ? given : given & ~lost & ~CryptographicUsageMask.UNRESTRICTED.code();
+        Set<Operation> shown = operations(kept);
+        int others = bits(it -> key.permits(it) && !shown.contains(it));
+        return kept | (others & ~(key.objectClass() == ObjectClass.SECRET_KEY ? OF_PAIRS : OF_SECRET_KEYS));
+    }
+
+    private static int bits(Predicate<Operation> which) {
+        return OPERATIONS.entrySet().stream()
+                .filter(it -> which.test(it.getValue()))
                 .mapToInt(it -> it.getKey().code())
                 .sum();
-        return all & ~(key.objectClass() == ObjectClass.SECRET_KEY ? OF_PAIRS : OF_SECRET_KEYS);
     }
 }

@@ -14,7 +14,8 @@ final class Refusals {
     private static final Map<Fault, ResultReason> BY_FAULT = Map.ofEntries(
             Map.entry(Fault.ATTRIBUTE_SENSITIVE, ResultReason.SENSITIVE),
             Map.entry(Fault.KEY_UNEXTRACTABLE, ResultReason.NOT_EXTRACTABLE),
-            Map.entry(Fault.KEY_EXHAUSTED, ResultReason.USAGE_LIMIT_EXCEEDED),
+            // The test case CS-BC-M-7 demands this reason, also in KMIP 2.1.
+            Map.entry(Fault.KEY_EXHAUSTED, ResultReason.PERMISSION_DENIED),
             Map.entry(Fault.ATTRIBUTE_READ_ONLY, ResultReason.ATTRIBUTE_READ_ONLY),
             Map.entry(Fault.OPERATION_NOT_INITIALIZED, ResultReason.INVALID_CORRELATION_VALUE),
             Map.entry(Fault.DATA_INVALID, ResultReason.CRYPTOGRAPHIC_FAILURE),

@@ -453,8 +453,8 @@ class ManagementTest {
     }
 
     @Test
-    void listsButWithholdsAnObjectWithMetadataThatItCannotRead() {
-        Ttlv key = client.createAes();
+    void keepsTheRestrictionsOfAnObjectWithMetadataThatItCannotRead() {
+        Ttlv key = client.createAes(Tag.EXTRACTABLE.of(false));
         ManagedObjects objects = new ManagedObjects(keys);
         ObjectSettings forged = new ObjectSettings(ObjectClass.SECRET_KEY);
         forged.metadata(new ObjectMetadata(

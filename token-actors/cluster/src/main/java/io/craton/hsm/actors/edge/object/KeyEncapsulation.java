@@ -47,12 +47,13 @@ public final class KeyEncapsulation {
                 .flatMap(key -> ObjectRules.encapsulated(key.object().attributes(), template))
                 .map(attributes -> factory.marked(attributes, use.mechanism(), Operation.ENCAPSULATE))
                 .flatMap(attributes -> KeyTransport.wantedBytes(attributes)
-                        .flatMap(bytes -> data.withKey(
+                        .flatMap(bytes -> data.protecting(
                                 call,
                                 session,
                                 Operation.ENCAPSULATE,
                                 use,
-                                key -> key.encapsulate(use.mechanism(), use.parameters(), bytes)))
+                                bytes,
+                                (key, _) -> key.encapsulate(use.mechanism(), use.parameters(), bytes)))
                         .flatMap(made -> factory.receive(
                                 call, session, template, with(attributes, made), made.secret(), Optional.empty())))
                 .flatMap(key ->

@@ -2,6 +2,7 @@ package io.craton.hsm.actors.edge.object;
 
 import io.craton.hsm.actors.edge.operation.DataPlane;
 import io.craton.hsm.actors.edge.session.Custodians;
+import io.craton.hsm.actors.edge.session.EdgeObject;
 import io.craton.hsm.actors.edge.session.ObjectResolver;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.RequiredRights;
@@ -74,16 +75,25 @@ public final class KeyTransport {
                 .map(wrappingKey -> wrappingKey.object().attributes())
                 .flatMap(wrappingKey -> Outcome.enforce(ObjectRules.checkWrap(leaving, wrappingKey))
                         .flatMap(_ -> renamed(
-                                data.withKey(
+                                data.protecting(
                                         call,
                                         session,
                                         Operation.WRAP,
                                         use,
-                                        usable -> Outcome.enforce(keyPolicy
+                                        valueBytes(key.object()),
+                                        (usable, _) -> Outcome.enforce(keyPolicy
                                                         .get()
                                                         .checkWrap(leaving, wrappingKey, use.mechanism()))
                                                 .flatMap(_ -> wrap(usable, use, key))),
                                 KeyTransport::ofWrappingKey)));
+    }
+
+    /** A private key counts with the size of its public key, because only the custodian knows that of its encoding. */
+    private static long valueBytes(EdgeObject key) {
+        return key.attributes().number(AttributeType.VALUE_LEN).orElseGet(() -> (long) key.attributes()
+                .bytes(AttributeType.PUBLIC_KEY_INFO)
+                .orElse(Octets.EMPTY)
+                .length());
     }
 
     private Outcome<byte[]> wrap(OpenKey wrappingKey, OperationSpec use, ObjectResolver.Resolved key) {
@@ -318,12 +328,13 @@ public final class KeyTransport {
                 .map(other -> other.object().material().orElseThrow())
                 .toList();
         try {
-            return data.withKey(
+            return data.protecting(
                     call,
                     session,
                     Operation.DERIVE,
                     use,
-                    key -> key.derive(use.mechanism(), use.parameters(), values, bytes));
+                    bytes,
+                    (key, _) -> key.derive(use.mechanism(), use.parameters(), values, bytes));
         } finally {
             values.forEach(KeyMaterial::close);
         }

@@ -123,7 +123,7 @@ public final class ObjectFinder {
 
     /** See {@link io.craton.hsm.core.token.TokenKeys#matches}. The replica's keys state their versions. */
     private static boolean matches(Attributes object, Attributes wanted) {
-        return object.matches(wanted)
+        return ObjectRules.isFoundBy(object, wanted)
                 || (VersionLabels.namesVersion(wanted)
                         && object.number(AttributeType.VENDOR_KEY_VERSION)
                                 .filter(version -> VersionLabels.matchesByName(object, version, wanted))

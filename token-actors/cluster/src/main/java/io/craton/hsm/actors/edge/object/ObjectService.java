@@ -85,6 +85,7 @@ public final class ObjectService {
     /** Reading is the only use of a data object, so a disabled one cannot be read. */
     private static boolean mayRead(Call call, SessionHandle session, ObjectHandle handle, Attributes object) {
         return ObjectResolver.mayExport(call, session.slot(), handle, object)
+                && !ObjectRules.isWithheldData(object)
                 && !(isData(object) && KeyValidity.of(object).isDisabled());
     }
 

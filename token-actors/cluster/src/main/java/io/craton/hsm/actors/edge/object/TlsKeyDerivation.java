@@ -101,12 +101,15 @@ public final class TlsKeyDerivation {
             Template template) {
         return access.openKey(call, session, use.key(), ObjectResolver.Purpose.of(Operation.DERIVE, use))
                 .flatMap(master -> ObjectRules.tlsKeys(master.object().attributes(), template, lengths))
-                .flatMap(attributes -> data.withKey(
+                .flatMap(attributes -> data.protecting(
                                 call,
                                 session,
                                 Operation.DERIVE,
                                 use,
-                                key -> key.deriveKeyBlock(use.mechanism(), lengths, keyBytes(attributes)))
+                                keyBytes(attributes).stream()
+                                        .mapToLong(it -> it)
+                                        .sum(),
+                                (key, _) -> key.deriveKeyBlock(use.mechanism(), lengths, keyBytes(attributes)))
                         .flatMap(block -> factory.receive(call, session, template, attributes, block.keys())
                                 .map(keys -> new TlsKeys(keys, block.vectors()))));
     }

@@ -85,7 +85,13 @@ public final class DataPlane {
     /** The same for work that can also be done with a {@link MechanismParameters.Subkey}. */
     public <T> Outcome<T> withKey(
             Call call, SessionHandle session, Operation operation, OperationSpec use, Computation<T> work) {
-        return withKey(call, session, operation, use, Optional.empty(), work);
+        return withKey(call, session, operation, use, Optional.empty(), 0, work);
+    }
+
+    /** The same for work that protects {@code bytes} of data, which a usage limit may count. */
+    public <T> Outcome<T> protecting(
+            Call call, SessionHandle session, Operation operation, OperationSpec use, long bytes, Computation<T> work) {
+        return withKey(call, session, operation, use, Optional.empty(), bytes, work);
     }
 
     /** The same for an operation that accepts a context-specific login, which is bound to the whole {@code input}. */
@@ -96,7 +102,7 @@ public final class DataPlane {
             OperationSpec use,
             Input input,
             Computation<T> work) {
-        return withKey(call, session, operation, use, Optional.of(input), work);
+        return withKey(call, session, operation, use, Optional.of(input), input.length(), work);
     }
 
     private <T> Outcome<T> withKey(
@@ -105,8 +111,9 @@ public final class DataPlane {
             Operation operation,
             OperationSpec use,
             Optional<Input> input,
+            long bytes,
             Computation<T> work) {
-        UsageBudget.Charge charge = limits.charge(call, session.slot(), use.key(), operation);
+        UsageBudget.Charge charge = limits.charge(call, session.slot(), use.key(), operation, bytes);
         int inputBytes = input.map(Input::length).orElse(0);
         return metered(
                 operation,

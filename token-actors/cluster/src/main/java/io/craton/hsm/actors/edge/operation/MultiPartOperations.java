@@ -77,7 +77,7 @@ public final class MultiPartOperations {
                                     new KeyDigest(parts, use.mechanism()),
                                     List.of())));
         }
-        UsageBudget.Charge charge = limits.charge(call, session.handle().slot(), use.key(), operation);
+        UsageBudget.Charge charge = limits.charge(call, session.handle().slot(), use.key(), operation, 0);
         return plane.withGrant(
                 call,
                 session.handle(),
@@ -132,6 +132,7 @@ public final class MultiPartOperations {
         }
         ActiveOperation begun = operation.get();
         Outcome<byte[]> result = begun.reserve(data.length())
+                .flatMap(_ -> limits.payForPart(call, session.handle().slot(), begun, data.length()))
                 .flatMap(_ -> custodians.run(
                         call,
                         session.token().device(),

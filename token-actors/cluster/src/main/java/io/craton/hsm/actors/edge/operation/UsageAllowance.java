@@ -40,6 +40,7 @@ final class UsageAllowance {
             CompletableFuture.completedFuture(new TokenReply.Answer(Result.NOTHING));
     private @Nullable EdgeObject askedFor;
     private long sequence;
+    private long askedUnits;
     private int waiting;
     private boolean isRetired;
 
@@ -48,8 +49,8 @@ final class UsageAllowance {
         this.host = host;
     }
 
-    synchronized boolean take(EdgeObject key) {
-        return askedFor == key && held.take(System.nanoTime());
+    synchronized boolean take(EdgeObject key, long units) {
+        return askedFor == key && held.take(units, System.nanoTime());
     }
 
     /** Registers a waiting call, which must {@link #leave}. Returns false if it needs a new allowance. */
@@ -63,17 +64,17 @@ final class UsageAllowance {
         retireIfIdle();
     }
 
-    /** Takes a use and returns empty, or returns the request after which to try again. */
-    synchronized Optional<CompletableFuture<TokenReply>> takeOrAsk(EdgeObject key) {
-        if (take(key)) {
+    /** Takes the uses and returns empty, or returns the request after which to try again. */
+    synchronized Optional<CompletableFuture<TokenReply>> takeOrAsk(EdgeObject key, long units) {
+        if (take(key, units)) {
             return Optional.empty();
         }
         if (asked.isDone()) {
-            ask(key, waiting);
+            ask(key, waiting, units);
         }
-        // A refusal for an earlier version of the key says nothing about this one.
+        // A refusal for an earlier version of the key, or for a larger operation, says nothing about this one.
         return Optional.of(
-                askedFor == key
+                askedFor == key && askedUnits <= units
                         ? asked
                         : asked.thenApply(reply -> reply instanceof TokenReply.UsesReserved
                                 ? new TokenReply.UsesReserved(0, 0, Optional.empty())
@@ -87,7 +88,7 @@ final class UsageAllowance {
     synchronized void recall(long ofSequence) {
         boolean isReplaced = ofSequence < sequence && !held.isSettled();
         if (!isRetired && !isReplaced && asked.isDone() && !isAboutToBeUsed()) {
-            ask(null, 0);
+            ask(null, 0, 1);
         }
     }
 
@@ -97,16 +98,17 @@ final class UsageAllowance {
             return asked.thenCompose(_ -> release());
         }
         if (!held.isSettled()) {
-            ask(null, 0);
+            ask(null, 0, 1);
         }
         return asked;
     }
 
-    private void ask(@Nullable EdgeObject key, int calls) {
-        BlockRequest request = held.request(host.nextSequence(), calls, System.nanoTime());
+    private void ask(@Nullable EdgeObject key, int calls, long units) {
+        BlockRequest request = held.request(host.nextSequence(), calls, units, System.nanoTime());
         if (request.sequence() != sequence) {
             sequence = request.sequence();
             askedFor = key;
+            askedUnits = request.least();
         }
         CompletableFuture<TokenReply> answer = new CompletableFuture<>();
         asked = answer;
@@ -133,7 +135,7 @@ final class UsageAllowance {
             if (isAboutToBeUsed()) {
                 host.later(HOLD, () -> expire(ofSequence));
             } else {
-                ask(null, 0);
+                ask(null, 0, 1);
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.edge.operation;
 
+import io.craton.hsm.actors.edge.session.ActiveOperation;
 import io.craton.hsm.actors.edge.session.EdgeObject;
 import io.craton.hsm.actors.edge.session.SessionService;
 import io.craton.hsm.actors.protocol.EdgeMessage;
@@ -22,6 +23,7 @@ import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.crypto.custody.OpenKey;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +34,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,9 +72,11 @@ public final class UsageBudget {
         private final SlotId slot;
         private final ObjectHandle handle;
         private final Operation operation;
+        private final long bytes;
         private boolean isPaid;
 
-        private Charge(Call call, SlotId slot, ObjectHandle handle, Operation operation) {
+        private Charge(Call call, SlotId slot, ObjectHandle handle, Operation operation, long bytes) {
+            this.bytes = bytes;
             this.call = call;
             this.slot = slot;
             this.handle = handle;
@@ -83,19 +88,14 @@ public final class UsageBudget {
             if (isPaid || key.limits().isEmpty()) {
                 return Outcome.OK;
             }
-            Optional<Operation> other = use.mechanism().alsoDoes(operation, use.parameters());
-            return count(key, operation)
-                    .flatMap(_ -> other.map(it -> count(key, it)).orElse(Outcome.OK));
-        }
-
-        private Outcome<Outcome.Unit> count(EdgeObject key, Operation countedAs) {
-            Optional<LimitedOperation> limited = LimitedOperation.of(countedAs).filter(key.limits()::restrict);
-            if (limited.isEmpty()) {
-                return Outcome.OK;
+            for (LimitedOperation counter : counters(key, operation, use)) {
+                Outcome<Outcome.Unit> paid = take(call, new Counted(slot, handle, counter), key, counter.units(bytes));
+                if (!paid.isDone()) {
+                    return paid;
+                }
             }
-            Outcome<Outcome.Unit> paid = take(call, new Counted(slot, handle, limited.get()), key);
-            isPaid = paid.isDone();
-            return paid;
+            isPaid = true;
+            return Outcome.OK;
         }
 
         /** The parameters of one computation. A stateful signature gets a new index each time. Call without a permit. */
@@ -106,29 +106,59 @@ public final class UsageBudget {
         }
     }
 
-    Charge charge(Call call, SlotId slot, ObjectHandle key, Operation operation) {
-        return new Charge(call, slot, key, operation);
+    /** @param bytes how much the call processes, for {@link LimitedOperation#PROTECT_BYTES} */
+    Charge charge(Call call, SlotId slot, ObjectHandle key, Operation operation, long bytes) {
+        return new Charge(call, slot, key, operation, bytes);
     }
 
-    private Outcome<Outcome.Unit> take(Call call, Counted counted, EdgeObject key) {
+    /** The limits of the key that a use counts against. */
+    private static List<LimitedOperation> counters(EdgeObject key, Operation operation, OperationSpec use) {
+        List<LimitedOperation> types = Stream.concat(
+                        Stream.of(operation), use.mechanism().alsoDoes(operation, use.parameters()).stream())
+                .flatMap(it -> LimitedOperation.of(it).stream())
+                .toList();
+        return Stream.of(LimitedOperation.values())
+                .filter(it -> key.limits().restrict(it) && types.stream().anyMatch(it::counts))
+                .toList();
+    }
+
+    /** Counts the next part of an operation against a limit in bytes. Call it without a crypto permit. */
+    Outcome<Outcome.Unit> payForPart(Call call, SlotId slot, ActiveOperation operation, int bytes) {
+        LimitedOperation counter = LimitedOperation.PROTECT_BYTES;
+        if (operation.operation() == Operation.DIGEST) {
+            return Outcome.OK;
+        }
+        EdgeObject key = operation.keys().getFirst().resolved().object();
+        if (!key.limits().restrict(counter)
+                || !counters(key, operation.operation(), operation.use()).contains(counter)) {
+            return Outcome.OK;
+        }
+        long before = operation.countedBytes().getAndAdd(bytes);
+        long units = counter.units(before + bytes) - counter.units(before);
+        return units == 0
+                ? Outcome.OK
+                : take(call, new Counted(slot, operation.use().key(), counter), key, units);
+    }
+
+    private Outcome<Outcome.Unit> take(Call call, Counted counted, EdgeObject key, long units) {
         UsageAllowance allowance = allowance(counted);
-        if (allowance.take(key)) {
+        if (allowance.take(key, units)) {
             return Outcome.OK;
         }
         while (!allowance.enter()) {
             allowance = allowance(counted);
         }
         try {
-            return await(call, counted.slot(), allowance, key);
+            return await(call, counted.slot(), allowance, key, units);
         } finally {
             allowance.leave();
         }
     }
 
     /** If the key is dropped meanwhile, the caller discards the refusal and requests the key again. */
-    private Outcome<Outcome.Unit> await(Call call, SlotId slot, UsageAllowance allowance, EdgeObject key) {
+    private Outcome<Outcome.Unit> await(Call call, SlotId slot, UsageAllowance allowance, EdgeObject key, long units) {
         while (key.isLive() && call.remainingNanos() > 0) {
-            Optional<CompletableFuture<TokenReply>> asked = allowance.takeOrAsk(key);
+            Optional<CompletableFuture<TokenReply>> asked = allowance.takeOrAsk(key, units);
             if (asked.isEmpty()) {
                 return Outcome.OK;
             }

@@ -10,6 +10,7 @@ import io.craton.hsm.core.mechanism.Pace;
 import io.craton.hsm.core.memory.Footprint;
 import io.craton.hsm.crypto.engine.PartialOperation;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
  * @param end the pace of the final step; the other steps are always quick
  * @param keys the operation's key, or the keys whose values were added to a digest
  * @param charge its memory, which {@link #reserve} keeps up to date
+ * @param countedBytes the input so far, if a usage limit counts it
  */
 public record ActiveOperation(
         Operation operation,
@@ -26,7 +28,8 @@ public record ActiveOperation(
         Pace end,
         PartialOperation parts,
         List<KeyInUse> keys,
-        FootprintCharge charge)
+        FootprintCharge charge,
+        AtomicLong countedBytes)
         implements AutoCloseable {
     /** The state of a provider's engine. */
     private static final int ENGINE_BYTES = 4 * 1024;
@@ -46,7 +49,7 @@ public record ActiveOperation(
             PartialOperation parts,
             List<KeyInUse> keys) {
         return new ActiveOperation(
-                operation, use, end, parts, keys, session.token().newCharge(session.application()));
+                operation, use, end, parts, keys, session.token().newCharge(session.application()), new AtomicLong());
     }
 
     /**
@@ -82,7 +85,8 @@ public record ActiveOperation(
                 end,
                 parts,
                 Stream.concat(keys.stream(), Stream.of(key)).toList(),
-                charge);
+                charge,
+                countedBytes);
     }
 
     /** Whether one of the keys was dropped on this node, even temporarily, so that the operation cannot continue. */

@@ -12,6 +12,7 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.residency.Residency;
 import io.craton.hsm.core.session.SessionState;
 import io.craton.hsm.core.token.StoredObject;
@@ -194,7 +195,7 @@ public final class EdgeSession implements SessionChanges.Owner {
         Map<ObjectHandle, EdgeObject> found = new HashMap<>();
         for (ObjectHandle candidate : index.candidates(wanted)) {
             object(candidate)
-                    .filter(object -> object.attributes().matches(wanted))
+                    .filter(object -> ObjectRules.isFoundBy(object.attributes(), wanted))
                     .ifPresent(object -> found.put(candidate, object));
         }
         return found;
@@ -203,7 +204,7 @@ public final class EdgeSession implements SessionChanges.Owner {
     /** Whether a search for {@code wanted} would show a change that a crash can still undo. */
     public boolean isInDoubt(Attributes wanted, Call call) {
         return changes.inDoubt(call).stream()
-                .anyMatch(object -> opened(object).attributes().matches(wanted));
+                .anyMatch(object -> ObjectRules.isFoundBy(opened(object).attributes(), wanted));
     }
 
     private EdgeObject opened(StoredObject stored) {
