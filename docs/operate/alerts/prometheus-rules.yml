@@ -98,6 +98,14 @@ groups:
           summary: "No node can reach a device: {{ $labels.subject }}"
           description: "Run 'craton-admin device list' to see the reason, and repair the device or its connection."
           runbook: docs/operate/alerts/device-unavailable.md
+      - alert: CratonDeviceKeyLost
+        expr: craton:alert_start_timestamp_seconds:min{id="device-key-lost"}
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "A device has lost a key: {{ $labels.subject }}"
+          description: "Run 'craton-admin key list --state lost-in-device', and restore the keys with the vendor's tools."
+          runbook: docs/operate/alerts/device-key-lost.md
       - alert: CratonPinLocked
         expr: craton:alert_start_timestamp_seconds:min{id="pin-locked"}
         for: 1m

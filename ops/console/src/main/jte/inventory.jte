@@ -43,7 +43,7 @@
 <tr>
 <th scope="row">@if(frame.may(Frame.Section.OBJECTS))<a href="/slots/${key.slot()}/keys?label=${URLEncoder.encode(key.label(), StandardCharsets.UTF_8)}">${key.title()}</a>@else${key.title()}@endif@template.key-extractable(how = key.extractable())<span class="sub">Token ${key.token()}${key.device() == null ? "" : ", in device " + key.device()}</span></th>
 <td data-label="Algorithm">${key.keyType() != null ? key.algorithm() : "needs a login"}</td>
-<td data-label="State">${key.state()}</td>
+<td data-label="State">@template.key-availability(now = key.availability())</td>
 <td data-label="Age in days" class="num">${Objects.toString(key.ageDays(), "unknown")}</td>
 <td class="wide-only">@template.ui.time(frame = frame, at = Objects.toString(key.lastUsedAt(), ""))</td>
 <td data-label="Findings">@if(key.findings().isEmpty())${key.keyType() != null ? "none" : "not checked"}@endif@for(String finding : key.findings())@template.ui.badge(text = finding) @endfor</td>

@@ -13,8 +13,8 @@
 @elseif(column == KeyColumn.USAGE)
   ${key.usages().isEmpty() ? "–" : String.join(", ", key.usages())}
 @elseif(column == KeyColumn.STATE)
-  @if(key.keyType() != null)
-    @template.ui.badge(text = KeyFormat.state(KeyFormat.shownState(key)), tone = KeyFormat.tone(KeyFormat.shownState(key)))
+  @if(key.keyType() != null || !key.availability().reasons().isEmpty())
+    @template.key-availability(now = key.availability())
   @endif
 @elseif(column == KeyColumn.VALID_UNTIL)
   ${key.validUntil() == null ? "–" : key.validUntil()}

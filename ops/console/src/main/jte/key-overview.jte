@@ -14,14 +14,14 @@
 @param KeyLimitView limits
 @param VersionList versions
 !{KeyEntry key = shown.entry();}
-!{String state = KeyFormat.shownState(key, limits);}
+!{var now = key.availability();}
 <dl class="facts split">
   @if(key.keyType() != null)
     @template.ui.fact(name = "Type", value = key.algorithm())
     @template.ui.fact(name = "Usage", value = KeyFormat.usages(key))
   @endif
-  @if(key.keyType() != null)
-    @template.ui.fact(name = "State", content = @`@template.ui.badge(text = KeyFormat.state(state), tone = KeyFormat.tone(state)) ${KeyFormat.consequence(state)}`)
+  @if(key.keyType() != null || !now.reasons().isEmpty())
+    @template.ui.fact(name = "State", content = @`@template.ui.badge(text = KeyFormat.state(now.level()), tone = KeyFormat.tone(now)) ${now.explanation()}`)
   @endif
   @if(key.deletionAt() != null)
     @template.ui.fact(name = "Deletion", content = @`@template.ui.badge(text = "Scheduled", tone = "bad") All versions will be destroyed on @template.ui.time(frame = frame, at = key.deletionAt())`)

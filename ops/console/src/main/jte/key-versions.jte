@@ -85,7 +85,7 @@ ${warning}
 <tr>
 <th scope="row"><a href="${keys}${version.key()}">Version ${version.version()}</a><span class="sub">${version.label()}</span></th>
 <td data-label="Stage">@template.ui.badge(text = stage, tone = stage.equals("current") ? "good" : stage.equals("staged") ? "warn" : "")</td>
-<td data-label="State">${version.state()}</td>
+<td data-label="State">@template.key-availability(now = version.availability())</td>
 <td data-label="Created">@template.ui.time(frame = frame, at = version.createdAt(), none = "not recorded")</td>
 <td data-label="Active until">@template.ui.time(frame = frame, at = version.activeUntil(), none = version.state().equals("active") ? "no end" : "not active")</td>
 <td class="wide-only">@template.ui.time(frame = frame, at = version.lastUsedAt())</td>

@@ -71,7 +71,7 @@
       <tr>
         <th scope="row">@if(loggedIn)@template.ui.pick(id = key.key(), name = KeyFormat.label(key))@endif<a href="${list.path()}/${KeyFormat.address(key, isSorted && isUnique)}">${KeyFormat.label(key)}</a>@template.key-extractable(how = key.extractable())@if(!KeyFormat.expiry(key).isEmpty()) @template.ui.badge(text = KeyFormat.expiry(key), tone = "warn")@endif<span class="sub">${KeyFormat.kind(key)}@if(!isUnique && !key.label().isEmpty()), handle ${key.key()}@endif@if(key.deletionAt() != null), deletion scheduled@endif</span>@for(String text : key.properties().values())<span class="sub">${Printable.shortened(text)}</span>@endfor</th>
         @for(KeyColumn column : columns)
-          <td data-label="${column.title()}" class="${column.isWideOnly() && (column != KeyColumn.STATE || KeyFormat.tone(KeyFormat.shownState(key)).equals("good")) ? "wide-only" : ""}${column == KeyColumn.USES ? " num" : ""}">@template.key-cell(frame = frame, key = key, column = column)</td>
+          <td data-label="${column.title()}" class="${column.isWideOnly() && (column != KeyColumn.STATE || key.availability().reasons().isEmpty()) ? "wide-only" : ""}${column == KeyColumn.USES ? " num" : ""}">@template.key-cell(frame = frame, key = key, column = column)</td>
         @endfor
       </tr>
     @endfor

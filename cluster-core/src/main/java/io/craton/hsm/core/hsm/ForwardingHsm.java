@@ -1,5 +1,7 @@
 package io.craton.hsm.core.hsm;
 
+import io.craton.hsm.core.device.DeviceBinding;
+import io.craton.hsm.core.device.DeviceHealth;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
@@ -22,6 +24,16 @@ public abstract class ForwardingHsm implements HsmService {
     @Override
     public boolean isOperational() {
         return next.isOperational();
+    }
+
+    @Override
+    public boolean isInApprovedMode() {
+        return next.isInApprovedMode();
+    }
+
+    @Override
+    public DeviceHealth deviceHealth(DeviceBinding device) {
+        return next.deviceHealth(device);
     }
 
     @Override

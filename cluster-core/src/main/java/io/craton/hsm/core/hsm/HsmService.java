@@ -1,5 +1,7 @@
 package io.craton.hsm.core.hsm;
 
+import io.craton.hsm.core.device.DeviceBinding;
+import io.craton.hsm.core.device.DeviceHealth;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
@@ -34,6 +36,11 @@ public interface HsmService {
      * with {@code DEVICE_ERROR} should be retried on another node. Never blocks.
      */
     boolean isOperational();
+
+    boolean isInApprovedMode();
+
+    /** Never blocks. */
+    DeviceHealth deviceHealth(DeviceBinding device);
 
     /** The store for the secrets of requests. */
     SecretStore secrets();

@@ -118,6 +118,7 @@ public record Key(
      * @param totals the creation of the main part, and the uses of all parts
      * @param hasCopies whether its value was copied into another object
      * @param isInBackup whether its value may be in a token backup
+     * @param dependencies see {@link AvailabilityRules}
      */
     public record Version(
             int number,
@@ -128,7 +129,8 @@ public record Key(
             KeyStatus status,
             KeyTotals totals,
             boolean hasCopies,
-            boolean isInBackup) {
+            boolean isInBackup,
+            KeyDependencies dependencies) {
         public Part main() {
             return parts.getFirst();
         }
@@ -209,7 +211,8 @@ public record Key(
         }
 
         public Version with(List<Part> changed) {
-            return new Version(number, stage, sinceMillis, changed, state, status, totals, hasCopies, isInBackup);
+            return new Version(
+                    number, stage, sinceMillis, changed, state, status, totals, hasCopies, isInBackup, dependencies);
         }
     }
 

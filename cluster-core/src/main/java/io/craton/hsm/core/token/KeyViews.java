@@ -7,6 +7,7 @@ import io.craton.hsm.core.key.DueKeys;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.Key.Part;
 import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.key.KeyDependencies;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
@@ -17,9 +18,11 @@ import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.Duplicates;
+import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.limit.LimitLedger;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.limit.LimitedKey;
 import io.craton.hsm.core.limit.LimitedOperation;
@@ -199,7 +202,20 @@ public final class KeyViews {
                         validity.isDisabled() ? keys.validityWithoutHolds(main.handle()) : validity),
                 new KeyTotals(state.usage().of(main.handle()).totals().created(), used),
                 duplicates.copied().containsKey(main.handle()),
-                isInBackup(main, duplicates.backedUpTo())));
+                isInBackup(main, duplicates.backedUpTo()),
+                dependencies(main)));
+    }
+
+    private KeyDependencies dependencies(Part main) {
+        LimitLedger limits = state.lifecycles().limits();
+        return new KeyDependencies(
+                state.device()
+                        .flatMap(device -> state.object(main.handle())
+                                .flatMap(StoredObject::deviceEntry)
+                                .map(entry -> new KeyDependencies.InDevice(device, entry.label()))),
+                KeyCopies.originals(main.attributes()).stream()
+                        .anyMatch(it -> !limits.key(it).limits().isEmpty()),
+                limits.signsStatefully());
     }
 
     /** Any older object may have the value of a copy. Backups leave out stateful keys. */

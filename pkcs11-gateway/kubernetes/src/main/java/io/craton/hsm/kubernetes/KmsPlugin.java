@@ -72,8 +72,8 @@ final class KmsPlugin extends KeyManagementServiceGrpc.KeyManagementServiceImplB
     private String usableKeyId() {
         Key described = key.describe();
         String keyId = keyId(described, described.getCurrentVersion());
-        if (!described.getState().equals("active")) {
-            throw Replies.unusable("The key " + key.name() + " is " + described.getState() + ".");
+        if (!described.getAvailability().getLevel().equals("enabled")) {
+            throw Replies.unusable("The key " + key.name() + " is " + RemoteKey.availability(described) + ".");
         }
         long now = nanoTime.getAsLong();
         Probe latest = probe;

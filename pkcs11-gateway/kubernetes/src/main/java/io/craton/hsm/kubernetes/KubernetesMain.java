@@ -127,7 +127,7 @@ public final class KubernetesMain {
     private static RemoteKey checked(RemoteKey key) {
         Thread.startVirtualThread(() -> {
             try {
-                log().info("The key " + key.name() + " is " + key.describe().getState() + ".");
+                log().info("The key " + key.name() + " is " + RemoteKey.availability(key.describe()) + ".");
             } catch (StatusRuntimeException e) {
                 log().warning("Cannot read the key " + key.name() + ": " + e.getMessage());
             }

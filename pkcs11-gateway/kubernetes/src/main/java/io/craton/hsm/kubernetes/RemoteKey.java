@@ -19,6 +19,7 @@ import io.craton.hsm.kms.rpc.v1.PublicKey;
 import io.craton.hsm.kms.rpc.v1.Secret;
 import io.craton.hsm.kms.rpc.v1.SignRequest;
 import io.craton.hsm.kms.rpc.v1.SignatureScheme;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -98,5 +99,11 @@ record RemoteKey(ClusterClient cluster, Supplier<String> bearer, String token, S
 
     private <R> R call(Function<KmsFutureStub, ListenableFuture<R>> request) {
         return cluster.call(bearer.get(), request);
+    }
+
+    /** For example "decrypt-only (expired)". */
+    static String availability(Key key) {
+        List<String> reasons = key.getAvailability().getReasonsList();
+        return key.getAvailability().getLevel() + (reasons.isEmpty() ? "" : " (" + String.join(", ", reasons) + ")");
     }
 }

@@ -1,6 +1,5 @@
 package io.craton.hsm.keys;
 
-import io.craton.hsm.core.hsm.ModeRefusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
@@ -85,11 +84,6 @@ public record KeyDescription(Key.Version version) {
                         .filter(it -> it != KeyDates.NEVER)
                         .map(it -> LocalDate.ofInstant(Instant.ofEpochMilli(it), ZoneOffset.UTC))
                         .stream());
-    }
-
-    /** Whether a node in this mode may use it. */
-    public boolean fitsMode(boolean isApprovedMode) {
-        return ModeRefusal.ofKey(attributes(), isApprovedMode).isEmpty();
     }
 
     /** Whether data may exist that only this version can decrypt, unwrap or derive. */

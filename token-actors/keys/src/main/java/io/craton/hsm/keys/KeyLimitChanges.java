@@ -14,19 +14,10 @@ import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.ObjectClass;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Reads and changes the usage limits of keys. The two keys of a pair each have their own. */
 public final class KeyLimitChanges {
-    /** Why limits stop a key. */
-    public enum Stop {
-        /** A limit is used up, for today or for good. */
-        EXHAUSTED,
-        /** The counts are unknown after a restore. */
-        BLOCKED
-    }
 
     private final TokenAccess token;
 
@@ -42,34 +33,16 @@ public final class KeyLimitChanges {
         return token.ask(new KeyRequest.ReadLimits(token.scope(), key.handle()));
     }
 
-    /** Whether limits stop a use of the version now. Reads exact counts only if reserved uses decide that. */
-    public Optional<Stop> stop(Key.Version version) {
-        return version.parts().stream()
-                .flatMap(part -> part.limits().flatMap(known -> stop(part, known)).stream())
-                .findFirst();
-    }
-
-    private Optional<Stop> stop(Key.Part part, LimitStatus known) {
-        if (known.isBlocked()) {
-            return Optional.of(Stop.BLOCKED);
+    /** As {@link #status}, for a part with limits. One that was just destroyed must not fail a list. */
+    LimitStatus exactCounts(Key.Part part) {
+        try {
+            return status(TokenObject.of(part));
+        } catch (Refusal refusal) {
+            if (refusal.is(Fault.OBJECT_HANDLE_INVALID)) {
+                return part.limits().orElseThrow();
+            }
+            throw refusal;
         }
-        boolean isUncertain = !isUsedUp(part, known)
-                && known.limits().limits().stream().anyMatch(it -> known.reserved(it) > 0 && known.left(it) == 0);
-        return Optional.of(Stop.EXHAUSTED)
-                .filter(_ -> isUsedUp(part, isUncertain ? status(TokenObject.of(part)) : known));
-    }
-
-    /** A limit of zero forbids one operation on purpose, so it counts only if no other remains. */
-    private static boolean isUsedUp(Key.Part part, LimitStatus status) {
-        List<Limit> reached = status.limits().limits().stream()
-                .filter(limit -> status.used(limit) >= limit.max())
-                .toList();
-        boolean noneRemains = Stream.of(LimitedOperation.values())
-                .filter(operation -> !operation.isGroup() && operation.isPermittedBy(part.attributes()))
-                .allMatch(operation ->
-                        reached.stream().anyMatch(limit -> limit.operation().counts(operation)));
-        return reached.stream().anyMatch(limit -> limit.max() > 0 || noneRemains)
-                || (status.limits().oneTimeKeys() > 0 && status.oneTimeKeysLeft() == 0);
     }
 
     /** Returns the present limits, or throws the refusal that {@link #apply} would throw. */

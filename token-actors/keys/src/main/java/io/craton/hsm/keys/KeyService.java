@@ -10,6 +10,8 @@ import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.Availability;
+import io.craton.hsm.core.key.AvailabilityRules;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
@@ -142,6 +144,21 @@ public final class KeyService {
     /** As {@link #list(String)}, but holds only one page in memory. Returns whether the list is complete. */
     public boolean list(String search, Consumer<Key> each) {
         return KeyScan.list(this, search, each);
+    }
+
+    /** Whether the key can work now. This asks the token only if a usage limit is nearly used up. */
+    public Availability availability(Key key) {
+        return availabilityRules().of(key);
+    }
+
+    /** The same for one of its versions. */
+    public Availability availability(Key.Version version) {
+        return availabilityRules().of(version);
+    }
+
+    private AvailabilityRules availabilityRules() {
+        return new AvailabilityRules(
+                time.millis(), time.isAgreed(), token.isInApprovedMode(), token::deviceHealth, limits()::exactCounts);
     }
 
     /** One page of {@link #list}, after the handle that the previous page has reached. */

@@ -4,6 +4,7 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.device.DeviceBinding;
+import io.craton.hsm.core.device.DeviceHealth;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.ProblemKind;
@@ -30,7 +31,9 @@ import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.core.usage.KeyUser;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -52,6 +55,7 @@ public final class TokenAccess {
 
     private final HsmService hsm;
     private final KeyCaller caller;
+    private final Map<DeviceBinding, DeviceHealth> devices = new HashMap<>();
     private @Nullable TokenView view;
 
     TokenAccess(HsmService hsm, KeyCaller caller) {
@@ -65,6 +69,15 @@ public final class TokenAccess {
 
     public SecretStore secrets() {
         return hsm.secrets();
+    }
+
+    boolean isInApprovedMode() {
+        return hsm.isInApprovedMode();
+    }
+
+    /** Read once, so that a list is consistent and cheap. */
+    public DeviceHealth deviceHealth(DeviceBinding device) {
+        return devices.computeIfAbsent(device, hsm::deviceHealth);
     }
 
     /** Read once. */

@@ -53,9 +53,10 @@ public final class DeviceCustodian implements KeyCustodian {
     /**
      * @param others the labels of keys that a cluster has created, but that are not among the live ones
      * @param missing the labels of live keys that an instance lacks and could not be given
+     * @param lost those of the missing keys that no other instance has shown
      * @param isComplete whether every instance has answered
      */
-    public record Survey(Set<String> others, Set<String> missing, int refilled, boolean isComplete) {}
+    public record Survey(Set<String> others, Set<String> missing, Set<String> lost, int refilled, boolean isComplete) {}
 
     /**
      * A private or secret key as the device describes it.

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lists, refills and destroys the keys in all instances of a device. Thread-safe. */
@@ -73,6 +74,7 @@ record DeviceInventory(CryptoModule module, DeviceRouter router) {
         List<KeyReference> references = live.stream().map(KeyReference::of).toList();
         Set<String> others = new TreeSet<>();
         Set<String> missing = new TreeSet<>();
+        Set<String> held = new HashSet<>();
         List<Optional<Integer>> refilled = inEachStore((instance, client) -> {
             Set<DeviceKey> present = new HashSet<>();
             for (ObjectClass objectClass : CLASSES) {
@@ -89,22 +91,25 @@ record DeviceInventory(CryptoModule module, DeviceRouter router) {
                     }
                 }
             }
+            references.stream().filter(it -> present.contains(it.name())).forEach(it -> held.add(it.label()));
             return refill(
                     instance,
                     references.stream()
                             .filter(it -> !present.contains(it.name()))
                             .toList(),
-                    missing);
+                    missing,
+                    held);
         });
         live.forEach(it -> others.remove(it.label()));
         return new DeviceCustodian.Survey(
                 others,
                 missing,
+                missing.stream().filter(it -> !held.contains(it)).collect(Collectors.toSet()),
                 refilled.stream().mapToInt(it -> it.orElse(0)).sum(),
                 refilled.stream().allMatch(Optional::isPresent));
     }
 
-    private int refill(DeviceInstance instance, List<KeyReference> absent, Set<String> missing) {
+    private int refill(DeviceInstance instance, List<KeyReference> absent, Set<String> missing, Set<String> held) {
         int refilled = 0;
         for (KeyReference reference : absent) {
             if (router.attempt(instance, DeviceVisit.of(module, router, visit -> visit.store(reference)))
@@ -114,7 +119,10 @@ record DeviceInventory(CryptoModule module, DeviceRouter router) {
                         Fault.DEVICE_ERROR,
                         "the refill was interrupted");
                 missing.add(reference.label());
-            } else if (reference.key().has(CIPHERTEXT)) {
+                continue;
+            }
+            held.add(reference.label());
+            if (reference.key().has(CIPHERTEXT)) {
                 router.refills.increment();
                 refilled++;
             }

@@ -17,6 +17,7 @@ import io.craton.hsm.core.SoftHsm;
 import io.craton.hsm.core.TestModule;
 import io.craton.hsm.core.TpmToken;
 import io.craton.hsm.core.device.Arrangement;
+import io.craton.hsm.core.device.DeviceEntry;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.mechanism.KeyType;
@@ -111,7 +112,7 @@ class DeviceArrangementsTest {
         assertThat(both.destroy(early.entry().label())).isTrue();
         assertThat(signs(both, ec)).isEqualTo(Outcome.OK);
         assertThat(both.survey(List.of(ec.entry(), aes.entry())))
-                .isEqualTo(new DeviceCustodian.Survey(Set.of(), Set.of(), 1, true));
+                .isEqualTo(new DeviceCustodian.Survey(Set.of(), Set.of(), Set.of(), 1, true));
         assertThat(custodian(Arrangement.REPLICATED, a).destroy(ec.entry().label()))
                 .isTrue();
         assertThat(signs(both, ec)).isEqualTo(Outcome.OK);
@@ -125,6 +126,13 @@ class DeviceArrangementsTest {
         assertThat(signs(custodian(Arrangement.REPLICATED, a), done(adopt(both, "movable"))))
                 .isEqualTo(Outcome.OK);
         refused(adopt(both, "fixed"), Fault.KEY_UNEXTRACTABLE);
+
+        // One instance that has a key is enough.
+        DeviceEntry fixed =
+                done(adopt(custodian(Arrangement.SHARED, b), "fixed")).entry();
+        DeviceCustodian.Survey survey = both.survey(List.of(fixed));
+        assertThat(survey.missing()).containsExactly(fixed.label());
+        assertThat(survey.lost()).isEmpty();
     }
 
     @ParameterizedTest

@@ -392,6 +392,7 @@ class DeviceCustodianTest {
         DeviceCustodian.Survey survey =
                 device.survey(List.of(lost, hard(KeyType.EC).entry()));
         assertThat(survey.missing()).containsExactly(lost.label());
+        assertThat(survey.lost()).containsExactly(lost.label());
         assertThat(survey.others())
                 .contains(hard(KeyType.AES).entry().label())
                 .doesNotContain(hard(KeyType.EC).entry().label(), lost.label(), "old-ec");

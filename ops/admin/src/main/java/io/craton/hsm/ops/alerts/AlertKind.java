@@ -79,6 +79,13 @@ public enum AlertKind {
             SHORT,
             "No node can reach a device",
             "Run 'craton-admin device list' to see the reason, and repair the device or its connection."),
+    DEVICE_KEY_LOST(
+            "device-key-lost",
+            CRITICAL,
+            TOKEN,
+            NONE,
+            "A device has lost a key",
+            "Run 'craton-admin key list --state lost-in-device', and restore the keys with the vendor's tools."),
     PIN_LOCKED(
             "pin-locked",
             CRITICAL,

@@ -13,6 +13,7 @@ import io.craton.hsm.ops.alerts.AlertLog;
 import io.craton.hsm.ops.alerts.SharedAlerts;
 import io.craton.hsm.ops.config.AlertSettings;
 import io.craton.hsm.ops.config.NodeConfiguration;
+import io.craton.hsm.ops.devices.DeviceService;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
 import io.craton.hsm.ops.operators.ClientCertificateService;
 import io.craton.hsm.ops.route.NodeAccess;
@@ -25,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -70,6 +72,7 @@ public final class AlertMonitor implements AutoCloseable {
     private final StorageCheck storage;
     private final ExpiryCheck expiry;
     private final KeyCertificateCheck keyCertificates;
+    private final LostKeyCheck lostKeys;
     private final RejectionCheck rejections;
     private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("craton-alerts").factory());
@@ -122,6 +125,11 @@ public final class AlertMonitor implements AutoCloseable {
                         .start(task),
                 System::nanoTime,
                 nanos);
+        this.lostKeys = new LostKeyCheck(
+                node,
+                task -> Thread.ofPlatform().daemon().name("craton-lost-keys").start(task),
+                System::nanoTime,
+                nanos);
         this.rejections = new RejectionCheck(self, settings);
         this.nodes = List.of(new NodeAnswer.Silent(self, Optional.empty()));
     }
@@ -155,6 +163,8 @@ public final class AlertMonitor implements AutoCloseable {
         pins.refresh(node.tokenChanges(), System.nanoTime());
         rotations.poll(node.tokenChanges(), isMetaLeader, System.nanoTime());
         keyCertificates.poll(node.tokenChanges(), System.nanoTime());
+        lostKeys.poll(
+                node.tokenChanges(), node.devices().map(DeviceService::lostKeys).orElse(Set.of()), System.nanoTime());
         nodes = node.admin().map(AdminService::lastKnown).orElse(nodes);
         Inputs inputs = new Inputs(
                 nodes, pins.findings(), KeyScheduleCheck.of(rotations.overdue()), replicaFindings(), exchange.known());
@@ -194,6 +204,7 @@ public final class AlertMonitor implements AutoCloseable {
                 .ifPresent(problem -> found.add(Finding.shared(AlertKind.BACKUP_FAILED, clusterName, problem + ".")));
         found.addAll(pins.findings());
         found.addAll(DeviceChecks.of(new DeviceViews(node), pins.devices()));
+        found.addAll(lostKeys.findings());
         found.addAll(KeyScheduleCheck.of(rotations.overdue()));
         space.flatMap(disk::check).ifPresent(found::add);
         node.memory()

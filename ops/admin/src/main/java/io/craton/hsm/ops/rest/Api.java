@@ -142,10 +142,7 @@ public final class Api {
                         new CredentialResource(node).routes(),
                         new ApplicationResource(node).routes(),
                         new TokenSessionResource(node, sessions).routes(),
-                        KeyRoutes.all(
-                                node,
-                                sessions,
-                                configuration.crypto().mechanisms().approvedOnly()),
+                        KeyRoutes.all(node, sessions),
                         new InventoryResource(node, cluster).routes(),
                         new UsageResource(node).routes())
                 .flatMap(List::stream)

@@ -13,6 +13,7 @@ import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
@@ -71,20 +72,27 @@ public final class KeyFixture implements AutoCloseable {
     public final RouteCaller api;
 
     public KeyFixture() {
-        this(new Fixture(), 0, "demo");
+        this(new Fixture(), 0, "demo", Optional.empty());
     }
 
     /** The same for a second token. Closing either closes both. */
     public KeyFixture second() {
-        fixture.admin.allSlotsAnswer = true;
-        return new KeyFixture(fixture, 1, "second");
+        return second(Optional.empty());
     }
 
-    private KeyFixture(Fixture fixture, int slot, String label) {
+    /** @param device must be attached */
+    public KeyFixture second(Optional<DeviceBinding> device) {
+        fixture.admin.allSlotsAnswer = true;
+        return new KeyFixture(fixture, 1, "second", device);
+    }
+
+    private KeyFixture(Fixture fixture, int slot, String label, Optional<DeviceBinding> device) {
         this.fixture = fixture;
         this.slot = slot;
         api = new RouteCaller(routes(fixture), new MemoryTrail().operators());
-        fixture.node.initialize(new SlotId(slot), label);
+        device.ifPresentOrElse(
+                it -> fixture.node.initialize(new SlotId(slot), label, it),
+                () -> fixture.node.initialize(new SlotId(slot), label));
         session = done(api.ask(
                         caller,
                         AdminOperation.TOKEN_SESSION_OPEN,
@@ -101,7 +109,7 @@ public final class KeyFixture implements AutoCloseable {
                         new DeviceResource(fixture).routes(),
                         new UnattendedResource(fixture).routes(),
                         new TokenSessionResource(fixture, fixture.sessions).routes(),
-                        KeyRoutes.all(fixture, fixture.sessions, false),
+                        KeyRoutes.all(fixture, fixture.sessions),
                         new InventoryResource(fixture, "test").routes(),
                         new UsageResource(fixture).routes())
                 .flatMap(List::stream)

@@ -83,7 +83,7 @@ class UnknownOutcomeTest {
     void canTellAfterwardsWhetherAKeyWasSuspended() {
         try (KeyFixture keys = new KeyFixture()) {
             Map<String, String> path = Map.of("slot", "0", "key", keys.generate("aes", "stopped"));
-            var route = (Route<StateRequest, ?>) KeyRoutes.all(keys.node(), keys.sessions(), false).stream()
+            var route = (Route<StateRequest, ?>) KeyRoutes.all(keys.node(), keys.sessions()).stream()
                     .filter(each -> each.operation() == AdminOperation.KEY_SUSPEND)
                     .findFirst()
                     .orElseThrow();

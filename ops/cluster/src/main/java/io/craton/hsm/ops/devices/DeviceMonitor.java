@@ -3,6 +3,7 @@ package io.craton.hsm.ops.devices;
 import io.craton.hsm.actors.admin.NodeDevice;
 import io.craton.hsm.actors.device.DeviceReport;
 import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.device.DeviceHealth;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.crypto.custody.DeviceCustodian;
 import io.craton.hsm.crypto.custody.DeviceStatus;
@@ -98,6 +99,10 @@ final class DeviceMonitor implements AutoCloseable {
                 report.unknown().size(),
                 report.undestroyed(),
                 Stream.concat(examples(report.missing(), " (missing)"), examples(report.unknown(), " (unknown)"))
+                        .toList(),
+                report.lost().stream()
+                        .sorted()
+                        .limit(DeviceHealth.MAX_LOST_KEYS)
                         .toList());
     }
 

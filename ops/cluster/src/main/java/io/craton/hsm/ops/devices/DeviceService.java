@@ -33,6 +33,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -228,6 +229,23 @@ public final class DeviceService implements Devices, AutoCloseable {
     @Override
     public Optional<DeviceCustodian> of(DeviceBinding binding) {
         return Optional.ofNullable(monitors.get(binding)).map(DeviceMonitor::custodian);
+    }
+
+    /** The report of a node that does not answer counts until another node has compared the device. */
+    @Override
+    public Set<String> lostKeys(DeviceBinding binding) {
+        return instances().stream()
+                .filter(it -> it.device().binding().equals(binding))
+                .sorted(Comparator.comparing(it -> !it.answers()))
+                .flatMap(it -> it.device().survey().stream())
+                .findFirst()
+                .map(it -> Set.copyOf(it.lost()))
+                .orElse(Set.of());
+    }
+
+    /** Those of all devices. Does not block. */
+    public Set<String> lostKeys() {
+        return monitors.keySet().stream().flatMap(it -> lostKeys(it).stream()).collect(Collectors.toUnmodifiableSet());
     }
 
     @Override

@@ -91,7 +91,7 @@ final class AlertTriggers {
                         directory.resolve("stuck").toString()));
     }
 
-    Caused cause(AlertKind kind) throws IOException {
+    Caused cause(AlertKind kind) throws IOException, InterruptedException {
         String name = configuration.cluster().name();
         return switch (kind) {
             case NO_QUORUM -> new Caused(name, pause("n2", "n3"));
@@ -127,6 +127,7 @@ final class AlertTriggers {
             case DEVICE_DOWN -> addDevice(Map.of(victim, "token = absent", "n3", ""));
             case DEVICE_CONFLICT -> addDevice(Map.of(victim, "arrangement = single", "n3", ""));
             case DEVICE_KEYS_DIFFER -> addDevice(Map.of(victim, ""));
+            case DEVICE_KEY_LOST -> loseKey();
             case NODE_DRAINED -> new Caused(victim, drain());
             // These need a schedule with a short interval, and a short age.
             case BACKUP_OVERDUE, BACKUP_FAILED -> new Caused(name, blockBackupDirectory());
@@ -229,8 +230,29 @@ final class AlertTriggers {
     }
 
     /** Gives nodes a shared device with a key that no token has, each with further settings. */
+    private Caused loseKey() throws IOException, InterruptedException {
+        SoftHsm store =
+                SoftHsm.create(Files.createTempDirectory(directory, "device").resolve("store"));
+        Caused device = addDevice(store, Map.of(victim, ""));
+        String pin = " --pin-file " + cluster.pinFile();
+        AlertObserver.eventually()
+                .untilAsserted(() -> assertThat(admin.done("device list")).containsPattern("hsm .* up "));
+        admin.doneWhenAvailable("token create --label in-device --device hsm --so-pin-file " + cluster.pinFile() + pin);
+        admin.doneWhenAvailable("key generate --type aes --label lost --token in-device" + pin);
+        store.run("p11 --delete-object --type secrkey --id $(p11 -O | awk '$1 == \"ID:\" { print $2; exit }')");
+        // A device that comes up is compared at once.
+        restartVictim();
+        return new Caused("in-device", () -> {
+            admin.doneApproved(cluster, "token delete --token in-device --yes");
+            device.repair().run();
+        });
+    }
+
     private Caused addDevice(Map<String, String> settings) throws IOException {
-        SoftHsm store = DeviceAdminIT.store(Files.createTempDirectory(directory, "device"));
+        return addDevice(DeviceAdminIT.store(Files.createTempDirectory(directory, "device")), settings);
+    }
+
+    private Caused addDevice(SoftHsm store, Map<String, String> settings) throws IOException {
         List<Repair> repairs = new ArrayList<>();
         for (String node : settings.keySet()) {
             Path conf = cluster.home().resolve(node + "/node.conf");

@@ -262,7 +262,7 @@ class ConsoleTasksIT {
         seen(page.locator("[data-count='/approvals']"));
         checks.check(page, "results of a bulk action", Set.of(Role.CRYPTO_OFFICER));
         follow(page, "Back to the list");
-        seen(page.locator("tbody").getByText("Active"));
+        seen(page.locator("tbody").getByText("Enabled"));
     }
 
     private static void destroyTheKey(Page page) {

@@ -82,7 +82,7 @@ class EveryAlertIT {
 
     @ParameterizedTest
     @MethodSource("selected")
-    void startsWithItsCauseAndEndsWithIt(AlertKind kind) throws IOException {
+    void startsWithItsCauseAndEndsWithIt(AlertKind kind) throws Exception {
         Promtool promtool = new Promtool();
         if (kind == AlertKind.BACKUP_OVERDUE || kind == AlertKind.BACKUP_FAILED) {
             admin.doneWhenAvailable("backup create");

@@ -141,7 +141,7 @@ class KubernetesIT {
         assertMounts();
         assertThat(host.log())
                 .content()
-                .contains("The key kubernetes-secrets is active.", "The key kubernetes-tokens is active.")
+                .contains("The key kubernetes-secrets is enabled.", "The key kubernetes-tokens is enabled.")
                 .doesNotContain(
                         PASSWORD, Files.readString(root.resolve("api.token")).strip());
     }

@@ -1,7 +1,9 @@
 package io.craton.hsm.kms.aws;
 
+import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyPurpose;
+import io.craton.hsm.core.key.Obstacle;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.usage.UserAndTime;
@@ -54,17 +56,18 @@ record AwsKey(String id, Key key, AwsKeySpec spec, List<Usage> usages) {
         return key.main().isGenerated() ? Origin.AWS_KMS : Origin.EXTERNAL;
     }
 
-    String state() {
-        if (key.isSoftDeleted()) {
+    /** AWS has no state for a key that only decrypts. "Disabled" is kept for what EnableKey or its like can undo. */
+    String state(Availability now) {
+        if (now.has(Obstacle.PENDING_DELETION)) {
             return "PendingDeletion";
         }
-        return isPendingImport()
-                ? "PendingImport"
-                : switch (key.state()) {
-                    case ACTIVE -> "Enabled";
-                    case DISABLED -> "Disabled";
-                    case PRE_ACTIVE, SUSPENDED, DEACTIVATED, COMPROMISED, DESTROYED -> "Unavailable";
-                };
+        if (isPendingImport()) {
+            return "PendingImport";
+        }
+        if (now.isEnabled()) {
+            return "Enabled";
+        }
+        return now.obstacles().stream().anyMatch(Obstacle::isHold) ? "Disabled" : "Unavailable";
     }
 
     /** Null, which responses omit, if the key does not have the usage. */

@@ -145,14 +145,15 @@ final class KeyManagement {
     }
 
     private static Described described(AwsCall call, AwsKey key) {
+        String state = key.state(call.keys().availability(key.key()));
         return new Described(new Metadata(
                 AwsCall.ACCOUNT,
                 key.id(),
                 call.arn(key),
                 AwsKey.createdSeconds(key.key().versions().getFirst()),
-                key.state().equals("Enabled"),
+                state.equals("Enabled"),
                 Tags.description(key),
-                key.state(),
+                state,
                 AwsKey.deletionSeconds(key.key()),
                 key.origin(),
                 key.origin() == AwsKey.Origin.EXTERNAL && !key.isPendingImport() ? Imports.NO_EXPIRY : null,

@@ -1,8 +1,8 @@
 package io.craton.hsm.kms.aws;
 
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
-import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.keys.KeyDescription;
 import io.craton.hsm.keys.KeyOperations;
@@ -66,15 +66,13 @@ final class XksKeys {
     private XksKeys() {}
 
     static Metadata metadata(AwsCall call, String name) {
-        Key.Version current = key(call, name).current();
-        KeyDescription key = new KeyDescription(current);
-        // The key comes from the cache, where the state does not follow its dates.
-        boolean isActive = current.holds().isEmpty()
-                && current.status().validity().stateAt(call.keys().time().millis()) == KeyState.ACTIVE;
+        // A cached key has old counts of its limits.
+        Key found = call.keys().find(new KeySelector.WithHandle(key(call, name).selected()));
+        KeyDescription key = new KeyDescription(found.current());
         return new Metadata(
                 constant(key.algorithm()),
                 key.usages().stream().map(XksKeys::constant).toList(),
-                isActive ? "ENABLED" : "DISABLED");
+                call.keys().availability(found).isEnabled() ? "ENABLED" : "DISABLED");
     }
 
     private static String constant(String words) {

@@ -7,6 +7,8 @@ import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Availability;
+import io.craton.hsm.core.key.Obstacle;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.keys.FaultText;
 import io.craton.hsm.keys.KeyOperations;
@@ -131,6 +133,16 @@ public final class EkmAdapter implements KmsAdapter {
         if (operations.isEmpty()) {
             throw Refusal.of(Fault.KEY_FUNCTION_NOT_PERMITTED, "EKM needs an AES or RSA key with the usage encrypt.");
         }
+
+        Availability now = call.keys().availability(call.live());
+        if (now.level() == Availability.Level.DISABLED) {
+            throw new Refusal(
+                    now.has(Obstacle.DEVICE_DOWN) ? ProblemKind.UNAVAILABLE : ProblemKind.KEY_DISABLED,
+                    "The key is " + now.inWords() + ".");
+        }
+        operations = operations.stream()
+                .filter(it -> now.isEnabled() || it.equals(WebKey.word(Operation.UNWRAP)))
+                .toList();
         long bits = key.n() == null
                 ? call.cached().main().secretBytes() * Byte.SIZE
                 : new BigInteger(1, Base64Url.parse(key.n()).bytes()).bitLength();

@@ -1,8 +1,9 @@
 package io.craton.hsm.kms.azure;
 
+import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.Obstacle;
 import io.craton.hsm.core.key.ScheduledDeletion;
-import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.keys.ApplicationTags;
 import io.craton.hsm.keys.VersionDetails;
@@ -14,7 +15,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A version of a key or secret in a response. Times are seconds since the epoch. The text form omits the value. */
+/**
+ * A version of a key or secret in a response. Times are seconds since the epoch. The text form omits the value.
+ *
+ * @param availability not in Azure's API; present only if something restricts the version. It is outside the attributes,
+ *     which tools write back.
+ */
 record Item(
         @Nullable WebKey key,
         @Nullable String kid,
@@ -25,7 +31,8 @@ record Item(
         Map<String, String> tags,
         @Nullable String recoveryId,
         @Nullable Long deletedDate,
-        @Nullable Long scheduledPurgeDate) {
+        @Nullable Long scheduledPurgeDate,
+        @Nullable String availability) {
     /** How long a deleted item can be recovered. This is Azure's default. */
     static final Duration RETENTION = Duration.ofDays(90);
 
@@ -38,11 +45,11 @@ record Item(
             long recoverableDays,
             String recoveryLevel) {
         /** The period is what both the terms and the token allow. */
-        static Shown of(VersionDetails details) {
+        static Shown of(VersionDetails details, Availability now) {
             VersionDetails.Terms terms = details.terms();
             KeyValidity validity = details.version().status().validity();
             return new Shown(
-                    isEnabled(details),
+                    isEnabled(now),
                     Stream.of(terms.notBefore(), seconds(validity.startMillis()))
                             .filter(Objects::nonNull)
                             .max(Long::compare)
@@ -58,9 +65,12 @@ record Item(
         }
     }
 
-    /** A deleted item shows what it will be after its recovery. */
-    static boolean isEnabled(VersionDetails details) {
-        return details.version().holds().stream().allMatch(KeyHold.DELETION::equals);
+    /**
+     * Tools write this setting back, so it shows only holds: a passing reason would stay as one. A deleted item shows what
+     * it will be after its recovery.
+     */
+    static boolean isEnabled(Availability now) {
+        return now.obstacles().stream().noneMatch(it -> it.isHold() && it != Obstacle.PENDING_DELETION);
     }
 
     /** With the public key, and without the value of a secret. */
@@ -79,6 +89,7 @@ record Item(
 
     private static Item of(AzureCall call, Key key, VersionDetails details, String url, @Nullable WebKey webKey) {
         boolean isKey = call.kind() == ItemKind.KEY;
+        Availability now = call.keys().availability(details.version());
         Optional<ScheduledDeletion> deletion = key.deletion().filter(_ -> key.isSoftDeleted());
         return new Item(
                 webKey,
@@ -86,11 +97,12 @@ record Item(
                 isKey ? null : url,
                 null,
                 ApplicationTags.note(details.version(), ItemChange.CONTENT_TYPE).orElse(null),
-                Shown.of(details),
+                Shown.of(details, now),
                 ApplicationTags.of(details.version()),
                 deletion.map(_ -> call.recoveryUrl(key)).orElse(null),
                 deletion.map(it -> seconds(it.by().atMillis())).orElse(null),
-                deletion.map(it -> seconds(it.dueMillis())).orElse(null));
+                deletion.map(it -> seconds(it.dueMillis())).orElse(null),
+                now.obstacles().isEmpty() ? null : now.inWords());
     }
 
     private static @Nullable Long seconds(long millis) {
@@ -99,7 +111,17 @@ record Item(
 
     Item withValue(String secret) {
         return new Item(
-                key, kid, id, secret, contentType, attributes, tags, recoveryId, deletedDate, scheduledPurgeDate);
+                key,
+                kid,
+                id,
+                secret,
+                contentType,
+                attributes,
+                tags,
+                recoveryId,
+                deletedDate,
+                scheduledPurgeDate,
+                availability);
     }
 
     @Override

@@ -123,9 +123,11 @@ final class KeyRoutes {
 
     /** The SDKs would encrypt and verify with the public key of a disabled version by themselves. */
     static Item get(AzureCall call) {
-        Key key = call.cached();
+        Key cached = call.cached();
+        // The counts of limits change without notice to the cache.
+        Key key = cached.current().parts().stream().anyMatch(it -> it.limits().isPresent()) ? call.live() : cached;
         VersionDetails version = call.version(key);
-        if (!Item.isEnabled(version)) {
+        if (!Item.isEnabled(call.keys().availability(version.version()))) {
             throw new Refusal(ProblemKind.KEY_DISABLED, "The key or this version is disabled.");
         }
         return Item.of(call, key, version);

@@ -56,18 +56,23 @@ final class EstablishmentMethods {
 
     private static Message unwrap(RpcCall call, UnwrapKeyRequest request) {
         VersionedValue wrapped = VersionedValue.decode(request.getWrappedKey(), request.getRawVersion());
-        return KeyMessages.of(call.operations()
-                .establishment()
-                .unwrap(
-                        request.getName(),
-                        wrapped.version(),
-                        wrapped.value().toByteArray(),
-                        target(call, request.getNewKey())));
+        return KeyMessages.of(
+                call.keys(),
+                call.operations()
+                        .establishment()
+                        .unwrap(
+                                request.getName(),
+                                wrapped.version(),
+                                wrapped.value().toByteArray(),
+                                target(call, request.getNewKey())));
     }
 
     private static Message deriveKey(RpcCall call, DeriveKeyRequest request) {
-        return KeyMessages.of(deriving(call, request.getVersion(), request.getDerivation())
-                .deriveKey(request.getName(), inputs(request.getDerivation()), target(call, request.getNewKey())));
+        return KeyMessages.of(
+                call.keys(),
+                deriving(call, request.getVersion(), request.getDerivation())
+                        .deriveKey(
+                                request.getName(), inputs(request.getDerivation()), target(call, request.getNewKey())));
     }
 
     private static Message deriveSecret(RpcCall call, DeriveSecretRequest request) {

@@ -3,13 +3,16 @@ package io.craton.hsm.kms.rpc;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.Timestamps;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.KeyDescription;
+import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.kms.rpc.v1.KeyOptions;
 import io.craton.hsm.kms.rpc.v1.KeyVersion;
@@ -22,14 +25,14 @@ import org.jspecify.annotations.Nullable;
 final class KeyMessages {
     private KeyMessages() {}
 
-    static Message of(Key key) {
-        io.craton.hsm.kms.rpc.v1.Key.Builder message = summary(key);
-        key.versions().forEach(version -> message.addVersions(of(version)));
+    static Message of(KeyService keys, Key key) {
+        io.craton.hsm.kms.rpc.v1.Key.Builder message = summary(keys, key);
+        key.versions().forEach(version -> message.addVersions(of(version, keys.availability(version))));
         return message.build();
     }
 
     /** Without the versions, of which a page of keys can have too many. */
-    static io.craton.hsm.kms.rpc.v1.Key.Builder summary(Key key) {
+    static io.craton.hsm.kms.rpc.v1.Key.Builder summary(KeyService keys, Key key) {
         KeyDescription current = new KeyDescription(key.current());
         return io.craton.hsm.kms.rpc.v1.Key.newBuilder()
                 .setName(key.name())
@@ -37,10 +40,20 @@ final class KeyMessages {
                 .setType(type(current))
                 .setCurrentVersion(key.current().number())
                 .setState(key.state().word())
+                .setAvailability(of(keys.availability(key)))
                 .addAllUsages(current.usages())
                 .setWrappable(current.main().isExtractable())
                 .setReadable(key.main().isReadable())
                 .setTags(KeyProperty.TAGS.of(key));
+    }
+
+    private static io.craton.hsm.kms.rpc.v1.Availability of(Availability now) {
+        return io.craton.hsm.kms.rpc.v1.Availability.newBuilder()
+                .setLevel(now.level().word())
+                .addAllReasons(now.reasonWords())
+                .addAllRefused(
+                        now.refused().stream().map(LimitedOperation::label).toList())
+                .build();
     }
 
     static String uid(Key key) {
@@ -54,11 +67,12 @@ final class KeyMessages {
         return version.main().is(ObjectClass.DATA) ? "secret" : version.kind();
     }
 
-    private static KeyVersion of(Key.Version version) {
+    private static KeyVersion of(Key.Version version, Availability now) {
         KeyVersion.Builder message = KeyVersion.newBuilder()
                 .setVersion(version.number())
                 .setStage(KeyWords.word(version.stage()))
                 .setState(version.state().word())
+                .setAvailability(of(now))
                 .setId(version.id().toHex());
         version.totals().created().ifPresent(it -> message.setCreateTime(Timestamps.fromMillis(it.atMillis())));
         return message.build();

@@ -60,17 +60,19 @@ final class KeyMethods {
     }
 
     private static Message create(RpcCall call, CreateKeyRequest request) {
-        return KeyMessages.of(call.keys()
-                .generate(
-                        request.getName(),
-                        KeySpec.named(request.getType()),
-                        KeyMessages.properties(call, request.getOptions())));
+        return KeyMessages.of(
+                call.keys(),
+                call.keys()
+                        .generate(
+                                request.getName(),
+                                KeySpec.named(request.getType()),
+                                KeyMessages.properties(call, request.getOptions())));
     }
 
     private static Message importKey(RpcCall call, ImportKeyRequest request) {
         KeyProperties properties = KeyMessages.properties(call, request.getOptions());
         try (SuppliedKey material = material(call, request)) {
-            return KeyMessages.of(call.keys().importKey(request.getName(), material, properties));
+            return KeyMessages.of(call.keys(), call.keys().importKey(request.getName(), material, properties));
         }
     }
 
@@ -95,7 +97,7 @@ final class KeyMethods {
     }
 
     private static Message describe(RpcCall call, GetKeyRequest request) {
-        return KeyMessages.of(call.find(request.getName()));
+        return KeyMessages.of(call.keys(), call.find(request.getName()));
     }
 
     private static Message list(RpcCall call, ListKeysRequest request) {
@@ -104,7 +106,7 @@ final class KeyMethods {
         KeyPage page = call.keys().page(request.getSearch(), after(request.getPageToken()), size);
         ListKeysResponse.Builder response =
                 ListKeysResponse.newBuilder().setNextPageToken(page.isLast() ? "" : KeyWords.handle(page.reached()));
-        page.keys().forEach(key -> response.addKeys(KeyMessages.summary(key)));
+        page.keys().forEach(key -> response.addKeys(KeyMessages.summary(call.keys(), key)));
         return response.build();
     }
 
@@ -125,7 +127,7 @@ final class KeyMethods {
         }
         Duration overlap =
                 request.hasOverlapSeconds() ? Duration.ofSeconds(request.getOverlapSeconds()) : key.defaultOverlap();
-        return KeyMessages.of(call.keys().rotate(key, overlap, Staging.IF_NEEDED));
+        return KeyMessages.of(call.keys(), call.keys().rotate(key, overlap, Staging.IF_NEEDED));
     }
 
     private static Message destroy(RpcCall call, DestroyKeyRequest request) {

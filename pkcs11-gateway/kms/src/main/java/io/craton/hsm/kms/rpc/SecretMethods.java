@@ -27,7 +27,7 @@ final class SecretMethods {
                         request.getName(),
                         OptionalInt.of(request.getCurrentVersion()),
                         _ -> Octets.of(request.getValue()));
-        return KeyMessages.of(written.secret().key());
+        return KeyMessages.of(call.keys(), written.secret().key());
     }
 
     private static Message get(RpcCall call, GetSecretRequest request) {

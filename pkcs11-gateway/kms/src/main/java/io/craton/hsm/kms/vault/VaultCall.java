@@ -1,6 +1,8 @@
 package io.craton.hsm.kms.vault;
 
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
+import io.craton.hsm.core.key.Availability;
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.kms.KmsRequest;
 import java.util.ArrayList;
@@ -78,5 +80,13 @@ public final class VaultCall {
             warn("Endpoint ignored the query. Send the parameters in the body.");
         }
         return warnings;
+    }
+
+    /** Vault's descriptions have no field for this, so a restricted key or secret gets a warning. */
+    public void warnIfRestricted(Key key) {
+        Availability now = keys().availability(key);
+        if (!now.obstacles().isEmpty()) {
+            warn((key.main().isKey() ? "The key is " : "The secret is ") + now.inWords() + ".");
+        }
     }
 }

@@ -27,8 +27,10 @@ public record NodeDevice(Definition definition, boolean isUp, String detail, Opt
      * @param unknown those with the cluster's label prefix that belong to no token
      * @param undestroyed those whose destruction the device has not confirmed yet
      * @param examples some of the missing and unknown keys, by their labels in the device
+     * @param lost see {@link DeviceHealth#lostKeys}
      */
-    public record Survey(int keys, int missing, int unknown, int undestroyed, List<String> examples) {}
+    public record Survey(
+            int keys, int missing, int unknown, int undestroyed, List<String> examples, List<String> lost) {}
 
     public DeviceBinding binding() {
         return definition.binding();

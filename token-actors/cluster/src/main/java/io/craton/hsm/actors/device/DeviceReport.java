@@ -10,6 +10,7 @@ import java.util.Set;
  * @param undestroyed destroyed keys whose removal some instance of the device has not confirmed
  * @param unknown labels of the cluster's form that no ledger has; these keys are never destroyed
  * @param missing labels of keys that an instance lacks and that could not be refilled
+ * @param lost those of the missing keys that no other instance has
  * @param isComplete whether every instance was compared
  */
 public record DeviceReport(
@@ -18,5 +19,6 @@ public record DeviceReport(
         int undestroyed,
         Set<String> unknown,
         Set<String> missing,
+        Set<String> lost,
         int refilled,
         boolean isComplete) {}

@@ -19,6 +19,7 @@ import io.craton.hsm.actors.edge.session.SessionRegistry;
 import io.craton.hsm.actors.edge.session.SessionService;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.device.DeviceBinding;
+import io.craton.hsm.core.device.DeviceHealth;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.ApplicationTicket;
@@ -125,6 +126,16 @@ final class EdgeService implements HsmService {
     @Override
     public boolean isOperational() {
         return isOperational.getAsBoolean();
+    }
+
+    @Override
+    public boolean isInApprovedMode() {
+        return crypto.isInApprovedMode();
+    }
+
+    @Override
+    public DeviceHealth deviceHealth(DeviceBinding device) {
+        return custodians.health(device);
     }
 
     @Override

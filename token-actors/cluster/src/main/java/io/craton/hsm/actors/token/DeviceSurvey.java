@@ -60,6 +60,9 @@ public final class DeviceSurvey {
                             found.missing().stream()
                                     .filter(after.live()::containsKey)
                                     .collect(Collectors.toUnmodifiableSet()),
+                            found.lost().stream()
+                                    .filter(after.live()::containsKey)
+                                    .collect(Collectors.toUnmodifiableSet()),
                             found.refilled(),
                             found.isComplete()));
         });

@@ -51,6 +51,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyCreation;
+import io.craton.hsm.core.key.KeyDependencies;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
@@ -298,6 +299,8 @@ public final class MessageRegistry {
             new Entry(482, NodeDevice.class),
             new Entry(483, NodeDevice.Definition.class),
             new Entry(484, NodeDevice.Survey.class),
+            new Entry(485, KeyDependencies.class),
+            new Entry(486, KeyDependencies.InDevice.class),
             new Entry(490, OperationUse.class));
 
     /** 600 to 619: key states and cluster time. */

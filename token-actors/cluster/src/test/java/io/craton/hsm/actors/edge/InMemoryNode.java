@@ -7,6 +7,7 @@ import io.craton.hsm.actors.HsmNode;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NewToken;
 import io.craton.hsm.actors.device.DeviceReport;
+import io.craton.hsm.actors.device.Devices;
 import io.craton.hsm.actors.downing.LeaseSetup;
 import io.craton.hsm.actors.journal.MemoryLog;
 import io.craton.hsm.actors.journal.SealingSetup;
@@ -56,6 +57,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -88,6 +90,7 @@ public final class InMemoryNode {
     private final Internals internals;
     private final ApplicationId officer;
     private final Map<DeviceBinding, DeviceCustodian> devices = new ConcurrentHashMap<>();
+    private final Map<DeviceBinding, Set<String>> lostKeys = new ConcurrentHashMap<>();
     private long sequence;
     private volatile Duration clockOffset = Duration.ZERO;
 
@@ -120,7 +123,17 @@ public final class InMemoryNode {
                 TokenLimits.MAX_PIN_TRIES_OF_OWNER,
                 MinorityPolicy.REFUSE,
                 () -> Instant.now().plus(clockOffset),
-                device -> Optional.ofNullable(devices.get(device)));
+                new Devices() {
+                    @Override
+                    public Optional<DeviceCustodian> of(DeviceBinding device) {
+                        return Optional.ofNullable(devices.get(device));
+                    }
+
+                    @Override
+                    public Set<String> lostKeys(DeviceBinding device) {
+                        return lostKeys.getOrDefault(device, Set.of());
+                    }
+                });
         service = new ForwardingHsm(node.service()) {
             @Override
             public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
@@ -249,7 +262,10 @@ public final class InMemoryNode {
     }
 
     public Outcome<DeviceReport> surveyDevice(DeviceBinding device) {
-        return node.surveyDevice(device);
+        return node.surveyDevice(device).map(report -> {
+            lostKeys.put(device, report.lost());
+            return report;
+        });
     }
 
     /** Lets the HSS and XMSS keys of the demo token sign, until the node is reset. */

@@ -35,6 +35,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.key.KeyDependencies;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
@@ -147,7 +148,12 @@ class TravellingMessagesTest {
                     STATUS,
                     new KeyTotals(Optional.of(BY), Optional.of(USES)),
                     true,
-                    false)),
+                    false,
+                    new KeyDependencies(
+                            Optional.of(new KeyDependencies.InDevice(
+                                    new DeviceBinding("hsm", Arrangement.SHARED), "craton-k-1")),
+                            true,
+                            true))),
             OBJECT,
             Optional.of(new RotationSchedule(3, 2, true, 1)),
             Optional.of(new ScheduledDeletion(7, BY, 0)));

@@ -12,6 +12,7 @@ import io.craton.hsm.core.usage.UseCount;
 import io.craton.hsm.formats.inventory.InventoryRule;
 import io.craton.hsm.formats.inventory.KeyStrength;
 import io.craton.hsm.keys.KeyDescription;
+import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.ops.api.inventory.InventoryPage.InventoryCheck;
@@ -37,7 +38,7 @@ final class InventoryRecords {
     }
 
     static InventoryKey key(
-            int slot,
+            KeyService keys,
             KeyPage page,
             Key whole,
             Key.Version summary,
@@ -56,7 +57,7 @@ final class InventoryRecords {
                 && summary.state() != KeyState.DEACTIVATED
                 && summary.state() != KeyState.COMPROMISED;
         return new InventoryKey(
-                slot,
+                keys.slot().value(),
                 page.token(),
                 page.device()
                         .filter(_ -> !summary.main().is(ObjectClass.PUBLIC_KEY))
@@ -75,6 +76,7 @@ final class InventoryRecords {
                 summary.isLocked() && summary.state() == KeyState.ACTIVE
                         ? "unknown"
                         : summary.state().word(),
+                KeyRecords.availability(keys, summary),
                 summary.number(),
                 key.created().map(Instant::toString).orElse(null),
                 key.created()

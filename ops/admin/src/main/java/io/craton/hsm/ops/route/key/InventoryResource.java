@@ -8,6 +8,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.TokenSlots;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.formats.inventory.InventoryRule;
+import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.ops.api.inventory.InventoryApi;
 import io.craton.hsm.ops.api.inventory.InventoryApi.InventoryRequest;
 import io.craton.hsm.ops.api.inventory.InventoryPage;
@@ -57,6 +58,8 @@ public final class InventoryResource {
     /** @param endSlot exclusive */
     private record Query(
             List<InventoryRule> rules, int maxAgeDays, int unusedDays, Position start, int endSlot, int limit) {}
+
+    private record Listed(KeyPage page, List<InventoryPage.InventoryKey> keys) {}
 
     private final NodeAccess node;
     private final String cluster;
@@ -115,10 +118,25 @@ public final class InventoryResource {
     }
 
     /** Null if the token does not answer, or refuses. */
-    private @Nullable KeyPage keysOf(SlotId slot, ObjectHandle after, int limit, ApiCall<?> call) {
-        ApiCall<?> brief = call.withDeadline(System.nanoTime() + TIMEOUT.toNanos());
+    private @Nullable Listed keysOf(
+            SlotId slot,
+            ObjectHandle after,
+            int limit,
+            ApiCall<?> call,
+            List<InventoryRule> rules,
+            InventoryRule.Limits limits) {
         try {
-            return OperatorApplication.keys(node, brief, slot).page("", after, limit);
+            KeyService keys =
+                    OperatorApplication.keys(node, call.withDeadline(System.nanoTime() + TIMEOUT.toNanos()), slot);
+            KeyPage page = keys.page("", after, limit);
+            return new Listed(
+                    page,
+                    page.keys().stream()
+                            .flatMap(key -> key.versions().stream()
+                                    .filter(version ->
+                                            version.isLocked() || version.main().isKey())
+                                    .map(version -> InventoryRecords.key(keys, page, key, version, rules, limits)))
+                            .toList());
         } catch (Refusal e) {
             return null;
         }
@@ -143,14 +161,9 @@ public final class InventoryResource {
             } else if (!slots.found().contains(new SlotId(slot))
                     && (slots.isComplete() || query.endSlot() == service.slots())) {
                 at = Position.at(slot + 1);
-            } else if (keysOf(new SlotId(slot), at.after(), query.limit() - keys.size(), call)
-                    instanceof KeyPage found) {
-                found.keys()
-                        .forEach(key -> key.versions().stream()
-                                .filter(version ->
-                                        version.isLocked() || version.main().isKey())
-                                .forEach(version -> keys.add(
-                                        InventoryRecords.key(slot, found, key, version, query.rules(), limits))));
+            } else if (keysOf(new SlotId(slot), at.after(), query.limit() - keys.size(), call, query.rules(), limits)
+                    instanceof Listed(KeyPage found, List<InventoryPage.InventoryKey> more)) {
+                keys.addAll(more);
                 at = found.isLast() ? Position.at(slot + 1) : new Position(slot, found.reached());
             } else {
                 unavailable.add(slot);

@@ -37,16 +37,14 @@ import java.util.stream.Stream;
 /** Lists and shows keys. */
 final class KeyDetailResource {
     private final KeyRoutes routes;
-    private final boolean isApprovedMode;
 
-    KeyDetailResource(KeyRoutes routes, boolean isApprovedMode) {
+    KeyDetailResource(KeyRoutes routes) {
         this.routes = routes;
-        this.isApprovedMode = isApprovedMode;
     }
 
     List<Route<?, ?>> routes() {
         return List.of(
-                routes.direct(KeyApi.LIST, call -> new KeyListing(call.keys(), call.request(), isApprovedMode).list()),
+                routes.direct(KeyApi.LIST, call -> new KeyListing(call.keys(), call.request()).list()),
                 routes.direct(KeyApi.SHOW, this::show));
     }
 
@@ -56,7 +54,7 @@ final class KeyDetailResource {
         Key.Version version = key.selectedVersion();
         List<TokenObject> objects = version.handles().stream().map(keys::object).toList();
         TokenObject main = objects.getFirst();
-        KeyEntry entry = KeyRecords.entry(keys, key, version, isApprovedMode);
+        KeyEntry entry = KeyRecords.entry(keys, key, version);
         List<KeyHistory> histories = call.histories(version);
         List<KeyDetails.RecentUser> users = KeyRecords.users(histories).stream()
                 .map(KeyDetailResource::user)
@@ -70,7 +68,12 @@ final class KeyDetailResource {
                 keys.slot().value(),
                 keys.tokenLabel(),
                 entry,
-                KeyRecords.state(main.handle(), version.status(), keys.time().millis(), null),
+                KeyRecords.state(
+                        main.handle(),
+                        version.status(),
+                        entry.availability(),
+                        keys.time().millis(),
+                        null),
                 objects.stream().map(KeyRecords::whole).toList(),
                 device.map(it -> "device " + it).orElse("the cluster"),
                 new KeyDescription(version).protection(),

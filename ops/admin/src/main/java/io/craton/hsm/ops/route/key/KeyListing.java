@@ -11,6 +11,7 @@ import io.craton.hsm.keys.KeyScan;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.ops.api.key.AvailabilityView;
 import io.craton.hsm.ops.api.key.KeyEntry;
 import io.craton.hsm.ops.api.key.KeyList;
 import io.craton.hsm.ops.api.key.KeySearch;
@@ -41,7 +42,7 @@ final class KeyListing {
             "label", byText(KeyEntry::label),
             "algorithm", byText(KeyEntry::algorithm),
             "id", byText(KeyEntry::id),
-            "state", byText(KeyEntry::state),
+            "state", byText(key -> key.availability().inWords()),
             "created", byText(KeyEntry::createdAt),
             "last-used", byText(KeyEntry::lastUsedAt),
             "uses", Comparator.comparingLong(KeyEntry::uses)));
@@ -50,10 +51,8 @@ final class KeyListing {
     private final KeySearch request;
     private final String search;
     private final String sort;
-    private final boolean isApprovedMode;
 
-    KeyListing(KeyService keys, KeySearch request, boolean isApprovedMode) {
-        this.isApprovedMode = isApprovedMode;
+    KeyListing(KeyService keys, KeySearch request) {
         this.keys = keys;
         this.request = request;
         this.search = Objects.requireNonNullElse(request.search(), "").strip().toLowerCase(Locale.ROOT);
@@ -116,7 +115,7 @@ final class KeyListing {
     private Stream<KeyEntry> entries(Key key, List<Key.Version> versions) {
         return versions.stream()
                 .filter(this::isSearched)
-                .map(version -> KeyRecords.entry(keys, key, version, isApprovedMode))
+                .map(version -> KeyRecords.entry(keys, key, version))
                 .filter(this::matches);
     }
 
@@ -130,7 +129,7 @@ final class KeyListing {
         oneOf("kind", request.kind(), KeyEntry.KINDS.stream());
         oneOf("key type", request.keyType(), Stream.of(KeyType.values()).map(KeyWords::word));
         oneOf("usage", request.usage(), KeyPurpose.usageWords().stream());
-        oneOf("state", request.state(), KeyEntry.STATES.stream());
+        oneOf("state", request.state(), AvailabilityView.WORDS.stream());
         // This refuses a malformed filter even if the token has no keys.
         KeyProperty.descriptions().forEach(it -> passes(it, ""));
         if (request.unusedDays() != null && request.unusedDays() < 1) {
@@ -160,9 +159,7 @@ final class KeyListing {
         return (request.kind() == null || request.kind().equals(key.kind()))
                 && (request.keyType() == null || request.keyType().equals(key.keyType()))
                 && (request.usage() == null || key.usages().contains(request.usage()))
-                && (request.state() == null
-                        || request.state().equals(key.state())
-                        || request.state().equals(key.unusable()))
+                && (request.state() == null || key.availability().matches(request.state()))
                 && (request.unusedDays() == null || isUnused(key, request.unusedDays()))
                 && KeyProperty.descriptions().stream().allMatch(it -> passes(it, key.text(it)));
     }

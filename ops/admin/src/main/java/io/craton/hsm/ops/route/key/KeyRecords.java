@@ -2,12 +2,14 @@ package io.craton.hsm.ops.route.key;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.usage.KeyHistory;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UsageLimits;
@@ -17,6 +19,7 @@ import io.craton.hsm.keys.KeyDescription;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.TokenObject;
+import io.craton.hsm.ops.api.key.AvailabilityView;
 import io.craton.hsm.ops.api.key.KeyEntry;
 import io.craton.hsm.ops.api.key.KeyStateView;
 import io.craton.hsm.ops.api.key.ObjectView;
@@ -33,8 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class KeyRecords {
     private KeyRecords() {}
 
-    /** @param isApprovedMode whether the cluster refuses keys that were made in standard mode */
-    static KeyEntry entry(KeyService keys, Key key, Key.Version version, boolean isApprovedMode) {
+    static KeyEntry entry(KeyService keys, Key key, Key.Version version) {
         KeyDescription facts = new KeyDescription(version);
         Optional<UserAndTime> created = version.totals().created();
         Optional<UseCount> used = version.totals().used();
@@ -52,7 +54,7 @@ final class KeyRecords {
                 facts.main().isKey() || version.state() != KeyState.ACTIVE
                         ? version.state().word()
                         : "",
-                unusable(keys, facts, isApprovedMode).orElse(null),
+                availability(keys, version),
                 facts.validFrom().map(LocalDate::toString).orElse(null),
                 facts.validUntil().map(LocalDate::toString).orElse(null),
                 key.deletion().map(it -> Periods.time(it.dueMillis())).orElse(null),
@@ -76,13 +78,14 @@ final class KeyRecords {
         return texts;
     }
 
-    private static Optional<String> unusable(KeyService keys, KeyDescription facts, boolean isApprovedMode) {
-        if (!facts.fitsMode(isApprovedMode)) {
-            return Optional.of(isApprovedMode ? "not-approved" : "approved-only");
-        }
-        return facts.main().isKey() && facts.main().usages().isEmpty()
-                ? Optional.of("no-usage")
-                : keys.limits().stop(facts.version()).map(KeyWords::word);
+    static AvailabilityView availability(KeyService keys, Key.Version version) {
+        Availability now = keys.availability(version);
+        return new AvailabilityView(
+                version.isLocked() && now.isEnabled()
+                        ? AvailabilityView.UNKNOWN
+                        : now.level().word(),
+                now.reasonWords(),
+                now.refused().stream().map(LimitedOperation::label).toList());
     }
 
     static String kind(KeyUser user) {
@@ -125,12 +128,18 @@ final class KeyRecords {
         return KeyWords.list(objects.stream().map(TokenObject::inWords).toList());
     }
 
-    static KeyStateView state(ObjectHandle key, KeyStatus status, long nowMillis, @Nullable String name) {
+    static KeyStateView state(
+            ObjectHandle key,
+            KeyStatus status,
+            @Nullable AvailabilityView availability,
+            long nowMillis,
+            @Nullable String name) {
         Optional<StateChange> last = status.record().last();
         Optional<StateChange> end = status.record().scheduledEnd();
         return new KeyStateView(
                 KeyWords.handle(key),
                 status.stateAt(nowMillis).word(),
+                availability,
                 last.map(it -> it.to().word()).orElse(null),
                 last.map(it -> time(it.by())).orElse(null),
                 last.map(it -> it.by().user().name()).orElse(null),

@@ -48,14 +48,14 @@ public final class KeyRoutes {
     }
 
     /** All routes for keys and objects. */
-    public static List<Route<?, ?>> all(NodeAccess node, TokenSessions sessions, boolean isApprovedMode) {
+    public static List<Route<?, ?>> all(NodeAccess node, TokenSessions sessions) {
         KeyRoutes routes = new KeyRoutes(node, sessions);
         return Stream.of(
                         new ObjectResource(routes).routes(),
                         new KeyResource(routes).routes(),
                         new KeyLimitResource(routes).routes(),
                         new StatefulSigningResource(routes).routes(),
-                        new KeyDetailResource(routes, isApprovedMode).routes(),
+                        new KeyDetailResource(routes).routes(),
                         new KeyFileResource(routes).routes(),
                         new KeyStateResource(routes).routes(),
                         new RotationResource(routes).routes(),

@@ -22,6 +22,7 @@ import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.UnknownOutcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
@@ -89,12 +90,17 @@ final class KeyStateResource {
                 ? handle
                 : call.key().selected();
         KeyStatus status = call.keys().states().status(key);
-        String name = call.keys()
-                .lookUp(new KeySelector.WithHandle(key))
-                .map(call.keys()::inWords)
+        Optional<Key> found = call.keys().lookUp(new KeySelector.WithHandle(key));
+        String name = found.map(call.keys()::inWords)
                 .orElseGet(() -> "the destroyed key with handle " + KeyWords.handle(key) + " in token "
                         + Wording.quote(call.keys().tokenLabel()));
-        return KeyRecords.state(key, status, call.keys().time().millis(), name);
+        return KeyRecords.state(
+                key,
+                status,
+                found.map(it -> KeyRecords.availability(call.keys(), it.selectedVersion()))
+                        .orElse(null),
+                call.keys().time().millis(),
+                name);
     }
 
     /**

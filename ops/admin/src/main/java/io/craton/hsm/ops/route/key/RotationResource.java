@@ -53,7 +53,7 @@ final class RotationResource {
     private static VersionList versions(KeyCall<Nothing> call) {
         Key key = call.key();
         return new VersionList(
-                key.versions().stream().map(RotationResource::entry).toList(),
+                key.versions().stream().map(it -> entry(call.keys(), it)).toList(),
                 key.schedule()
                         .map(it -> new VersionList.ScheduleEntry(
                                 PeriodText.of(it.everyMillis()),
@@ -64,7 +64,7 @@ final class RotationResource {
                 warning(call, key).orElse(null));
     }
 
-    private static VersionList.VersionEntry entry(Key.Version version) {
+    private static VersionList.VersionEntry entry(KeyService keys, Key.Version version) {
         return new VersionList.VersionEntry(
                 version.number(),
                 KeyWords.handle(version.handle()),
@@ -72,6 +72,7 @@ final class RotationResource {
                 version.id().toHex(),
                 KeyWords.word(version.stage()),
                 version.state().word(),
+                KeyRecords.availability(keys, version),
                 !version.certificates().isEmpty(),
                 version.totals().created().map(KeyRecords::time).orElse(null),
                 activeUntil(version).orElse(null),

@@ -57,7 +57,7 @@ class TokenResourcesTest {
                     new RecoveryResource(fixture).routes(),
                     new ApplicationResource(fixture).routes(),
                     new TokenSessionResource(fixture, fixture.sessions).routes(),
-                    KeyRoutes.all(fixture, fixture.sessions, false))
+                    KeyRoutes.all(fixture, fixture.sessions))
             .flatMap(List::stream)
             .toList();
 

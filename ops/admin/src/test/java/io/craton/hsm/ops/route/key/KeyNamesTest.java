@@ -39,7 +39,7 @@ class KeyNamesTest {
             assertThat(key.path("algorithm").asText())
                     .isEqualTo(KeySpec.named(type).toString());
             assertThat(key.path("id").asText()).as(type).isNotEmpty();
-            assertThat(key.has("unusable")).as(type).isFalse();
+            assertThat(key.at("/availability/reasons").toString()).as(type).isIn("[]", "[\"stateful-signing-off\"]");
         }
     }
 
@@ -167,11 +167,11 @@ class KeyNamesTest {
         String key = keys.generate("ec", "web");
         done(keys.call(AdminOperation.KEY_LIMIT_SET, "web", Map.of("operation", "sign", "total", 2)));
         keys.sign("shop", key, Mechanism.ECDSA, 1);
-        assertThat(keys.show("web").path("key").has("unusable")).isFalse();
+        assertThat(keys.show("web").at("/key/availability/reasons")).isEmpty();
 
         keys.sign("batch", key, Mechanism.ECDSA, 1);
 
-        assertThat(keys.show("web").at("/key/unusable").asText()).isEqualTo("exhausted");
+        assertThat(keys.show("web").at("/key/availability/reasons/0").asText()).isEqualTo("exhausted");
         assertThat(keys.list(Map.of("state", "exhausted")).path("keys")).hasSize(1);
     }
 

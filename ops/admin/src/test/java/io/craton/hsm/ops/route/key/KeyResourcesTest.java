@@ -148,7 +148,7 @@ class KeyResourcesTest {
                         session, new ObjectHandle(Long.parseLong(key)), Template.of(expired)));
         keys.sign("web", key, Mechanism.ECDSA, 1);
 
-        JsonNode entry = keys.list(Map.of("state", "deactivated")).at("/keys/0");
+        JsonNode entry = keys.list(Map.of("state", "expired")).at("/keys/0");
 
         assertThat(entry.path("validUntil").asText()).isEqualTo("2020-01-31");
         assertThat(entry.path("uses").asLong()).isZero();

@@ -62,7 +62,7 @@ class TokenManagementTest {
                     new TokenResource(fixture).routes(),
                     new RecoveryResource(fixture).routes(),
                     new TokenSessionResource(fixture, fixture.sessions).routes(),
-                    KeyRoutes.all(fixture, fixture.sessions, false))
+                    KeyRoutes.all(fixture, fixture.sessions))
             .flatMap(List::stream)
             .toList();
 

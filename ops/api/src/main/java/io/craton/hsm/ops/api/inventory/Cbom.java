@@ -3,7 +3,10 @@ package io.craton.hsm.ops.api.inventory;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.key.Availability;
+import io.craton.hsm.core.key.Obstacle;
 import io.craton.hsm.ops.api.inventory.InventoryPage.InventoryKey;
+import io.craton.hsm.ops.api.key.AvailabilityView;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -24,20 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Cbom {
     public static final String CONTENT_TYPE = "application/vnd.cyclonedx+json; version=1.6";
-
-    private static final Map<String, String> STATES = Map.of(
-            "pre-active",
-            "pre-activation",
-            "active",
-            "active",
-            "suspended",
-            "suspended",
-            "deactivated",
-            "deactivated",
-            "compromised",
-            "compromised",
-            "disabled",
-            "suspended");
 
     private record Group(int slot, String algorithm) {}
 
@@ -160,7 +149,7 @@ public final class Cbom {
                             default -> "key";
                         })
                 .put("id", key.slot() + "/" + key.key());
-        Optional.ofNullable(STATES.get(key.state())).ifPresent(state -> material.put("state", state));
+        state(key.availability()).ifPresent(state -> material.put("state", state));
         Optional.ofNullable(key.keyType()).ifPresent(_ -> material.put("algorithmRef", algorithmRef(key)));
         Optional.ofNullable(key.createdAt()).ifPresent(time -> material.put("creationDate", time));
         Optional.ofNullable(key.size()).ifPresent(bits -> material.put("size", bits));
@@ -171,6 +160,8 @@ public final class Cbom {
         property(component, "key", key.key());
         property(component, "kind", key.kind());
         property(component, "version", key.version());
+        property(component, "availability", key.availability().level());
+        key.availability().reasons().forEach(reason -> property(component, "reason", reason));
         property(component, "lastUsedAt", key.lastUsedAt());
         property(component, "extractable", key.extractable());
         property(component, "uses", key.uses());
@@ -178,6 +169,23 @@ public final class Cbom {
         key.usages().forEach(usage -> property(component, "usage", usage));
         key.findings().forEach(rule -> property(component, "finding", rule));
         return component;
+    }
+
+    /** CycloneDX has only the states of SP 800-57, so a key that any other reason stops is suspended. */
+    private static Optional<String> state(AvailabilityView key) {
+        if (key.level().equals(AvailabilityView.UNKNOWN)) {
+            return Optional.empty();
+        }
+        if (key.matches(Availability.Level.ENABLED.word())) {
+            return Optional.of("active");
+        }
+        if (key.has(Obstacle.COMPROMISED)) {
+            return Optional.of("compromised");
+        }
+        if (key.has(Obstacle.DEACTIVATED) || key.has(Obstacle.EXPIRED)) {
+            return Optional.of("deactivated");
+        }
+        return Optional.of(key.has(Obstacle.PRE_ACTIVE) ? "pre-activation" : "suspended");
     }
 
     private static void property(ObjectNode owner, String name, @Nullable Object value) {

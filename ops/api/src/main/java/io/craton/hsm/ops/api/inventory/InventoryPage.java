@@ -2,6 +2,7 @@ package io.craton.hsm.ops.api.inventory;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.ops.api.key.AvailabilityView;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,7 @@ public record InventoryPage(
             List<String> usages,
             @Nullable String extractable,
             String state,
+            AvailabilityView availability,
             int version,
             @Nullable String createdAt,
             @Nullable Long ageDays,

@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param usages what any of its objects may be used for
  * @param extractable {@code plain} or {@code wrapped} if a private or secret key can leave the token
  * @param state the SP 800-57 state, such as {@code pre-active}; empty for an active object that is not a key
- * @param unusable why the key cannot be used whatever its state: {@code no-usage}, {@code not-approved}, {@code approved-only}, {@code
- *     exhausted} if a usage limit is used up, or {@code blocked} after a restore
+ * @param availability whether it can work now, which depends on more than the state
  * @param deletionAt when the key will be destroyed with all its versions
  * @param properties the {@link KeyProperty#descriptions} that the key has, by name; the same in all versions
  * @param certifiedUntil the day in UTC on which its last certificate expires; in lists, only for the current version
@@ -38,7 +37,7 @@ public record KeyEntry(
         List<String> usages,
         @Nullable String extractable,
         String state,
-        @Nullable String unusable,
+        AvailabilityView availability,
         @Nullable String validFrom,
         @Nullable String validUntil,
         @Nullable String deletionAt,
@@ -54,20 +53,6 @@ public record KeyEntry(
     /** The kinds that a list can be filtered by. */
     public static final List<String> KINDS =
             List.of("key-pair", "private-key", "public-key", "secret-key", "certificate", "data");
-
-    /** The states that a list can be filtered by: the values of {@code state} and of {@code unusable}. */
-    public static final List<String> STATES = List.of(
-            "pre-active",
-            "active",
-            "suspended",
-            "deactivated",
-            "compromised",
-            "disabled",
-            "no-usage",
-            "not-approved",
-            "approved-only",
-            "exhausted",
-            "blocked");
 
     /** The text of a description; empty if the key has none. */
     public String text(KeyProperty property) {

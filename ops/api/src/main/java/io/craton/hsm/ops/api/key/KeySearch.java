@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param label the whole label, which is found at once in a token of any size
  * @param kind one of {@link KeyEntry#KINDS}
  * @param usage for example {@code sign}
- * @param state one of {@link KeyEntry#STATES}
+ * @param state one of {@link AvailabilityView#WORDS}
  * @param unusedDays only keys without a recorded use in this number of days
  * @param tags only keys with all these tags: {@code NAME=VALUE} or {@code NAME}, separated by commas
  * @param sort a column, with a leading minus for descending order; default {@code label}. A large token, and a

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * What a token has recorded about the state of a key.
  *
  * @param state disregards the dates of a private object, which only the PIN reveals
+ * @param availability whether it can work now; absent for a destroyed key
  * @param changedTo the state that an operator last gave the key; absent if none did, like the following three fields
  * @param deactivatesAt the time of a scheduled deactivation, which may have passed
  * @param deactivationReason the reason of that deactivation
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record KeyStateView(
         String key,
         String state,
+        @Nullable AvailabilityView availability,
         @Nullable String changedTo,
         @Nullable String changedAt,
         @Nullable String changedBy,

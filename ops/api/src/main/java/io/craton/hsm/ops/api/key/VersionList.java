@@ -28,6 +28,7 @@ public record VersionList(
             String id,
             String stage,
             String state,
+            AvailabilityView availability,
             boolean hasCertificate,
             @Nullable String createdAt,
             @Nullable String activeUntil,

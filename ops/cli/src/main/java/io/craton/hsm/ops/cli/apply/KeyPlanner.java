@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.cli.apply;
 
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySelector;
@@ -52,8 +53,8 @@ final class KeyPlanner {
             tags(KeyTags.parse(present.text(KeyProperty.TAGS)), wanted.tags());
             String state = present.deletionAt() != null
                     ? "scheduled for deletion"
-                    : Objects.requireNonNullElse(present.unusable(), present.state());
-            if (!state.equals("active")) {
+                    : present.availability().inWords();
+            if (present.deletionAt() != null || !present.availability().matches(Availability.Level.ENABLED.word())) {
                 warnings.accept(
                         "Warning: key " + Wording.quote(name) + " in " + Tokens.name(token) + " is " + state + ".");
             }

@@ -160,7 +160,7 @@ final class InventoryCommand extends AdminCommand {
                         key.kind(),
                         key.algorithm(),
                         key.size(),
-                        key.state(),
+                        key.availability().inWords(),
                         key.ageDays(),
                         key.lastUsedAt(),
                         key.extractable(),

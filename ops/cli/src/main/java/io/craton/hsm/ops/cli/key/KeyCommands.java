@@ -101,7 +101,7 @@ public final class KeyCommands {
                 names = "--state",
                 paramLabel = "STATE",
                 description =
-                        "pre-active, active, suspended, deactivated, compromised, disabled, no-usage, not-approved, approved-only, exhausted or blocked.")
+                        "enabled, decrypt-only or disabled, or a reason such as suspended, expired, exhausted or lost-in-device.")
         private @Nullable String state;
 
         @Option(

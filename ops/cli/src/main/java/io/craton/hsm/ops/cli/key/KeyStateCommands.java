@@ -2,6 +2,7 @@ package io.craton.hsm.ops.cli.key;
 
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.key.AvailabilityView;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyEntry;
 import io.craton.hsm.ops.api.key.KeyStateView;
@@ -26,9 +27,7 @@ final class KeyStateCommands {
     /** A state with the token's record of it, in one line. */
     static String describe(String state, @Nullable KeyStateView record) {
         StringBuilder text = new StringBuilder(state);
-        if (record != null && !record.holds().isEmpty()) {
-            text.append(" (hold: %s)".formatted(String.join(", ", record.holds())));
-        }
+
         if (record != null && record.changedTo() != null) {
             text.append("; set to %s at %s by %s: %s"
                     .formatted(
@@ -78,7 +77,7 @@ final class KeyStateCommands {
     @Command(
             name = "state",
             description = {
-                "Show the state of a key, also of a destroyed one. With --handle, no PIN is needed.",
+                "Show whether a key can work now, and why not. With --handle, no PIN is needed, and the key may be destroyed.",
                 "",
                 "Example: craton-admin key state --token payments --handle 14"
             })
@@ -86,14 +85,15 @@ final class KeyStateCommands {
         @Override
         int run(Target target) throws CliException {
             KeyStateView it = target.state();
-            String state = target.entry().map(KeyEntry::state).orElse(it.state());
-            if (target.entry().isEmpty() && state.equals("active")) {
+            AvailabilityView now = it.availability();
+            if (now != null && now.level().equals(AvailabilityView.UNKNOWN)) {
                 note(
-                        "Without the PIN, the limits and dates of a private key and the original of a copy are not considered.");
+                        "The token has recorded no restriction. Give --pin-file to include the dates and usages of the key.");
             }
             KeyStateView shown = new KeyStateView(
                     it.key(),
-                    state,
+                    it.state(),
+                    now,
                     it.changedTo(),
                     it.changedAt(),
                     KeyText.user(it.changedBy()),
@@ -104,7 +104,11 @@ final class KeyStateCommands {
                     it.name());
             return report(
                     Response.of(shown),
-                    _ -> describe(target.entry().map(KeyText::state).orElse(state), shown));
+                    _ -> describe(
+                            target.entry()
+                                    .map(KeyText::state)
+                                    .orElseGet(() -> now == null ? it.state() : now.inWords()),
+                            shown));
         }
     }
 

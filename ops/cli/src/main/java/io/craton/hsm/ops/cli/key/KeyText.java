@@ -2,8 +2,10 @@ package io.craton.hsm.ops.cli.key;
 
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.key.KeyProperty;
+import io.craton.hsm.core.key.Obstacle;
 import io.craton.hsm.ops.api.inventory.InventoryApi;
 import io.craton.hsm.ops.api.inventory.UsageView;
+import io.craton.hsm.ops.api.key.AvailabilityView;
 import io.craton.hsm.ops.api.key.KeyDetails;
 import io.craton.hsm.ops.api.key.KeyEntry;
 import io.craton.hsm.ops.api.key.KeyList;
@@ -79,11 +81,15 @@ final class KeyText {
         return table.toString();
     }
 
-    /** The state, with whatever else prevents or ends the use of the key. */
+    /** Whether the key can work now, and whether that will end. */
     static String state(KeyEntry key) {
-        return key.state()
-                + (key.unusable() == null ? "" : ", " + key.unusable())
-                + (key.deletionAt() == null ? "" : ", deletion scheduled");
+        boolean isPlainObject =
+                key.keyType() == null && key.availability().reasons().isEmpty();
+        return Stream.of(
+                        isPlainObject ? "" : key.availability().inWords(),
+                        key.deletionAt() == null ? "" : "deletion scheduled")
+                .filter(it -> !it.isEmpty())
+                .collect(Collectors.joining(", "));
     }
 
     static String parts(List<ObjectView> objects) {
@@ -134,8 +140,10 @@ final class KeyText {
                 .row("Kept in", details.keptIn())
                 .row("Protection", String.join(" ", details.protection()))
                 .row("State", KeyStateCommands.describe(state(key), details.stateRecord()));
-        if ("exhausted".equals(key.unusable()) || "blocked".equals(key.unusable())) {
-            table.row("Usage limit", key.unusable() + ", so the operation is refused; see 'key limit show'");
+        AvailabilityView now = key.availability();
+        if (!now.reasons().isEmpty()) {
+            boolean isLimited = now.has(Obstacle.EXHAUSTED) || now.has(Obstacle.BLOCKED);
+            table.row("Reason", now.explanation() + (isLimited ? " See 'key limit show'." : ""));
         }
         table.row(
                         "Validity",

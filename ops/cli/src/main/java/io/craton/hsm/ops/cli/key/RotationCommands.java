@@ -132,7 +132,7 @@ final class RotationCommands {
                             it.label(),
                             it.id(),
                             it.stage(),
-                            it.state(),
+                            it.availability().inWords(),
                             it.createdAt(),
                             it.activeUntil(),
                             it.lastUsedAt())));

@@ -4,7 +4,7 @@ import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
-import io.craton.hsm.ops.api.key.KeyEntry;
+import io.craton.hsm.ops.api.key.AvailabilityView;
 import io.craton.hsm.ops.console.page.Format;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +29,7 @@ public final class KeyChoices {
 
     /** The values of the filter {@code state}. */
     public static List<String> states() {
-        return withAll(options(KeyEntry.STATES.stream(), state -> state, KeyFormat::state));
+        return withAll(options(AvailabilityView.WORDS.stream(), state -> state, KeyFormat::state));
     }
 
     private static String title(KeySpec.Family family) {

@@ -2,8 +2,11 @@ package io.craton.hsm.ops.console.key;
 
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.Obstacle;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.ops.api.key.AvailabilityView;
 import io.craton.hsm.ops.api.key.CertificateEntry;
 import io.craton.hsm.ops.api.key.KeyDetails;
 import io.craton.hsm.ops.api.key.KeyEntry;
@@ -20,11 +23,11 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Puts the API's facts about keys into words for the templates. */
 public final class KeyFormat {
@@ -91,53 +94,23 @@ public final class KeyFormat {
                         : String.join(", ", words.subList(0, words.size() - 1)) + " and " + words.getLast());
     }
 
-    /** The state of a key. An active key shows another reason why it cannot be used, if there is one. */
-    public static String shownState(KeyEntry key) {
-        return key.state().equals("active") ? Objects.requireNonNullElse(key.unusable(), "active") : key.state();
+    /** A level or a reason, for example "Decrypt-only" or "Lost in device". */
+    public static String state(String word) {
+        return capitalised(word.equals("pre-active") || word.equals("decrypt-only") ? word : Format.words(word));
     }
 
-    /** The same, with the exact counts of its limits. */
-    public static String shownState(KeyEntry key, @Nullable KeyLimitView limits) {
-        String state = shownState(key);
-        if (limits == null || !state.equals("active")) {
-            return state;
+    public static String tone(AvailabilityView key) {
+        if (key.matches(Availability.Level.DISABLED.word()) || key.has(Obstacle.COMPROMISED)) {
+            return "bad";
         }
-        KeyLimitView.OneTimeKeys leaves = limits.oneTimeKeys();
-        if (limits.limits().stream().anyMatch(KeyLimitView.LimitEntry::blocked)
-                || (leaves != null && leaves.blocked())) {
-            return "blocked";
-        }
-        // A limit of zero forbids an operation on purpose.
-        boolean isUsedUp = limits.limits().stream().anyMatch(it -> it.max() > 0 && it.used() >= it.max());
-        return isUsedUp || (leaves != null && leaves.left().equals("0")) ? "exhausted" : state;
+        return key.unrestricted() ? "good" : key.reasons().isEmpty() ? "" : "warn";
     }
 
-    public static String state(String state) {
-        return state.equals("pre-active") ? "Pre-active" : capitalised(Format.words(state));
-    }
-
-    public static String tone(String state) {
-        return switch (state) {
-            case "active", "" -> "good";
-            case "compromised", "disabled", "not-approved", "approved-only", "exhausted", "blocked" -> "bad";
-            default -> "warn";
-        };
-    }
-
-    /** What a state means for applications; empty if it needs no explanation. */
-    public static String consequence(String state) {
-        return switch (state) {
-            case "pre-active" -> "It cannot be used before its start date.";
-            case "suspended" -> "It can only verify, decrypt and unwrap until it is activated.";
-            case "deactivated", "compromised" -> "It can only verify, decrypt and unwrap.";
-            case "disabled" -> "It cannot be used at all.";
-            case "no-usage" -> "All its usages are switched off.";
-            case "approved-only" -> "Created in approved mode, so this node refuses to use it.";
-            case "not-approved" -> "Created outside approved mode, so this node refuses to use it.";
-            case "exhausted" -> "A usage limit is used up, so that operation is refused.";
-            case "blocked" -> "It was restored, so its limited operations are refused.";
-            default -> "";
-        };
+    /** For example "Expired, suspended". */
+    public static String reasons(AvailabilityView key) {
+        return capitalised(key.reasons().stream()
+                .map(it -> state(it).toLowerCase(Locale.ROOT))
+                .collect(Collectors.joining(", ")));
     }
 
     /** For example "sign: 3 of 10 in total". */

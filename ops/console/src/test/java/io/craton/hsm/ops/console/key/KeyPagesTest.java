@@ -326,13 +326,13 @@ class KeyPagesTest {
         open();
         assertThat(post("/slots/{slot}/keys/{key}/limits", "0", key, "operation=sign&total=2"))
                 .isInstanceOf(FormResult.Done.class);
-        assertThat(page("/slots/{slot}/keys/{key}", key, Map.of())).contains(">Active<", "sign: 0 of 2 in total");
+        assertThat(page("/slots/{slot}/keys/{key}", key, Map.of())).contains(">Enabled<", "sign: 0 of 2 in total");
 
         keys.sign("web", key, Mechanism.ECDSA, 2);
 
         assertThat(page("/slots/{slot}/keys/{key}", key, Map.of()))
-                .contains("pill bad\">Exhausted<")
-                .doesNotContain(">Active<");
+                .contains("pill warn\">Decrypt-only<", "A usage limit is used up. Refused: sign.")
+                .doesNotContain(">Enabled<");
     }
 
     @Test

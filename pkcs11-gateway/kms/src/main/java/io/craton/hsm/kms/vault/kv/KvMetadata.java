@@ -72,6 +72,9 @@ public final class KvMetadata {
                     Integer.toString(version.number()),
                     state(version).putNull("deleted_by").set("created_by", author(version)));
         }
+        if (!versions.isEmpty()) {
+            call.warnIfRestricted(secret.key());
+        }
         return Reply.of(data);
     }
 

@@ -57,6 +57,7 @@ final class TransitKeyView {
         key.inStage(Key.Stage.STAGED)
                 .ifPresent(
                         it -> call.warn("Version " + it.number() + " is staged. An operator completes the rotation."));
+        call.warnIfRestricted(key);
         return Reply.of(data);
     }
 

@@ -3,6 +3,7 @@ package io.craton.hsm.actors.edge.session;
 import io.craton.hsm.actors.crypto.CryptoDispatcher;
 import io.craton.hsm.actors.device.Devices;
 import io.craton.hsm.core.device.DeviceBinding;
+import io.craton.hsm.core.device.DeviceHealth;
 import io.craton.hsm.core.device.DeviceLedger;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -54,10 +55,17 @@ public final class Custodians {
     /** Refuses after the device has stopped answering, so that repeated attempts do not fill the ledger with tombstones. */
     public Outcome<?> requireUp(DeviceBinding device) {
         return of(device)
-                .flatMap(it -> it.status().instances().stream().anyMatch(DeviceStatus.Instance::isUp)
-                                || it.mechanisms().isEmpty()
+                .flatMap(it -> isUp(it) || it.mechanisms().isEmpty()
                         ? Outcome.OK
                         : Outcome.refused(KeyRefusal.DEVICE_UNAVAILABLE));
+    }
+
+    public DeviceHealth health(DeviceBinding device) {
+        return new DeviceHealth(devices.of(device).filter(Custodians::isUp).isPresent(), devices.lostKeys(device));
+    }
+
+    private static boolean isUp(DeviceCustodian device) {
+        return device.status().instances().stream().anyMatch(DeviceStatus.Instance::isUp);
     }
 
     public List<ServedMechanism> mechanisms(Optional<DeviceBinding> device) {

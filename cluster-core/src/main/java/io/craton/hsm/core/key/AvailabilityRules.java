@@ -1,0 +1,184 @@
+package io.craton.hsm.core.key;
+
+import io.craton.hsm.core.device.DeviceBinding;
+import io.craton.hsm.core.device.DeviceHealth;
+import io.craton.hsm.core.hsm.ModeRefusal;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.limit.Limit;
+import io.craton.hsm.core.limit.LimitStatus;
+import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Computes the {@link Availability} of keys. It follows the dates itself, so a cached key gives the right answer. It has
+ * no state, and is pure if its functions are.
+ *
+ * @param exactCounts the counts of a part that has limits; asked only if uses that nodes have reserved decide the answer
+ */
+public record AvailabilityRules(
+        long nowMillis,
+        boolean isTimeAgreed,
+        boolean isInApprovedMode,
+        Function<DeviceBinding, DeviceHealth> devices,
+        Function<Key.Part, LimitStatus> exactCounts) {
+    private static final Set<LimitedOperation> ALL =
+            Stream.of(LimitedOperation.values()).filter(it -> !it.isGroup()).collect(Collectors.toUnmodifiableSet());
+
+    /** The operations that only an active key performs. */
+    private static final Set<LimitedOperation> PROTECTING = countedBy(LimitedOperation.PROTECT);
+
+    /** The obstacles of one part, with the operations that they stop. */
+    private static final class Stops {
+        final Set<Obstacle> obstacles = EnumSet.noneOf(Obstacle.class);
+        final Set<LimitedOperation> operations = EnumSet.noneOf(LimitedOperation.class);
+
+        void addIf(boolean applies, Obstacle obstacle, Set<LimitedOperation> stopped) {
+            if (applies) {
+                obstacles.add(obstacle);
+                operations.addAll(stopped);
+            }
+        }
+    }
+
+    /** That of the current version. If this is disabled while an earlier one still works, the key is decrypt-only. */
+    public Availability of(Key key) {
+        Key.Version current = key.current();
+        Availability own = of(current);
+        boolean decrypts = own.level() == Availability.Level.DISABLED
+                && current.main().isKey()
+                && key.versions().reversed().stream()
+                        .filter(it -> it.number() < current.number())
+                        .anyMatch(it -> of(it).level() != Availability.Level.DISABLED);
+        return decrypts ? new Availability(Availability.Level.DECRYPT_ONLY, own.obstacles(), own.refused()) : own;
+    }
+
+    public Availability of(Key.Version version) {
+        Stops main = ofMainPart(version);
+        Set<Obstacle> obstacles = EnumSet.copyOf(main.obstacles);
+        Set<LimitedOperation> allowed = EnumSet.noneOf(LimitedOperation.class);
+        Set<LimitedOperation> working = EnumSet.noneOf(LimitedOperation.class);
+        for (Key.Part part : version.parts()) {
+            if (part.isKey()) {
+                Stops stops = part.handle().equals(version.handle()) ? main : ofPublicKey(version, part);
+                obstacles.addAll(stops.obstacles);
+                allowed.addAll(usages(part));
+                usages(part).stream()
+                        .filter(it -> !stops.operations.contains(it))
+                        .forEach(working::add);
+            }
+        }
+        if (version.main().isKey() && allowed.isEmpty()) {
+            obstacles.add(Obstacle.NO_USAGE);
+        }
+        allowed.removeAll(working);
+        if (!version.main().isKey()) {
+            // A secret, a certificate or a locked object has no usages to go by.
+            ALL.stream().filter(it -> !main.operations.contains(it)).forEach(working::add);
+        }
+        return new Availability(level(main, obstacles, working), List.copyOf(obstacles), List.copyOf(allowed));
+    }
+
+    private static Availability.Level level(Stops main, Set<Obstacle> obstacles, Set<LimitedOperation> working) {
+        if (working.isEmpty() || main.operations.containsAll(ALL)) {
+            return Availability.Level.DISABLED;
+        }
+        // Anyone can encrypt with a public key, so that alone does not make a stopped private key enabled.
+        boolean protects = !main.operations.containsAll(PROTECTING) && !Collections.disjoint(working, PROTECTING);
+        return protects || obstacles.isEmpty() ? Availability.Level.ENABLED : Availability.Level.DECRYPT_ONLY;
+    }
+
+    private static List<LimitedOperation> usages(Key.Part part) {
+        return ALL.stream().filter(it -> it.isPermittedBy(part.attributes())).toList();
+    }
+
+    private static Set<LimitedOperation> countedBy(LimitedOperation limit) {
+        return ALL.stream().filter(limit::counts).collect(Collectors.toUnmodifiableSet());
+    }
+
+    private Stops ofMainPart(Key.Version version) {
+        Stops stops = new Stops();
+        Attributes attributes = version.main().attributes();
+        addState(stops, version.status().validity());
+        version.holds().forEach(hold -> stops.addIf(true, Obstacle.of(hold), ALL));
+        stops.addIf(version.state() == KeyState.DISABLED && version.holds().isEmpty(), Obstacle.ORIGINAL_DISABLED, ALL);
+        addLimits(stops, version.main());
+        stops.addIf(
+                ModeRefusal.ofKey(attributes, isInApprovedMode).isPresent(),
+                isInApprovedMode ? Obstacle.NOT_APPROVED : Obstacle.APPROVED_ONLY,
+                ALL);
+
+        KeyDependencies needs = version.dependencies();
+        stops.addIf(needs.hasLimitedOriginal(), Obstacle.ORIGINAL_LIMITED, ALL);
+        stops.addIf(
+                !needs.signsStatefully()
+                        && version.main().signs()
+                        && attributes.keyType().filter(KeyType::isStateful).isPresent(),
+                Obstacle.STATEFUL_SIGNING_OFF,
+                Set.of(LimitedOperation.SIGN));
+        needs.device().ifPresent(it -> {
+            DeviceHealth device = devices.apply(it.binding());
+            stops.addIf(!device.isUp(), Obstacle.DEVICE_DOWN, ALL);
+            stops.addIf(device.lostKeys().contains(it.label()), Obstacle.LOST_IN_DEVICE, ALL);
+        });
+        return stops;
+    }
+
+    /** It has its own dates and limits, which the token reports only for the current and the selected version. */
+    private Stops ofPublicKey(Key.Version version, Key.Part part) {
+        Stops stops = new Stops();
+        if (part.attributes().has(AttributeType.TOKEN)) {
+            KeyValidity validity = KeyValidity.of(part.attributes());
+            addState(stops, validity);
+            // Only Archive disables a public key without its private key.
+            stops.addIf(validity.isDisabled() && version.state() != KeyState.DISABLED, Obstacle.ARCHIVED, ALL);
+            stops.operations.addAll(validity.isDisabled() ? ALL : Set.of());
+        } else {
+            addState(stops, version.status().validity());
+            stops.operations.addAll(version.state() == KeyState.DISABLED ? ALL : Set.of());
+        }
+        addLimits(stops, part);
+        return stops;
+    }
+
+    private void addState(Stops stops, KeyValidity validity) {
+        stops.addIf(validity.recorded() == KeyState.COMPROMISED, Obstacle.COMPROMISED, PROTECTING);
+        stops.addIf(validity.recorded() == KeyState.DEACTIVATED, Obstacle.DEACTIVATED, PROTECTING);
+        stops.addIf(validity.recorded() == KeyState.SUSPENDED, Obstacle.SUSPENDED, PROTECTING);
+        stops.addIf(nowMillis >= validity.endMillis(), Obstacle.EXPIRED, PROTECTING);
+        stops.addIf(nowMillis < validity.startMillis(), Obstacle.PRE_ACTIVE, ALL);
+        stops.addIf(validity.dependsOnTime() && !isTimeAgreed, Obstacle.TIME_UNKNOWN, ALL);
+    }
+
+    private void addLimits(Stops stops, Key.Part part) {
+        LimitStatus known = part.limits().orElse(null);
+        if (known == null) {
+            return;
+        }
+        boolean isUncertain =
+                known.limits().limits().stream().anyMatch(it -> known.reserved(it) > 0 && known.left(it) == 0);
+        LimitStatus counts = isUncertain ? exactCounts.apply(part) : known;
+        for (Limit limit : counts.limits().limits()) {
+            Set<LimitedOperation> limited = countedBy(limit.operation());
+            stops.addIf(counts.count(limit.operation()).isBlocked(), Obstacle.BLOCKED, limited);
+            // A limit of zero forbids an operation on purpose.
+            stops.addIf(
+                    counts.used(limit) >= limit.max(),
+                    limit.max() == 0 ? Obstacle.OPERATION_FORBIDDEN : Obstacle.EXHAUSTED,
+                    limited);
+        }
+        stops.addIf(
+                counts.limits().oneTimeKeys() > 0 && counts.oneTimeKeysLeft() == 0,
+                counts.isIndexLost() ? Obstacle.BLOCKED : Obstacle.EXHAUSTED,
+                Set.of(LimitedOperation.SIGN));
+    }
+}

@@ -1,0 +1,16 @@
+package io.craton.hsm.core.key;
+
+import io.craton.hsm.core.device.DeviceBinding;
+import java.util.Optional;
+
+/**
+ * What the main part of a version depends on, besides its own attributes, state and limits.
+ *
+ * @param device present if its value is in a device
+ * @param hasLimitedOriginal whether it is a copy of a key that has usage limits
+ * @param signsStatefully whether its token lets stateful keys sign
+ */
+public record KeyDependencies(Optional<InDevice> device, boolean hasLimitedOriginal, boolean signsStatefully) {
+    /** @param label see {@link DeviceEntry#label} */
+    public record InDevice(DeviceBinding binding, String label) {}
+}
