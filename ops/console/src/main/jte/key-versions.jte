@@ -57,6 +57,16 @@ ${warning}
 @template.ui.check(label = "Only stage the new version", name = "stage")
 `)
 @endif
+!{boolean canUndo = current != null && versions.versions().stream().anyMatch(it -> it.version() < current.version() && it.state().equals("active"));}
+@if(!shown.isData() && canUndo && staged == null && frame.may(AdminOperation.KEY_ROTATION_UNDO))
+@template.ui.dialog(frame = frame, label = "Undo rotation", action = target + "/undo-rotation",
+    cli = "craton-admin key rotate" + shown.selection() + " --undo", content = @`
+<p class="muted">The previous version takes the label back. Version ${current.version()} is kept, so its data stays readable.</p>
+@template.ui.field(label = "Overlap", name = "overlap", value = overlap, pattern = period, required = true,
+    hint = "How long the newer version stays active, such as 0, 12h or 7d.")
+@template.ui.check(label = "Even if an application loses access", name = "force")
+`)
+@endif
 @if(!shown.isData() && current != null && frame.may(AdminOperation.KEY_ROTATION_SET))
 @template.ui.dialog(frame = frame, label = schedule == null ? "Set schedule" : "Change schedule", action = target + "/schedule", cli = "craton-admin key rotation set" + shown.selection() + " --every 90d", content = @`
 ${warning}

@@ -600,6 +600,20 @@ public enum AdminOperation {
             MANAGE_OBJECTS,
             "Cancel the scheduled deletion of a key",
             Trait.APPROVAL),
+    KEY_RENAME(
+            "key.rename",
+            POST,
+            "/api/v1/token-sessions/{token-session}/keys/{key}/rename",
+            MANAGE_OBJECTS,
+            "Rename all versions of a key, with their public keys and certificates",
+            Trait.APPROVAL),
+    KEY_ROTATION_UNDO(
+            "key.undo-rotation",
+            POST,
+            "/api/v1/token-sessions/{token-session}/keys/{key}/undo-rotation",
+            MANAGE_OBJECTS,
+            "Make the previous version of a key current again, and keep the newer one",
+            Trait.APPROVAL),
     KEY_CHANGE_PROPERTY(
             "key.change-property",
             POST,

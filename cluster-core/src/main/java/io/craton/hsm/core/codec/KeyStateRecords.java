@@ -104,6 +104,7 @@ final class KeyStateRecords {
                             case IMMEDIATE -> StateEffectProto.STATE_EFFECT_IMMEDIATE;
                             case EARLY_START -> StateEffectProto.STATE_EFFECT_EARLY_START;
                             case SCHEDULED_END -> StateEffectProto.STATE_EFFECT_SCHEDULED_END;
+                            case CANCELLED_END -> StateEffectProto.STATE_EFFECT_CANCELLED_END;
                         })
                 .build();
     }
@@ -118,6 +119,7 @@ final class KeyStateRecords {
                     case STATE_EFFECT_IMMEDIATE -> StateChange.Effect.IMMEDIATE;
                     case STATE_EFFECT_EARLY_START -> StateChange.Effect.EARLY_START;
                     case STATE_EFFECT_SCHEDULED_END -> StateChange.Effect.SCHEDULED_END;
+                    case STATE_EFFECT_CANCELLED_END -> StateChange.Effect.CANCELLED_END;
                     case STATE_EFFECT_UNSPECIFIED, UNRECOGNIZED ->
                         throw new CorruptRecordException("change of state without an effect");
                 });

@@ -64,6 +64,7 @@ final class RotationRecords {
                 .setBy(UsageRecords.write(it.by()))
                 .setDueMillis(it.dueMillis())
                 .setEpoch(it.epoch())
+                .setIsPurgeable(it.isPurgeable())
                 .build();
     }
 
@@ -79,7 +80,8 @@ final class RotationRecords {
         return new ScheduledDeletion(
                 time(proto.getDueMillis()),
                 UsageRecords.read(proto.getBy()),
-                Check.within(ScheduledDeletion.HELD, Long.MAX_VALUE, proto.getEpoch(), "epoch"));
+                Check.within(ScheduledDeletion.HELD, Long.MAX_VALUE, proto.getEpoch(), "epoch"),
+                proto.getIsPurgeable());
     }
 
     static KeyRotatedProto write(TokenEvent.KeyRotated event) {
@@ -95,7 +97,11 @@ final class RotationRecords {
     static TokenEvent read(KeyRotatedProto proto) {
         Check.known(proto);
         Check.within(0, Rotation.MAX_OBJECTS, proto.getObjectsCount(), "objects of a rotation");
-        Check.within(1, MAX_CHANGED_VERSIONS, proto.getVersionsCount(), "versions of a rotation");
+        Check.within(
+                proto.getObjectsCount() == 0 || proto.hasCreator() ? 1 : 0,
+                MAX_CHANGED_VERSIONS,
+                proto.getVersionsCount(),
+                "versions of a rotation");
         return new TokenEvent.KeyRotated(
                 proto.getObjectsList().stream().map(SharedRecords::read).toList(),
                 read(proto.getVersionsList()),
@@ -113,7 +119,8 @@ final class RotationRecords {
                             case CURRENT -> KeyStageProto.KEY_STAGE_CURRENT;
                             case PREVIOUS -> KeyStageProto.KEY_STAGE_PREVIOUS;
                         })
-                .setSinceMillis(version.sinceMillis());
+                .setSinceMillis(version.sinceMillis())
+                .setLastNumber(version.lastNumber() > version.number() ? version.lastNumber() : 0);
         version.schedule()
                 .ifPresent(it -> proto.setSchedule(RotationScheduleProto.newBuilder()
                         .setEveryMillis(it.everyMillis())
@@ -141,7 +148,8 @@ final class RotationRecords {
                         throw new CorruptRecordException("unknown stage of a key");
                 },
                 time(proto.getSinceMillis()),
-                proto.hasSchedule() ? Optional.of(read(proto.getSchedule())) : Optional.empty());
+                proto.hasSchedule() ? Optional.of(read(proto.getSchedule())) : Optional.empty(),
+                (int) Check.within(0, Integer.MAX_VALUE, proto.getLastNumber(), "last version of a key"));
     }
 
     private static RotationSchedule read(RotationScheduleProto proto) {

@@ -202,8 +202,16 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
         }
     }
 
-    /** A node carries out the scheduled rotation of a key. */
-    record RotateIfDue(SlotId slot, ObjectHandle key) implements Changing {
+    /**
+     * A node carries out the scheduled rotation of a key.
+     *
+     * @param isStaged whether to stage the version whatever the schedule says
+     */
+    record RotateIfDue(SlotId slot, ObjectHandle key, boolean isStaged) implements Changing {
+        public RotateIfDue(SlotId slot, ObjectHandle key) {
+            this(slot, key, false);
+        }
+
         @Override
         public KeyScope scope() {
             return KeyScope.of(slot);

@@ -9,12 +9,14 @@ import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.KeyIdentity;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.usage.KeyTotals;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,6 +44,7 @@ public record Key(
         STAGED,
         /** Has the label without a version suffix. */
         CURRENT,
+        /** Was current before. After a rotation was undone, it is newer than the current version. */
         PREVIOUS
     }
 
@@ -221,7 +224,18 @@ public record Key(
         return current().label();
     }
 
-    /** The current version, or the newest one if that was destroyed. */
+    /** Identifies the key whatever its name and versions, also after a restore. Empty if the token cannot read the key. */
+    public String uid() {
+        return new String(KeyIdentity.uidOf(main().attributes()).toByteArray(), StandardCharsets.US_ASCII);
+    }
+
+    /** See {@link KeyIdentity#permanentNameOf}. */
+    public Optional<String> permanentName() {
+        return KeyIdentity.permanentNameOf(main().attributes())
+                .map(it -> new String(it.toByteArray(), StandardCharsets.UTF_8));
+    }
+
+    /** The current version, or the newest one if the caller's grants hide that. */
     public Version current() {
         return inStage(Stage.CURRENT).orElseGet(versions::getLast);
     }
@@ -247,6 +261,14 @@ public record Key(
         return versions.stream().filter(version -> version.stage() == stage).findFirst();
     }
 
+    /** The version that the current one has replaced, or the newest older one that still exists. */
+    public Optional<Version> predecessor() {
+        int current = current().number();
+        return versions.stream()
+                .filter(it -> it.number() < current)
+                .max(Comparator.comparingLong(Version::sinceMillis).thenComparing(Version::number));
+    }
+
     /** The main part of the current version, whose attributes describe the key. */
     public Part main() {
         return current().main();
@@ -269,7 +291,12 @@ public record Key(
 
     /** The overlap of a rotation whose caller chooses none. */
     public Duration defaultOverlap() {
-        return schedule.map(it -> Duration.ofMillis(it.overlapMillis())).orElse(Duration.ofDays(7));
+        return overlapOr(Duration.ofDays(7));
+    }
+
+    /** The overlap of the key's schedule, if it has one. */
+    public Duration overlapOr(Duration fallback) {
+        return schedule.map(it -> Duration.ofMillis(it.overlapMillis())).orElse(fallback);
     }
 
     /** All parts of all versions. */

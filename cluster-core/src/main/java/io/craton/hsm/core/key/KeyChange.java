@@ -8,6 +8,11 @@ import io.craton.hsm.core.limit.LimitedOperation;
 
 /** A change of a key that stores no new object. The request names the key by the handle of one of its parts. */
 public sealed interface KeyChange {
+    /** Whether it destroys objects at once. */
+    default boolean destroys() {
+        return this instanceof Destroy || this instanceof Purge || this instanceof DestroyIfDue;
+    }
+
     /**
      * Changes the state of the named version, and of all keys that share its value. Idempotent. Refused with
      * ACTION_PROHIBITED if it is not a transition, and with KEY_HANDLE_INVALID if the object is not a key.
@@ -50,6 +55,18 @@ public sealed interface KeyChange {
     record CompleteRotation(long overlapMillis, boolean force) implements KeyChange {}
 
     /**
+     * Makes the named, previous version current again, if it is still active. The version that it replaces becomes a
+     * previous one, and keeps its number. Idempotent. Only for operators.
+     *
+     * @param ifVersion the number that the current version must have
+     * @param overlapMillis how long that version stays active
+     */
+    record UndoRotation(int ifVersion, long overlapMillis) implements KeyChange {}
+
+    /** Gives all versions and parts of the key another name. Idempotent. Only for operators, because grants select by name. */
+    record Rename(String name) implements KeyChange {}
+
+    /**
      * Rotates the key regularly. The named version must be the current one.
      *
      * @param firstMillis the time until the first rotation
@@ -66,17 +83,29 @@ public sealed interface KeyChange {
     record SetHold(KeyHold hold, boolean isPlaced) implements KeyChange {}
 
     /**
-     * Destroys all versions after a delay, and replaces an earlier schedule.
+     * Destroys all versions after a delay, and replaces an earlier schedule. Only an operator may shorten that.
      *
      * @param disables whether to place {@link KeyHold#DELETION}; otherwise the key works as before until then
+     * @param isPurgeable whether {@link Purge} may end the waiting period
      */
-    record ScheduleDeletion(long delayMillis, boolean disables) implements KeyChange {}
+    record ScheduleDeletion(long delayMillis, boolean disables, boolean isPurgeable) implements KeyChange {
+        public ScheduleDeletion(long delayMillis, boolean disables) {
+            this(delayMillis, disables, false);
+        }
+    }
 
     /** Idempotent. */
     record CancelDeletion() implements KeyChange {}
 
-    /** @param allVersions false to destroy only the parts of the named version */
+    /**
+     * Only an operator may destroy a key that waits for its deletion.
+     *
+     * @param allVersions false to destroy only the parts of the named version, which must not be the current one of several
+     */
     record Destroy(boolean allVersions) implements KeyChange {}
+
+    /** Destroys all versions of a key that waits for a {@linkplain ScheduledDeletion#isPurgeable purgeable} deletion. */
+    record Purge() implements KeyChange {}
 
     /** Carries out the scheduled deletion of the key. Only a node may ask for it. */
     record DestroyIfDue() implements KeyChange {}

@@ -46,7 +46,26 @@ public enum KeyRefusal implements Reason.WithFault {
             "The token's device does not answer, or does not have the key. Try again. If this continues, see 'craton-admin device list'."),
     DISABLED_BY_OPERATOR("The key or secret is disabled by an operator. Only an operator can enable or destroy it."),
     DEVICE_COPY("In a device, a key can be copied only from a token object to a token object."),
-    NO_DEVICE("The token does not keep its keys in a device.");
+    NO_DEVICE("The token does not keep its keys in a device."),
+    CURRENT_VERSION(
+            "The current version cannot be destroyed while the key has other versions. Destroy the whole key, or the other versions first. Or rotate the key, or have an operator undo its last rotation, and then destroy this version."),
+    WAITING_PERIOD(
+            "The key or secret is in a waiting period before its deletion, which only an operator can shorten. Wait until it ends, or cancel the deletion."),
+    NOT_DELETED("The key or secret is not waiting for its deletion, so it cannot be purged."),
+    FIXED_VALUE(
+            "The key was created through the AWS API, whose clients expect that its public key or MAC key never changes. Create another key, or have an operator rotate this one."),
+    NEEDS_STAGING(
+            "A new version would lack the certificate, the trust, the usage limits or a grant of the current one, and this interface cannot stage it. Have an operator rotate the key."),
+    NOT_UNDOABLE(
+            "A rotation can be undone only while the previous version of the key exists and is active. Rotate the key again instead."),
+    UNDO_LOSES_LIMITS("The previous version lacks usage limits of the current one. Set them first."),
+    RENAME_WHOLE_KEY(
+            "This label names a key with several versions, or an AWS key. An operator can rename the whole key."),
+    TOO_LARGE_TO_RENAME("The versions of the key or secret are too large for one change. Destroy some old ones."),
+    NOT_RENAMABLE("The key is not modifiable, or its name is reserved."),
+    OTHER_IDENTITY(
+            Fault.TEMPLATE_INCONSISTENT, "A new object cannot take the UID or the permanent name of another key."),
+    OPERATORS_ONLY("Only an operator can make this change.");
 
     private final Fault fault;
     private final String text;

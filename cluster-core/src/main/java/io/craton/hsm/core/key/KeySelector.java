@@ -15,6 +15,12 @@ public sealed interface KeySelector {
     /** The version with this CKA_ID. */
     record WithId(Octets id) implements KeySelector {}
 
+    /** The current version of the key with this {@link Key#uid}. */
+    record WithUid(String uid) implements KeySelector {}
+
+    /** The current version of the key with this {@link Key#permanentName}. */
+    record WithPermanentName(String name) implements KeySelector {}
+
     /** The version that has this object as a part. Only this selector can tell keys with the same name apart. */
     record WithHandle(ObjectHandle handle) implements KeySelector {}
 
@@ -23,8 +29,8 @@ public sealed interface KeySelector {
     }
 
     /**
-     * Reads a decimal handle, {@code id:HEX}, {@code name:NAME}, or {@code name-hex:HEX} with the name in UTF-8. Any
-     * other text is a name.
+     * Reads a decimal handle, {@code id:HEX}, {@code uid:UID}, {@code permanent-name:NAME}, {@code name:NAME}, or
+     * {@code name-hex:HEX} with the name in UTF-8. Any other text is a name.
      *
      * @throws Refusal if a handle or hexadecimal value is malformed
      */
@@ -37,6 +43,8 @@ public sealed interface KeySelector {
             return switch (parts.length == 2 ? parts[0] : "") {
                 case "id" -> new WithId(Octets.ofHex(parts[1]));
                 case "name" -> new Named(parts[1]);
+                case "uid" -> new WithUid(parts[1]);
+                case "permanent-name" -> new WithPermanentName(parts[1]);
                 case "name-hex" -> new Named(new String(HexFormat.of().parseHex(parts[1]), StandardCharsets.UTF_8));
                 default -> new Named(text);
             };
@@ -66,6 +74,8 @@ public sealed interface KeySelector {
                         ? "name:" + name
                         : "name-hex:" + HexFormat.of().formatHex(name.getBytes(StandardCharsets.UTF_8));
             case WithId(Octets id) -> "id:" + id.toHex();
+            case WithUid(String uid) -> "uid:" + uid;
+            case WithPermanentName(String name) -> "permanent-name:" + name;
             case WithHandle(ObjectHandle handle) -> Long.toUnsignedString(handle.value());
         };
     }

@@ -27,6 +27,10 @@ public final class NameRules {
         return SETTINGS.contains(name);
     }
 
+    public static boolean isReserved(String name) {
+        return isSetting(name) || name.equals(WRAPPING_KEY);
+    }
+
     public static boolean isValid(String name) {
         try {
             check(name);
@@ -48,7 +52,7 @@ public final class NameRules {
         if (name.endsWith("/") || !VersionLabels.stemOf(label).equals(label)) {
             throw Refusal.malformed("A name must not end with a slash, or like the label of a version (.v1).");
         }
-        if (isSetting(name) || name.equals(WRAPPING_KEY)) {
+        if (isReserved(name)) {
             throw Refusal.malformed("The name " + name + " is reserved. Choose another name.");
         }
     }

@@ -4,6 +4,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.key.Key.Part;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.KeyIdentity;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.VersionLabels;
 import java.util.List;
@@ -35,6 +36,46 @@ public record Rotation(List<Part> objects, List<VersionRecord> versions) {
             return other.attributes().objectClass().flatMap(this::first).map(Part::label);
         }
 
+        /** The first label of its parts, without the suffix of the version. Java gives only the certificate a label. */
+        public Octets name() {
+            return parts.stream()
+                    .map(this::nameOf)
+                    .filter(it -> !it.isEmpty())
+                    .findFirst()
+                    .orElse(Octets.EMPTY);
+        }
+
+        private Octets nameOf(Part part) {
+            return version.stage() == Key.Stage.CURRENT
+                    ? part.label()
+                    : VersionLabels.nameOf(part.label(), version.number());
+        }
+
+        /** The parts that have the former name, with the new one. */
+        public Stream<Part> renamed(Octets former, Octets name) {
+            Octets label = version.stage() == Key.Stage.CURRENT ? name : VersionLabels.labelOf(name, version.number());
+            return parts.stream()
+                    .filter(part -> nameOf(part).equals(former))
+                    .map(part -> part.with(part.attributes().toBuilder()
+                            .put(AttributeType.LABEL, label)
+                            .build()));
+        }
+
+        /** This version with the {@link KeyIdentity} of another one in its main part, and in no other part. */
+        public Member identifiedAs(Member other) {
+            Part main = parts.getFirst();
+            return new Member(
+                    version,
+                    Stream.concat(
+                                    Stream.of(main.with(KeyIdentity.inherited(
+                                            main.attributes(),
+                                            other.parts.getFirst().attributes()))),
+                                    parts.stream()
+                                            .skip(1)
+                                            .map(part -> part.with(KeyIdentity.without(part.attributes()))))
+                            .toList());
+        }
+
         private Stream<Part> withoutCertificates() {
             return parts.stream().filter(part -> !part.is(ObjectClass.CERTIFICATE));
         }
@@ -49,13 +90,15 @@ public record Rotation(List<Part> objects, List<VersionRecord> versions) {
     public static Rotation staging(Member current, Member successor, long nowMillis) {
         return new Rotation(
                 suffixed(successor).toList(),
-                List.of(current.version(), successor.version().entering(Key.Stage.STAGED, nowMillis)));
+                List.of(
+                        current.version().counting(successor.version()),
+                        successor.version().entering(Key.Stage.STAGED, nowMillis)));
     }
 
     /**
      * The successor takes over the labels and the schedule, and the current version gets a suffix.
      *
-     * @param current empty if it was destroyed while its successor was staged
+     * @param current empty only after the restore of a damaged backup
      */
     public static Rotation promoting(Optional<Member> current, Member successor, long nowMillis) {
         int number = successor.version().number();
@@ -67,10 +110,11 @@ public record Rotation(List<Part> objects, List<VersionRecord> versions) {
                         number));
         VersionRecord promoted = successor
                 .version()
+                .counting(current.orElse(successor).version())
                 .entering(Key.Stage.CURRENT, nowMillis)
                 .with(current.flatMap(it -> it.version().schedule()).map(it -> it.restartedAt(nowMillis)));
         return new Rotation(
-                Stream.concat(current.stream().flatMap(Rotation::suffixed), named)
+                Stream.concat(current.stream().map(it -> it.identifiedAs(it)).flatMap(Rotation::suffixed), named)
                         .toList(),
                 Stream.concat(
                                 current.stream().map(it -> it.version().entering(Key.Stage.PREVIOUS, nowMillis)),
@@ -111,7 +155,7 @@ public record Rotation(List<Part> objects, List<VersionRecord> versions) {
 
     /** The number of the next version. It skips one that would make the label {@linkplain #isAmbiguous ambiguous}. */
     public static int nextNumber(Member current) {
-        int next = current.version().number() + 1;
+        int next = current.version().lastNumber() + 1;
         while (isAmbiguous(current, next)) {
             next++;
         }

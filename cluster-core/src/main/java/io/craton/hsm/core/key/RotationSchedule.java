@@ -13,6 +13,9 @@ public record RotationSchedule(long everyMillis, long overlapMillis, boolean isS
     /** Ten years, for the interval and the overlap. */
     public static final long MAX_MILLIS = Duration.ofDays(3_660).toMillis();
 
+    /** The overlap for protocols whose clients expect a previous version to stay active until they end that. */
+    public static final Duration LONGEST_OVERLAP = Duration.ofMillis(MAX_MILLIS);
+
     /** For operators and applications. A key has a limited number of versions, which shorter intervals would use up. */
     public static final Duration MIN_INTERVAL = Duration.ofHours(1);
 

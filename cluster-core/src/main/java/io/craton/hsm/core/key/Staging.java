@@ -6,6 +6,8 @@ public enum Staging {
     IF_NEEDED,
     ALWAYS,
     NEVER,
+    /** The rotation is refused where {@link #IF_NEEDED} would stage it. */
+    REFUSE,
     /** Only for data. It gets the number of the current version, which is destroyed. That needs the right to destroy. */
     REPLACE
 }

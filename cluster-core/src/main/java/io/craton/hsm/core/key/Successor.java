@@ -13,6 +13,7 @@ import io.craton.hsm.core.mechanism.NamedCurve;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.KeyIdentity;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectMetadata;
 import io.craton.hsm.core.object.Template;
@@ -124,11 +125,11 @@ public record Successor(Mechanism mechanism, Attributes key, Attributes publicKe
         return key.build();
     }
 
-    /** Trust is not inherited, because only the security officer gives it. */
+    /** Trust is not inherited, because only the security officer gives it. The token adds the identity. */
     private static Attributes template(Attributes key, Octets id) {
         ObjectSchema schema = ObjectSchema.of(key);
         Attributes.Builder template = Attributes.builder();
-        ObjectMetadata.withoutOwn(key).forEach((type, value) -> {
+        KeyIdentity.without(ObjectMetadata.withoutOwn(key)).forEach((type, value) -> {
             if (schema.rule(type)
                     .filter(rule -> rule.generated() != AttributeRule.Presence.FORBIDDEN)
                     .isPresent()) {

@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param number from 1
  * @param sinceMillis the cluster time at which it entered its stage; 0 for a first version that is still current
  * @param schedule only the current version has one
+ * @param lastNumber in the current version, the highest number that the key has had, so that none is used twice
  */
 public record VersionRecord(
         ObjectHandle key,
@@ -17,24 +18,35 @@ public record VersionRecord(
         int number,
         Key.Stage stage,
         long sinceMillis,
-        Optional<RotationSchedule> schedule) {
+        Optional<RotationSchedule> schedule,
+        int lastNumber) {
+    public VersionRecord {
+        lastNumber = Math.max(lastNumber, number);
+    }
+
     /** A key that was never rotated in this token. */
     public static VersionRecord first(ObjectHandle key, int number) {
-        return new VersionRecord(key, key, number, Key.Stage.CURRENT, 0, Optional.empty());
+        return new VersionRecord(key, key, number, Key.Stage.CURRENT, 0, Optional.empty(), number);
     }
 
     public VersionRecord with(Optional<RotationSchedule> changed) {
-        return new VersionRecord(key, series, number, stage, sinceMillis, changed);
+        return new VersionRecord(key, series, number, stage, sinceMillis, changed, lastNumber);
+    }
+
+    /** This entry, knowing the numbers that another one knows. */
+    VersionRecord counting(VersionRecord other) {
+        return new VersionRecord(
+                key, series, number, stage, sinceMillis, schedule, Math.max(lastNumber, other.lastNumber));
     }
 
     /** The entry of a new version in the same series. */
     public VersionRecord successor(ObjectHandle handle, int next) {
-        return new VersionRecord(handle, series, next, Key.Stage.STAGED, 0, Optional.empty());
+        return new VersionRecord(handle, series, next, Key.Stage.STAGED, 0, Optional.empty(), lastNumber);
     }
 
     /** A forged backup can have any number, but the journal takes only positive ones. */
     public boolean hasValidNumber() {
-        return number >= 1 && number < Integer.MAX_VALUE / 2;
+        return number >= 1 && lastNumber < Integer.MAX_VALUE / 2;
     }
 
     /** The cluster time of the scheduled rotation. */
@@ -43,6 +55,6 @@ public record VersionRecord(
     }
 
     VersionRecord entering(Key.Stage next, long nowMillis) {
-        return new VersionRecord(key, series, number, next, nowMillis, Optional.empty());
+        return new VersionRecord(key, series, number, next, nowMillis, Optional.empty(), lastNumber);
     }
 }

@@ -18,7 +18,9 @@ public record StateChange(KeyState to, String reason, UserAndTime by) {
         /** An activation that also overrides CKA_START_DATE. */
         EARLY_START,
         /** A deactivation that takes effect at its time, like CKA_END_DATE. */
-        SCHEDULED_END
+        SCHEDULED_END,
+        /** Takes back exactly this scheduled deactivation. */
+        CANCELLED_END
     }
 
     public StateChange {

@@ -47,6 +47,10 @@ public record StateRecord(
                         ? new StateRecord(
                                 Optional.of(change), Optional.of(change.atMillis()), scheduledEnd, holds, timesDisabled)
                         : this;
+            case CANCELLED_END ->
+                scheduledEnd.equals(Optional.of(change))
+                        ? new StateRecord(last, earlyStartMillis, Optional.empty(), holds, timesDisabled)
+                        : this;
             case SCHEDULED_END ->
                 change.atMillis() < validity().endMillis()
                         ? new StateRecord(last, earlyStartMillis, Optional.of(change), holds, timesDisabled)

@@ -132,6 +132,10 @@ public enum AttributeType {
 
     /** Vendor-defined: the number of a version of a rotated key, from 1. Keys that were never rotated do not have it. */
     VENDOR_KEY_VERSION(140, Kind.NUMBER),
+    /** Vendor-defined: see {@link KeyIdentity#uidOf}. */
+    VENDOR_KEY_UID(141, Kind.BYTES),
+    /** Vendor-defined: see {@link KeyIdentity#permanentNameOf}. */
+    VENDOR_PERMANENT_NAME(142, Kind.BYTES),
     /** Vendor-defined: the text of the key's {@link KeyTags}. */
     VENDOR_TAGS(150, Kind.BYTES),
     /** Vendor-defined: a name in UTF-8 by which grants select the object. It never changes. */

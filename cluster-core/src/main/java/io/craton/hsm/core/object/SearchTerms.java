@@ -26,7 +26,9 @@ public final class SearchTerms {
         STEM,
         /** A unique ID or a term of the metadata. */
         METADATA,
-        SUBJECT
+        SUBJECT,
+        KEY_UID,
+        PERMANENT_NAME
     }
 
     /** Of the terms of one object: one of each kind, and those of its metadata. */
@@ -67,6 +69,9 @@ public final class SearchTerms {
         Optional<ObjectClass> objectClass = wanted.objectClass();
         value(wanted, AttributeType.UNIQUE_ID)
                 .ifPresent(it -> choices.add(List.of(ofMetadata(ObjectMetadata.term(it)))));
+        value(wanted, AttributeType.VENDOR_KEY_UID).ifPresent(it -> choices.add(List.of(term(Kind.KEY_UID, 0, it))));
+        value(wanted, AttributeType.VENDOR_PERMANENT_NAME)
+                .ifPresent(it -> choices.add(List.of(term(Kind.PERMANENT_NAME, 0, it))));
         value(wanted, AttributeType.ID).ifPresent(it -> choices.add(List.of(term(Kind.ID, 0, it))));
         value(wanted, AttributeType.LABEL)
                 .ifPresent(it -> choices.add(
@@ -96,6 +101,11 @@ public final class SearchTerms {
                 .ifPresent(it -> choices.add(List.of(term(Kind.ID, 0, it))));
         objectClass.ifPresent(it -> choices.add(List.of(term(Kind.CLASS, it.id(), Octets.EMPTY))));
         return choices;
+    }
+
+    /** The terms of the objects that have a label, with or without the suffix of a version, or as their permanent name. */
+    public static List<Long> ofKeyName(Octets name) {
+        return List.of(term(Kind.LABEL, 0, name), term(Kind.STEM, 0, name), term(Kind.PERMANENT_NAME, 0, name));
     }
 
     /** The terms of a value that may be a label, a unique ID or a name in the metadata. */

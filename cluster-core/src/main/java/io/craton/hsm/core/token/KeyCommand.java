@@ -39,6 +39,7 @@ public sealed interface KeyCommand {
                                 && set.usedToday().isPresent();
                     case KeyChange.CompleteRotation _,
                             KeyChange.AllocateUses _,
+                            KeyChange.UndoRotation _,
                             KeyChange.SetSchedule _,
                             KeyChange.ScheduleDeletion _,
                             KeyChange.DestroyIfDue _ -> true;
@@ -46,6 +47,8 @@ public sealed interface KeyCommand {
                             KeyChange.SetHold _,
                             KeyChange.CancelDeletion _,
                             KeyChange.Destroy _,
+                            KeyChange.Purge _,
+                            KeyChange.Rename _,
                             KeyChange.RepeatState _ -> false;
                 };
         };
@@ -69,18 +72,29 @@ public sealed interface KeyCommand {
      * @param terms empty to take them from the rotation schedule, which must be due
      * @param plan what the objects were generated from; empty if the requester has supplied them
      * @param objects the main part first
+     * @param isStaged whether to stage it whatever the schedule says
      */
     record AddVersion(
             Requester by,
             ObjectHandle key,
             Optional<VersionTerms> terms,
             Optional<Successor> plan,
-            List<NewObject> objects)
+            List<NewObject> objects,
+            boolean isStaged)
             implements KeyCommand {
+        public AddVersion(
+                Requester by,
+                ObjectHandle key,
+                Optional<VersionTerms> terms,
+                Optional<Successor> plan,
+                List<NewObject> objects) {
+            this(by, key, terms, plan, objects, false);
+        }
+
         @Override
         public KeyCommand resealed(UnaryOperator<NewObject> reseal) {
             return new AddVersion(
-                    by, key, terms, plan, objects.stream().map(reseal).toList());
+                    by, key, terms, plan, objects.stream().map(reseal).toList(), isStaged);
         }
     }
 

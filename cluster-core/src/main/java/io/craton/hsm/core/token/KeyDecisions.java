@@ -93,6 +93,12 @@ final class KeyDecisions {
                 access.refusal(version(), Right.LIFECYCLE).orElseGet(() -> setLimits(it));
             case KeyChange.AllocateUses it -> allocate(it);
             case KeyChange.CompleteRotation it -> rotation().complete(key, it);
+            case KeyChange.UndoRotation it ->
+                forOperators().orElseGet(() -> rotation().undo(key, it));
+            case KeyChange.Rename it ->
+                forOperators()
+                        .or(() -> access.refusal(allVersions(), Right.CREATE, Right.DESTROY))
+                        .orElseGet(() -> new NameDecisions(keys).rename(key, it.name()));
             case KeyChange.SetSchedule it -> rotation().schedule(key, it);
             case KeyChange.RemoveSchedule _ -> rotation().unschedule(key);
             case KeyChange.ScheduleDeletion it ->
@@ -102,13 +108,26 @@ final class KeyDecisions {
             case KeyChange.CancelDeletion _ ->
                 access.refusal(allVersions(), Right.LIFECYCLE).orElseGet(this::cancelDeletion);
             case KeyChange.Destroy it ->
-                protection().orElseGet(() -> destroy(it.allVersions() ? allVersions() : version()));
+                protection()
+                        .orElseGet(() -> destroy(
+                                it.allVersions() ? allVersions() : version(),
+                                keys.loss(
+                                        key,
+                                        it.allVersions(),
+                                        access.by().user().isOperator())));
+            case KeyChange.Purge _ -> protection().orElseGet(this::purge);
             case KeyChange.DestroyIfDue _ -> destroyIfDue();
         };
     }
 
     private Optional<Decision<TokenEvent>> protection() {
         return keys.protection(key, access.by().user()).map(Decision::<TokenEvent>refused);
+    }
+
+    private Optional<Decision<TokenEvent>> forOperators() {
+        return access.by().user().isOperator()
+                ? Optional.empty()
+                : Optional.of(Decision.refused(KeyRefusal.OPERATORS_ONLY));
     }
 
     private RotationDecisions rotation() {
@@ -215,7 +234,12 @@ final class KeyDecisions {
         if (!areDestroyable(partsOf(allVersions()))) {
             return Decision.refused(KeyRefusal.NOT_DESTROYABLE);
         }
-        ScheduledDeletion deletion = new ScheduledDeletion(clock.millis() + it.delayMillis(), now(), clock.epoch());
+        ScheduledDeletion deletion =
+                new ScheduledDeletion(clock.millis() + it.delayMillis(), now(), clock.epoch(), it.isPurgeable());
+        if (!access.by().user().isOperator()
+                && keys.deletionOf(key).filter(deletion::shortens).isPresent()) {
+            return Decision.refused(KeyRefusal.WAITING_PERIOD);
+        }
         List<ObjectHandle> disabled = it.disables() && canBeDisabled() ? allVersions() : List.of();
         return covering(
                 disabled,
@@ -243,13 +267,22 @@ final class KeyDecisions {
                 .filter(it -> clock.hasReached(it.dueMillis()))
                 .map(it -> keys.obstacle(key, it, clock.epoch())
                         .map(Decision::<TokenEvent>refused)
-                        .orElseGet(() -> destroy(allVersions())))
+                        .orElseGet(() -> destroy(allVersions(), Optional.empty())))
                 .orElseGet(() -> Decision.refused(KeyRefusal.NOT_DUE));
     }
 
-    private Decision<TokenEvent> destroy(List<ObjectHandle> mains) {
+    private Decision<TokenEvent> purge() {
+        return keys.deletionOf(key)
+                .map(it -> destroy(
+                        allVersions(), Optional.of(KeyRefusal.WAITING_PERIOD).filter(_ -> !it.isPurgeable())))
+                .orElseGet(() -> Decision.refused(KeyRefusal.NOT_DELETED));
+    }
+
+    /** @param obstacle reported only to a requester that has the right to destroy */
+    private Decision<TokenEvent> destroy(List<ObjectHandle> mains, Optional<KeyRefusal> obstacle) {
         List<ObjectHandle> objects = partsOf(mains);
         return access.refusal(mains, Right.DESTROY)
+                .or(() -> obstacle.map(Decision::<TokenEvent>refused))
                 .orElseGet(() -> areDestroyable(objects)
                         ? Decision.accepted(new TokenEvent.PartsDestroyed(objects), new Result.Objects(objects))
                         : Decision.refused(KeyRefusal.NOT_DESTROYABLE));

@@ -40,6 +40,7 @@ import io.craton.hsm.core.x509.CertificateDates;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -105,9 +106,11 @@ public final class KeyViews {
         Stream<ObjectHandle> named = switch (selector) {
             case KeySelector.WithHandle it -> Stream.of(it.handle());
             case KeySelector.WithId it -> keys.having(AttributeType.ID, it.id()).map(Part::handle);
+            case KeySelector.WithUid it -> currentOf(keys.withUid(utf8(it.uid())));
+            case KeySelector.WithPermanentName it ->
+                currentOf(keys.having(AttributeType.VENDOR_PERMANENT_NAME, utf8(it.name())));
             case KeySelector.Named it ->
-                keys.having(AttributeType.LABEL, Octets.wrap(it.name().getBytes(StandardCharsets.UTF_8)))
-                        .map(Part::handle);
+                keys.having(AttributeType.LABEL, utf8(it.name())).map(Part::handle);
         };
         List<ObjectHandle> oldest = named.limit(TokenKeys.MAX_MATCHES + 1).toList();
         List<ObjectHandle> found = oldest.stream()
@@ -131,6 +134,20 @@ public final class KeyViews {
                 && !state.objects().isEmpty()
                 && !(selector instanceof KeySelector.WithHandle);
         return new KeyQuestion.Refused(mayBeLocked ? KeyRefusal.NO_LOGIN : KeyRefusal.NO_SUCH_KEY);
+    }
+
+    private static Octets utf8(String text) {
+        return Octets.wrap(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The current version of the key that these versions belong to. An imported key hides the data that stood for it. */
+    private Stream<ObjectHandle> currentOf(Stream<Part> versions) {
+        return versions
+                .limit(2)
+                .min(Comparator.comparing(part -> !part.isKey()))
+                .flatMap(part -> keys.inStage(part.handle(), Key.Stage.CURRENT))
+                .map(VersionRecord::key)
+                .stream();
     }
 
     private ObjectHandle firstSeenWith(ObjectHandle part) {

@@ -50,6 +50,7 @@ final class PartDecisions {
         PartDecisions parts = new PartDecisions(keys, creation, keys.read(event.objects()));
         parts.relate();
         return (creation.creation().isPresent() ? parts.takenName() : Optional.<Decision<TokenEvent>>empty())
+                .or(() -> parts.claimedName().map(Decision::<TokenEvent>refused))
                 .orElseGet(() -> new Decision.Accepted<>(
                         Stream.concat(Stream.of(event), parts.event().stream()).toList(), result));
     }
@@ -230,6 +231,17 @@ final class PartDecisions {
         return records.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new TokenEvent.PartsRecorded(List.copyOf(records.values()), revokes));
+    }
+
+    /** The rules for names that also bind PKCS#11, which may otherwise repeat a label. */
+    private Optional<KeyRefusal> claimedName() {
+        NameDecisions names = new NameDecisions(keys);
+        return created.stream()
+                .flatMap(part ->
+                        names
+                                .creationRefusal(part, holder -> permits(Set.of(Right.DESTROY), holder.attributes()))
+                                .stream())
+                .findFirst();
     }
 
     /** Private objects have names too, so this needs the data key. */

@@ -26,6 +26,7 @@ import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.KeyIdentity;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.usage.UserAndTime;
@@ -45,7 +46,7 @@ import java.util.stream.Stream;
  */
 final class RotationDecisions {
     /** Half of the largest event. */
-    private static final int MAX_ATTRIBUTE_BYTES = 1 << 20;
+    static final int MAX_ATTRIBUTE_BYTES = 1 << 20;
 
     private final KeyAccess access;
     private final TokenKeys keys;
@@ -87,8 +88,17 @@ final class RotationDecisions {
         }
         return access.refusal(List.of(current.get().key()), Right.LIFECYCLE)
                 .or(() -> unsuitable(current.get(), isGenerated)
+                        .or(() -> terms.flatMap(_ -> fixed(current.get())))
                         .or(() -> obstacle(keys.member(current.get()).orElseThrow(), terms))
                         .map(Decision::<TokenEvent>refused));
+    }
+
+    /** Only an operator changes the value behind a permanent name, at once or through a schedule. */
+    private Optional<KeyRefusal> fixed(VersionRecord version) {
+        return keys.part(version.key())
+                .filter(main -> KeyIdentity.hasFixedValue(main.attributes())
+                        && !access.by().user().isOperator())
+                .map(_ -> KeyRefusal.FIXED_VALUE);
     }
 
     private static boolean isPeriod(long millis) {
@@ -188,7 +198,7 @@ final class RotationDecisions {
             }
             return (it.plan().isPresent() ? outdated(it.key(), it.plan().get()) : unfit(current, parts))
                     .map(Decision::<TokenEvent>refused)
-                    .orElseGet(() -> added(current, named(current, parts), created, it.terms()));
+                    .orElseGet(() -> added(current, named(current, parts).identifiedAs(current), created, it));
         });
     }
 
@@ -231,13 +241,13 @@ final class RotationDecisions {
     }
 
     private Decision<TokenEvent> added(
-            Member current, Member successor, List<StoredObject> created, Optional<VersionTerms> asked) {
-        VersionTerms terms = asked.orElseGet(() -> {
+            Member current, Member successor, List<StoredObject> created, KeyCommand.AddVersion command) {
+        VersionTerms terms = command.terms().orElseGet(() -> {
             RotationSchedule schedule = current.version().schedule().orElseThrow();
             return new VersionTerms(
                     current.version().number(),
                     schedule.overlapMillis(),
-                    schedule.isStaged() ? Staging.ALWAYS : Staging.IF_NEEDED);
+                    schedule.isStaged() || command.isStaged() ? Staging.ALWAYS : Staging.IF_NEEDED);
         });
         if (terms.staging() == Staging.REPLACE) {
             return replaced(current, successor, created);
@@ -245,13 +255,16 @@ final class RotationDecisions {
         boolean isStaged = switch (terms.staging()) {
             case ALWAYS -> true;
             case NEVER, REPLACE -> false;
-            case IF_NEEDED ->
+            case IF_NEEDED, REFUSE ->
                 missing(
                                 current,
                                 successor,
                                 KeyLimits.of(successor.parts().getFirst().attributes()))
                         .isPresent();
         };
+        if (isStaged && terms.staging() == Staging.REFUSE) {
+            return Decision.refused(KeyRefusal.NEEDS_STAGING);
+        }
         List<PartRecord> records = successor.parts().stream()
                 .skip(1)
                 .map(part -> new PartRecord(part.handle(), successor.version().key(), part.is(ObjectClass.CERTIFICATE)))
@@ -272,6 +285,8 @@ final class RotationDecisions {
         List<ObjectHandle> gone = List.of(main.handle());
         Rotation step = Rotation.replacing(current, successor, clock.millis());
         return access.refusal(gone, Right.DESTROY)
+                .or(() -> keys.loss(main.handle(), true, access.by().user().isOperator())
+                        .map(Decision::<TokenEvent>refused))
                 .orElseGet(() -> main.is(ObjectClass.DATA) && isDestroyable
                         ? written(step, created, Stream.of(new TokenEvent.PartsDestroyed(gone)))
                         : Decision.refused(KeyRefusal.NOT_DESTROYABLE));
@@ -283,20 +298,22 @@ final class RotationDecisions {
         List<ObjectHandle> both = Stream.concat(Stream.of(version), before.stream())
                 .map(VersionRecord::key)
                 .toList();
-        return access.refusal(both, Right.LIFECYCLE).orElseGet(() -> {
-            if (!isPeriod(it.overlapMillis())) {
-                return Decision.refused(Fault.ARGUMENTS_BAD);
-            }
-            if (version.stage() != Key.Stage.STAGED) {
-                boolean isRepeated = version.stage() == Key.Stage.CURRENT && version.sinceMillis() > 0;
-                return isRepeated ? Decision.unchanged() : Decision.refused(KeyRefusal.NOT_STAGED);
-            }
-            Optional<Member> staged = keys.member(version);
-            Optional<Member> current = before.flatMap(keys::member);
-            return staged.isEmpty() || current.isPresent() != before.isPresent()
-                    ? Decision.refused(KeyRefusal.NO_LOGIN)
-                    : complete(current, staged.get(), it);
-        });
+        return access.refusal(both, Right.LIFECYCLE)
+                .or(() -> fixed(version).map(Decision::<TokenEvent>refused))
+                .orElseGet(() -> {
+                    if (!isPeriod(it.overlapMillis())) {
+                        return Decision.refused(Fault.ARGUMENTS_BAD);
+                    }
+                    if (version.stage() != Key.Stage.STAGED) {
+                        boolean isRepeated = version.stage() == Key.Stage.CURRENT && version.sinceMillis() > 0;
+                        return isRepeated ? Decision.unchanged() : Decision.refused(KeyRefusal.NOT_STAGED);
+                    }
+                    Optional<Member> staged = keys.member(version);
+                    Optional<Member> current = before.flatMap(keys::member);
+                    return staged.isEmpty() || current.isPresent() != before.isPresent()
+                            ? Decision.refused(KeyRefusal.NO_LOGIN)
+                            : complete(current, staged.get(), it);
+                });
     }
 
     private Decision<TokenEvent> complete(Optional<Member> current, Member staged, KeyChange.CompleteRotation it) {
@@ -318,6 +335,75 @@ final class RotationDecisions {
                         Rotation.promoting(current, staged, clock.millis()),
                         List.of(),
                         current.stream().flatMap(one -> deactivation(one, it.overlapMillis()))));
+    }
+
+    Decision<TokenEvent> undo(ObjectHandle key, KeyChange.UndoRotation it) {
+        VersionRecord version = keys.versionOf(key);
+        VersionRecord newer = keys.inStage(key, Key.Stage.CURRENT).orElse(version);
+        return access.refusal(List.of(version.key(), newer.key()), Right.LIFECYCLE)
+                .orElseGet(() -> {
+                    if (!isPeriod(it.overlapMillis())) {
+                        return Decision.refused(Fault.ARGUMENTS_BAD);
+                    }
+                    if (version.stage() == Key.Stage.CURRENT && version.number() < it.ifVersion()) {
+                        return Decision.unchanged();
+                    }
+                    Member previous = keys.member(version).orElse(null);
+                    Member current = keys.member(newer).orElse(null);
+                    if (previous == null || current == null) {
+                        return Decision.refused(KeyRefusal.NO_LOGIN);
+                    }
+                    return undoObstacle(previous, current, it.ifVersion())
+                            .map(Decision::<TokenEvent>refused)
+                            .orElseGet(() -> written(
+                                    Rotation.promoting(Optional.of(current), previous, clock.millis()),
+                                    List.of(),
+                                    Stream.concat(
+                                            withoutOverlap(previous), deactivation(current, it.overlapMillis()))));
+                });
+    }
+
+    /** No deactivated version becomes active again (SP 800-57 part 1, section 7.4). */
+    private Optional<KeyRefusal> undoObstacle(Member previous, Member current, int ifVersion) {
+        VersionRecord newer = current.version();
+        if (newer.number() != ifVersion) {
+            return Optional.of(KeyRefusal.NOT_CURRENT);
+        }
+        if (keys.inStage(newer.key(), Key.Stage.STAGED).isPresent()) {
+            return Optional.of(KeyRefusal.ALREADY_STAGED);
+        }
+        if (previous.version().number() >= newer.number()
+                || !previous.parts().getFirst().isKey()
+                || stateOf(previous.version()) != KeyState.ACTIVE) {
+            return Optional.of(KeyRefusal.NOT_UNDOABLE);
+        }
+        if (isPaused(newer)) {
+            return Optional.of(KeyRefusal.WRONG_STATE);
+        }
+        if (!limitsOf(previous).withoutOneTimeKeys().tighten(limitsOf(current).withoutOneTimeKeys())) {
+            return Optional.of(KeyRefusal.UNDO_LOSES_LIMITS);
+        }
+        if (Rotation.isAmbiguous(current, previous.version().number())) {
+            return Optional.of(KeyRefusal.AMBIGUOUS_LABEL);
+        }
+        return isLabelTaken(current, newer.number()) ? Optional.of(KeyRefusal.LABEL_IN_USE) : Optional.empty();
+    }
+
+    /** Takes back the {@link #deactivation} that is still to come. */
+    private Stream<TokenEvent> withoutOverlap(Member previous) {
+        Part main = previous.parts().getFirst();
+        return state.lifecycles().states().of(main.handle()).scheduledEnd().stream()
+                .map(end -> new TokenEvent.KeyStatesChanged(
+                        Stream.concat(keys.keysOf(main.handle()), KeyCopies.originals(main.attributes()).stream())
+                                .distinct()
+                                .filter(each -> state.lifecycles()
+                                        .states()
+                                        .of(each)
+                                        .scheduledEnd()
+                                        .equals(Optional.of(end)))
+                                .toList(),
+                        end,
+                        StateChange.Effect.CANCELLED_END));
     }
 
     /** @param limits of {@code next}; the current version may have got its own after that was staged */
@@ -389,7 +475,7 @@ final class RotationDecisions {
         RotationSchedule schedule = new RotationSchedule(
                 it.everyMillis(), it.overlapMillis(), it.isStaged(), clock.millis() + it.firstMillis());
         return access.refusal(List.of(version.key()), Right.LIFECYCLE)
-                .or(() -> unsuitable(version, true).map(Decision::<TokenEvent>refused))
+                .or(() -> unsuitable(version, true).or(() -> fixed(version)).map(Decision::<TokenEvent>refused))
                 .orElseGet(() -> Decision.accepted(recording(version.with(Optional.of(schedule))), Result.NOTHING));
     }
 

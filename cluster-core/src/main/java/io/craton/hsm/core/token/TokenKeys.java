@@ -15,6 +15,7 @@ import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.KeyIdentity;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.SearchTerms;
 import io.craton.hsm.core.object.VersionLabels;
@@ -209,6 +210,51 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
     Optional<KeyRefusal> protection(ObjectHandle object, KeyUser from) {
         return Optional.of(KeyRefusal.DISABLED_BY_OPERATOR)
                 .filter(_ -> !from.isOperator() && state.lifecycles().isDisabledByOperator(object));
+    }
+
+    Optional<ScheduledDeletion> deletionOf(ObjectHandle object) {
+        return versions().of(mainOf(object)).flatMap(it -> versions().deletionOf(it.series()));
+    }
+
+    /**
+     * Why the version of an object, or its whole key, must not be destroyed now. The current version carries the name, so
+     * it goes last or together with the others.
+     */
+    Optional<KeyRefusal> loss(ObjectHandle object, boolean allVersions, boolean isOperator) {
+        if (!isOperator && deletionOf(object).isPresent()) {
+            return Optional.of(KeyRefusal.WAITING_PERIOD);
+        }
+        return !allVersions && !isOfOtherVersion(object) && hasSeveralVersions(object)
+                ? Optional.of(KeyRefusal.CURRENT_VERSION)
+                : Optional.empty();
+    }
+
+    /** As {@link #loss}, for one object. The certificates of a key can always go, because that is how they are renewed. */
+    Optional<KeyRefusal> lossOfObject(ObjectHandle object) {
+        return recordOf(object).filter(PartRecord::isCertificate).isPresent()
+                ? Optional.empty()
+                : loss(object, false, false);
+    }
+
+    /** Needs no data key. */
+    boolean hasSeveralVersions(ObjectHandle object) {
+        return versions()
+                .of(mainOf(object))
+                .filter(it -> versions()
+                                .bySeries()
+                                .members(it.series().value())
+                                .limit(2)
+                                .count()
+                        > 1)
+                .isPresent();
+    }
+
+    /** The readable main parts with this {@link KeyIdentity#uidOf UID}. */
+    Stream<Part> withUid(Octets uid) {
+        return Stream.of(AttributeType.VENDOR_KEY_UID, AttributeType.UNIQUE_ID)
+                .flatMap(type -> having(type, uid))
+                .filter(part -> recordOf(part.handle()).isEmpty()
+                        && KeyIdentity.uidOf(part.attributes()).equals(uid));
     }
 
     /** Why a deletion that is due is not carried out. */

@@ -5,6 +5,7 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.id.ResidencyName;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.token.TokenCommand.PinUse;
@@ -102,8 +103,8 @@ public final class TokenMachine {
                 state.identity().isEmpty() || state.usage().has(it.report())
                         ? Decision.unchanged()
                         : Decision.accepted(new TokenEvent.UsesReported(it.report()), Result.NOTHING);
-            case TokenCommand.ChangeObject it -> changeObject(state, it);
-            case TokenCommand.DestroyObject it -> destroyObject(state, it);
+            case TokenCommand.ChangeObject it -> changeObject(new TokenKeys(state, reader), it);
+            case TokenCommand.DestroyObject it -> destroyObject(new TokenKeys(state, reader), it);
         };
     }
 
@@ -402,7 +403,8 @@ public final class TokenMachine {
                 new Result.Objects(stored.stream().map(StoredObject::handle).toList()));
     }
 
-    private static Decision<TokenEvent> changeObject(TokenState state, TokenCommand.ChangeObject it) {
+    private static Decision<TokenEvent> changeObject(TokenKeys keys, TokenCommand.ChangeObject it) {
+        TokenState state = keys.state();
         if (!state.hasSession(it.application(), it.session())) {
             return Decision.refused(Fault.SESSION_HANDLE_INVALID);
         }
@@ -418,10 +420,15 @@ public final class TokenMachine {
         Optional<Fault> fault = mayWrite(state, it.application(), it.session(), isPrivate);
         return fault.isPresent()
                 ? Decision.refused(fault.get())
-                : Decision.accepted(new TokenEvent.ObjectChanged(it.cause(), it.object()), Result.NOTHING);
+                : new NameDecisions(keys)
+                        .changeRefusal(it.object())
+                        .map(Decision::<TokenEvent>refused)
+                        .orElseGet(() -> Decision.accepted(
+                                new TokenEvent.ObjectChanged(it.cause(), it.object()), Result.NOTHING));
     }
 
-    private static Decision<TokenEvent> destroyObject(TokenState state, TokenCommand.DestroyObject it) {
+    private static Decision<TokenEvent> destroyObject(TokenKeys keys, TokenCommand.DestroyObject it) {
+        TokenState state = keys.state();
         if (!state.hasSession(it.application(), it.session())) {
             return Decision.refused(Fault.SESSION_HANDLE_INVALID);
         }
@@ -436,7 +443,10 @@ public final class TokenMachine {
                 mayWrite(state, it.application(), it.session(), current.get().isPrivate());
         return fault.isPresent()
                 ? Decision.refused(fault.get())
-                : Decision.accepted(new TokenEvent.ObjectDestroyed(it.cause(), it.object()), Result.NOTHING);
+                : keys.lossOfObject(it.object())
+                        .map(Decision::<TokenEvent>refused)
+                        .orElseGet(() -> Decision.accepted(
+                                new TokenEvent.ObjectDestroyed(it.cause(), it.object()), Result.NOTHING));
     }
 
     /** A private object does not exist for an application whose user is not logged in (PKCS#11 3.2, section 5.6). */

@@ -201,7 +201,8 @@ public record TokenPart(
                 it.number(),
                 it.stage(),
                 it.sinceMillis(),
-                it.schedule());
+                it.schedule(),
+                it.lastNumber());
     }
 
     /** The same objects in another sealed form. */

@@ -134,7 +134,8 @@ final class Samples {
                             2,
                             Key.Stage.CURRENT,
                             1_000,
-                            Optional.of(new RotationSchedule(2_000, 500, true, 3_000)))),
+                            Optional.of(new RotationSchedule(2_000, 500, true, 3_000)),
+                            3)),
                     Optional.of(BY)),
             new TokenEvent.Duplicated(ObjectHandle.ofToken(1), true),
             new TokenEvent.DeviceLedgerChanged(
@@ -167,7 +168,7 @@ final class Samples {
                     true)),
             new TokenEvent.PartsRecorded(List.of(new PartRecord(ObjectHandle.ofToken(6), OBJECT.handle(), true)), true),
             new TokenEvent.PartsDestroyed(List.of(OBJECT.handle(), ObjectHandle.ofToken(6))),
-            new TokenEvent.DeletionScheduled(OBJECT.handle(), Optional.of(new ScheduledDeletion(3_000, BY, 2))),
+            new TokenEvent.DeletionScheduled(OBJECT.handle(), Optional.of(new ScheduledDeletion(3_000, BY, 2, true))),
             new TokenEvent.DeletionScheduled(OBJECT.handle(), Optional.empty()),
             new TokenEvent.HoldChanged(List.of(OBJECT.handle()), KeyHold.MINIMUM_VERSION, true),
             new TokenEvent.KeyRequestDone(CAUSE, List.of(OBJECT.handle())));

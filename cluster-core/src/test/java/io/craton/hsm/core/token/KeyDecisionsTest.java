@@ -307,6 +307,57 @@ final class KeyDecisionsTest {
     }
 
     @Test
+    void letsOnlyAnOperatorShortenAWaitingPeriod() {
+        ObjectHandle first = create(secret("db"));
+        addVersion(first, 1, secret("db"));
+        actAs("shop", ALL);
+        change(first, new KeyChange.ScheduleDeletion(7 * DAY, false));
+
+        assertThat(Stream.of(
+                                new KeyChange.Destroy(true),
+                                new KeyChange.Destroy(false),
+                                new KeyChange.Purge(),
+                                new KeyChange.ScheduleDeletion(DAY, true),
+                                new KeyChange.ScheduleDeletion(90 * DAY, true, true))
+                        .map(it -> change(first, it)))
+                .containsOnly(refused(KeyRefusal.WAITING_PERIOD));
+        assertThat(done(new TokenCommand.DestroyObject(token.next(APP), SESSION, first)))
+                .isEqualTo(refused(KeyRefusal.WAITING_PERIOD));
+        assertThat(addVersion(first, 2, secret("db"), Staging.REPLACE)).isEqualTo(refused(KeyRefusal.WAITING_PERIOD));
+
+        actAs("anne", ALL);
+        change(first, new KeyChange.Destroy(true));
+        assertThat(token.state().objects()).isEmpty();
+    }
+
+    @Test
+    void endsAPurgeableWaitingPeriodOnlyByAPurge() {
+        ObjectHandle key = create(secret("db"));
+        actAs("shop", ALL);
+        assertThat(change(key, new KeyChange.Purge())).isEqualTo(refused(KeyRefusal.NOT_DELETED));
+        change(key, new KeyChange.ScheduleDeletion(90 * DAY, true, true));
+
+        assertThat(change(key, new KeyChange.Destroy(true))).isEqualTo(refused(KeyRefusal.WAITING_PERIOD));
+        assertThat(change(key, new KeyChange.Purge())).isEqualTo(objects(key));
+    }
+
+    @Test
+    void letsNoApplicationRenameAKeyOrUndoARotation() {
+        ObjectHandle first = create(privateKey("www"));
+        addVersion(first, 1, privateKey("next"));
+        actAs("shop", ALL);
+
+        assertThat(change(first, new KeyChange.Rename("web"))).isEqualTo(refused(KeyRefusal.OPERATORS_ONLY));
+        assertThat(change(first, new KeyChange.UndoRotation(2, 0))).isEqualTo(refused(KeyRefusal.OPERATORS_ONLY));
+
+        actAs("anne", ALL);
+        change(first, new KeyChange.UndoRotation(2, 0));
+        assertThat(TokenStateCodec.decode(TokenStateCodec.encode(token.state())))
+                .isEqualTo(token.state());
+        assertThat(key(first).versions()).extracting(Key.Version::label).containsExactly("www", "www.v2");
+    }
+
+    @Test
     void holdsADeletionAfterARestoreUntilItIsScheduledAgain() {
         ObjectHandle key = create(secret("db"));
         change(key, new KeyChange.ScheduleDeletion(0, false));

@@ -8,6 +8,7 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.time.ClusterTime;
+import io.craton.hsm.keys.KeyGrants;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.ResidentSessions;
 import java.time.Duration;
@@ -25,10 +26,12 @@ public final class KmsAccess {
     private final ApplicationAuthenticator authenticator;
     private final HsmService hsm;
     private final ClusterTime time;
+    private final KeyGrants grants;
     private final ResidentSessions sessions;
 
     /** @param hsm the audited service of the node */
-    public KmsAccess(ApplicationAuthenticator authenticator, HsmService hsm, ClusterTime time) {
+    public KmsAccess(ApplicationAuthenticator authenticator, HsmService hsm, ClusterTime time, KeyGrants grants) {
+        this.grants = grants;
         this.authenticator = authenticator;
         this.hsm = hsm;
         this.time = time;
@@ -74,7 +77,10 @@ public final class KmsAccess {
      */
     public KeyService keys(KmsRequest request, Authenticated application, String token) {
         return new KeyService(
-                hsm, time, sessions.caller(application.peer(), application.policy(), token, request.deadlineNanos()));
+                hsm,
+                time,
+                grants,
+                sessions.caller(application.peer(), application.policy(), token, request.deadlineNanos()));
     }
 
     /**

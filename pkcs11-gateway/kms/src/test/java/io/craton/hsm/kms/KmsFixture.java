@@ -30,6 +30,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.keys.KeyCaller;
+import io.craton.hsm.keys.KeyGrants;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.kms.protocols.Protocols;
 import java.nio.charset.StandardCharsets;
@@ -43,6 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** All adapters on a node in memory, with the unattended token "demo" in slot 0. Credentials are entries of a map. */
@@ -87,7 +89,7 @@ public final class KmsFixture {
                 return next.ask(call, request);
             }
         };
-        this.access = new KmsAccess(new Credentials(), recording, node.admin().time());
+        this.access = new KmsAccess(new Credentials(), recording, node.admin().time(), new KeyGrants(this::policies));
         this.adapters = Protocols.all(access, NODE);
         addUnattendedToken(0, TOKEN);
         application("owner", "slot=0 keys=all allow=use,export,create,destroy,lifecycle");
@@ -116,6 +118,11 @@ public final class KmsFixture {
         applications.put(name + "-token", new Authenticated(new Peer.Named(name, "test"), policy, null, profile));
         applications.put(accessKeyId(name), applications.get(name + "-token"));
         return name + "-token";
+    }
+
+    private Map<String, AccessPolicy> policies() {
+        return applications.values().stream()
+                .collect(Collectors.toMap(it -> it.peer().name(), Authenticated::policy, (one, _) -> one));
     }
 
     public void removeApplication(String name) {
@@ -161,7 +168,7 @@ public final class KmsFixture {
     /** An operator's view of {@link #TOKEN} without a session, which is enough to change states. */
     public KeyService operatorKeys() {
         Peer.Operator anne = new Peer.Operator("anne");
-        return new KeyService(node.service(), access.time(), new KeyCaller() {
+        return new KeyService(node.service(), access.time(), new KeyGrants(this::policies), new KeyCaller() {
             @Override
             public KeyScope scope() {
                 return KeyScope.of(new SlotId(0));

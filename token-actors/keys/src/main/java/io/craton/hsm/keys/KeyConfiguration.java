@@ -10,6 +10,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyProperty;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.NameRules;
@@ -96,6 +97,9 @@ public record KeyConfiguration(KeyService keys) {
         } catch (Refusal refusal) {
             Key key = (refusal.kind() == ProblemKind.NAME_TAKEN ? lookUp(name) : Optional.<Key>empty())
                     .orElseThrow(() -> refusal);
+            if (key.deletion().isPresent()) {
+                throw TokenAccess.refusal(KeyRefusal.DELETED);
+            }
             // An earlier attempt may have ended before it set the schedule.
             return key.schedule().isEmpty()
                             && key.current().number() == 1
@@ -263,10 +267,10 @@ public record KeyConfiguration(KeyService keys) {
                 key.schedule().filter(RotationSchedule::isStaged).isPresent());
     }
 
-    /** Generates the next version. It is only staged if it lacks the certificate or the trust of the current one. */
+    /** Generates the next version, and makes it current. */
     public Key rotate(Key key) {
         requireRotation(KeySettings.of(key));
-        return keys.rotate(key.selecting(key.current()), overlapOf(key), Staging.IF_NEEDED);
+        return keys.rotate(key.selecting(key.current()), RotationSchedule.LONGEST_OVERLAP);
     }
 
     /**
@@ -282,7 +286,7 @@ public record KeyConfiguration(KeyService keys) {
                 .filter(it -> it.info().equals(publicKey))
                 .findFirst();
         if (same.isEmpty()) {
-            return keys.addVersion(key.selecting(key.current()), material, overlapOf(key), Staging.IF_NEEDED);
+            return keys.addVersion(key.selecting(key.current()), material, overlapOf(key), Staging.REFUSE);
         }
         if (same.get().version() != key.versions().getLast().number()) {
             throw Refusal.conflict(

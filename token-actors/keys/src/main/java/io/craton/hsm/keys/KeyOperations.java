@@ -142,7 +142,9 @@ public final class KeyOperations {
     public static List<Integer> candidates(Key key, Operation operation) {
         int oldest = KeySettings.of(key).minDecryptionVersion();
         Stream<Key.Version> previous = key.versions().reversed().stream()
-                .filter(it -> it.number() < key.current().number() && it.number() >= oldest)
+                .filter(it -> it.stage() == Key.Stage.PREVIOUS
+                        && it.number() != key.current().number()
+                        && it.number() >= oldest)
                 .filter(it -> operation == Operation.VERIFY
                         ? it.state() == KeyState.ACTIVE || it.state() == KeyState.DEACTIVATED
                         : it.state().permits(operation));

@@ -136,6 +136,10 @@ public record KeyScan<T>(List<T> items, Optional<ObjectHandle> next) {
         Attributes.Builder wanted = switch (selector) {
             case KeySelector.Named(String name) -> Attributes.builder().put(AttributeType.LABEL, KeyWords.utf8(name));
             case KeySelector.WithId(Octets id) -> Attributes.builder().put(AttributeType.ID, id);
+            case KeySelector.WithUid(String uid) ->
+                Attributes.builder().put(AttributeType.VENDOR_KEY_UID, KeyWords.utf8(uid));
+            case KeySelector.WithPermanentName(String name) ->
+                Attributes.builder().put(AttributeType.VENDOR_PERMANENT_NAME, KeyWords.utf8(name));
             case KeySelector.WithHandle _ -> throw new IllegalStateException("a handle names one key");
         };
         List<String> matches =

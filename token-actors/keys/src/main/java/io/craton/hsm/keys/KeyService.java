@@ -1,6 +1,7 @@
 package io.craton.hsm.keys;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
@@ -27,6 +28,7 @@ import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.Successor;
+import io.craton.hsm.core.key.VersionTerms;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -69,8 +71,16 @@ public final class KeyService {
     private final TokenAccess token;
     private final ClusterTime time;
 
-    /** @param hsm the audited service of the node */
+    private final KeyGrants grants;
+
+    /** For a caller that neither rotates nor renames keys which applications use. */
     public KeyService(HsmService hsm, ClusterTime time, KeyCaller caller) {
+        this(hsm, time, KeyGrants.NONE, caller);
+    }
+
+    /** @param hsm the audited service of the node */
+    public KeyService(HsmService hsm, ClusterTime time, KeyGrants grants, KeyCaller caller) {
+        this.grants = grants;
         this.token = new TokenAccess(hsm, caller);
         this.time = time;
     }
@@ -227,11 +237,43 @@ public final class KeyService {
         return find(new KeySelector.WithHandle(created.getFirst()));
     }
 
+    /**
+     * Generates the next version for a protocol that cannot show a staged one, so it is refused if it would have to wait.
+     *
+     * @param defaultOverlap applies unless the key's schedule has one
+     */
+    public Key rotate(Key key, Duration defaultOverlap) {
+        return rotate(key, key.overlapOr(defaultOverlap), Staging.REFUSE);
+    }
+
     /** Generates the version after the selected one, which must be current. */
     public Key rotate(Key key, Duration overlap, Staging staging) {
-        int seen = key.selectedVersion().number();
-        return after(token.inSession(
-                session -> new KeyRequest.Rotate(session, key.selected(), seen, overlap.toMillis(), staging)));
+        VersionTerms terms = terms(key, overlap, staging);
+        return after(token.inSession(session -> new KeyRequest.Rotate(
+                session, key.selected(), terms.ifVersion(), terms.overlapMillis(), terms.staging())));
+    }
+
+    /**
+     * Every new version of a key gets its terms here. If an application would lose the key, the version is staged or
+     * refused, unless an operator insists. The token decides the same for certificates, trust and limits.
+     */
+    VersionTerms terms(Key key, Duration overlap, Staging asked) {
+        Key.Version seen = key.selectedVersion();
+        // The token refuses and records a request without the right.
+        boolean locksOut = token.permits(Right.LIFECYCLE, seen.main().attributes())
+                && !grants.losingNextVersion(slot(), key).isEmpty();
+        boolean isForced = asked == Staging.NEVER && token.user().isOperator();
+        if (!locksOut || isForced) {
+            return new VersionTerms(seen.number(), overlap.toMillis(), asked);
+        }
+        return switch (asked) {
+            case IF_NEEDED, ALWAYS -> new VersionTerms(seen.number(), overlap.toMillis(), Staging.ALWAYS);
+            case NEVER, REFUSE, REPLACE -> throw TokenAccess.refusal(KeyRefusal.NEEDS_STAGING);
+        };
+    }
+
+    public KeyGrants grants() {
+        return grants;
     }
 
     /**
@@ -243,15 +285,16 @@ public final class KeyService {
         if (!seen.main().attributes().keyType().equals(Optional.of(material.type()))) {
             throw TokenAccess.refusal(KeyRefusal.OTHER_KIND);
         }
+        VersionTerms terms = terms(key, overlap, staging);
         Successor like = successor(seen);
         List<Template> parts =
                 material.parts(token, it -> it == ObjectClass.PUBLIC_KEY ? like.publicKey() : like.key());
         return after(token.inSession(session -> new KeyRequest.AddVersion(
                 session,
                 seen.handle(),
-                seen.number(),
-                overlap.toMillis(),
-                staging,
+                terms.ifVersion(),
+                terms.overlapMillis(),
+                terms.staging(),
                 new NewObjects(token).copies(parts))));
     }
 
@@ -272,6 +315,27 @@ public final class KeyService {
      */
     public Key completeRotation(Key key, Duration overlap, boolean force) {
         return after(change(staged(key).handle(), new KeyChange.CompleteRotation(overlap.toMillis(), force)));
+    }
+
+    /**
+     * Makes the {@linkplain #predecessor predecessor} current again. The present version is kept, and decrypts and verifies
+     * like any previous one. Only for operators.
+     */
+    public Key undoRotation(Key key, Duration overlap) {
+        return after(change(
+                predecessor(key).handle(),
+                new KeyChange.UndoRotation(key.current().number(), overlap.toMillis())));
+    }
+
+    /** @throws Refusal if the key has no older version */
+    public static Key.Version predecessor(Key key) {
+        return key.predecessor().orElseThrow(() -> TokenAccess.refusal(KeyRefusal.NOT_UNDOABLE));
+    }
+
+    /** Renames all versions and their parts in one change. Only for operators. */
+    public Key rename(Key key, String name) {
+        NameRules.check(name);
+        return after(change(key.selected(), new KeyChange.Rename(name)));
     }
 
     /** @throws Refusal if the key has no staged version */
@@ -309,6 +373,15 @@ public final class KeyService {
         return after(change(key.selected(), new KeyChange.ScheduleDeletion(delay.toMillis(), true)));
     }
 
+    /** As {@link #softDelete}, but an application may end the waiting period with {@link #purge}. */
+    public Key softDeleteUntilPurged(Key key, Duration retention) {
+        return after(change(key.selected(), new KeyChange.ScheduleDeletion(retention.toMillis(), true, true)));
+    }
+
+    public void purge(Key key) {
+        change(key.selected(), new KeyChange.Purge());
+    }
+
     /**
      * Stops or resumes every use of a key or secret, on behalf of an application.
      *
@@ -327,7 +400,10 @@ public final class KeyService {
         return after(change(key.selected(), new KeyChange.CancelDeletion()));
     }
 
-    /** Destroys the selected version, or all versions, with all parts in one change. Returns their handles. */
+    /**
+     * Destroys the selected version, or all versions, with all parts in one change. Returns their handles. The token
+     * protects the current version of several, and a key that waits for its deletion.
+     */
     public List<ObjectHandle> destroy(Key key, boolean allVersions) {
         return change(key.selected(), new KeyChange.Destroy(allVersions)).objects();
     }

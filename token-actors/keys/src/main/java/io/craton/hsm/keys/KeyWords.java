@@ -66,6 +66,9 @@ public final class KeyWords {
     static String selection(KeySelector selector) {
         return switch (selector) {
             case KeySelector.Named(String name) -> "named " + Wording.quote(Printable.shortened(name));
+            case KeySelector.WithUid(String uid) -> "with the UID " + Printable.shortened(uid);
+            case KeySelector.WithPermanentName(String name) ->
+                "with the permanent name " + Wording.quote(Printable.shortened(name));
             case KeySelector.WithId(Octets id) -> "with the ID " + Printable.shortened(id.toHex());
             case KeySelector.WithHandle(ObjectHandle handle) -> "with the handle " + handle(handle);
         };

@@ -12,9 +12,11 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.TokenSlots;
 import io.craton.hsm.core.key.DueKeys;
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.limit.KeyName;
 import java.time.Duration;
 import java.util.Comparator;
@@ -62,7 +64,7 @@ public final class RotationScheduler {
      * @param hsm audits the changes, and makes none while the audit log cannot be written
      * @param slots finds the slots that may hold a token, by a deadline
      */
-    public record Tokens(HsmService hsm, LongFunction<TokenSlots> slots) {}
+    public record Tokens(HsmService hsm, LongFunction<TokenSlots> slots, KeyGrants grants) {}
 
     /** @param token its label */
     public record Overdue(SlotId slot, String token, List<OverdueKey> keys) {}
@@ -249,7 +251,7 @@ public final class RotationScheduler {
         Call call = call(ROTATION_TIMEOUT);
         KeyRequest.Changing request = due.isDeletion()
                 ? new KeyRequest.Change(KeyScope.of(slot), due.key(), new KeyChange.DestroyIfDue())
-                : new KeyRequest.RotateIfDue(slot, due.key());
+                : new KeyRequest.RotateIfDue(slot, due.key(), mayLockOut(rotations, slot, due.key()));
         if (!(rotations.hsm().ask(call, request) instanceof Outcome.Refused<KeyChangeResult> refused)) {
             failures.remove(job);
             return Optional.empty();
@@ -261,6 +263,14 @@ public final class RotationScheduler {
             failures.put(job, new Failure(fault, reason, nanos));
         }
         return reason;
+    }
+
+    /** Grants can change after a schedule was set. A key that cannot be read is staged, which takes it from nobody. */
+    private static boolean mayLockOut(Tokens rotations, SlotId slot, ObjectHandle key) {
+        KeyRequest.Find find = new KeyRequest.Find(KeyScope.of(slot), new KeySelector.WithHandle(key));
+        return !(rotations.hsm().ask(call(ROTATION_TIMEOUT), find) instanceof Outcome.Done<Key>(Key found))
+                || found.selectedVersion().isLocked()
+                || !rotations.grants().losingNextVersion(slot, found).isEmpty();
     }
 
     /** Whether {@link #overdue} covers all tokens. */

@@ -95,8 +95,7 @@ public record WrappedImport(KeyService keys, Supplier<ObjectHandle> wrappingKey)
         }
         Successor like = keys.successor(seen);
         String kind = KeySpec.describe(seen.main().attributes());
-        VersionTerms terms =
-                new VersionTerms(seen.number(), KeyConfiguration.overlapOf(key).toMillis(), Staging.IF_NEEDED);
+        VersionTerms terms = keys.terms(key.selecting(seen), KeyConfiguration.overlapOf(key), Staging.REFUSE);
         OperationSpec use = wrapped.use(wrappingKey.get());
         explained(
                 kind,

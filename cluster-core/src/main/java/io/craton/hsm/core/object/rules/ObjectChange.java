@@ -7,6 +7,7 @@ import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.KeyIdentity;
 import io.craton.hsm.core.object.ObjectMetadata;
 import java.util.Map;
 import java.util.Optional;
@@ -32,9 +33,9 @@ final class ObjectChange {
                 || KeyLimits.areOn(source)) {
             return Outcome.refused(Fault.ACTION_PROHIBITED);
         }
-        // The copy is a new object and gets its own unique id.
+        // The copy is a new object and a key of its own.
         return applied(source, changes, true)
-                .map(copy -> ObjectMetadata.withoutOwn(copy).toBuilder()
+                .map(copy -> KeyIdentity.without(ObjectMetadata.withoutOwn(copy)).toBuilder()
                         .remove(AttributeType.UNIQUE_ID)
                         .remove(AttributeType.CIPHERTEXT)
                         .build());

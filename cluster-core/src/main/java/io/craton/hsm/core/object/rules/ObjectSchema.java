@@ -248,6 +248,7 @@ public final class ObjectSchema {
                 .with(AttributeType.EXTRACTABLE, optional(TO_FALSE))
                 .with(AttributeType.DERIVE, optional(NEVER))
                 .with(AttributeType.VENDOR_TAGS, optional(FREE))
+                .with(AttributeType.VENDOR_KEY_UID, optional(NEVER))
                 .with(AttributeType.VENDOR_KEY_VERSION, byToken());
     }
 
@@ -326,6 +327,7 @@ public final class ObjectSchema {
                         AttributeType.VENDOR_KEY_STATE,
                         AttributeType.VENDOR_COPY_OF,
                         AttributeType.VENDOR_DEACTIVATION_TIME)
+                .with(optional(NEVER), AttributeType.VENDOR_KEY_UID, AttributeType.VENDOR_PERMANENT_NAME)
                 .with(AttributeType.VENDOR_KEY_VERSION, byToken())
                 .with(AttributeType.VENDOR_TAGS, optional(FREE))
                 .with(AttributeType.DERIVE, optional(FREE, NO))

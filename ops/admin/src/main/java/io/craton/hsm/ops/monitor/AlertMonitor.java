@@ -109,8 +109,8 @@ public final class AlertMonitor implements AutoCloseable {
                 nanos);
         this.rotations = new RotationScheduler(
                 () -> node.hsm()
-                        .flatMap(
-                                hsm -> node.admin().map(admin -> new RotationScheduler.Tokens(hsm, admin::tokenSlots))),
+                        .flatMap(hsm -> node.admin()
+                                .map(admin -> new RotationScheduler.Tokens(hsm, admin::tokenSlots, node.keyGrants()))),
                 task -> Thread.ofPlatform().daemon().name("craton-rotation").start(task),
                 nanos);
         this.disk = new DiskCheck(self, configuration.node().dataDirectory(), settings);

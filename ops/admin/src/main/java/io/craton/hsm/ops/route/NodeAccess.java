@@ -6,6 +6,7 @@ import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.keys.KeyGrants;
 import io.craton.hsm.keys.attest.AttestationService;
 import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.applications.ApplicationService;
@@ -132,5 +133,11 @@ public interface NodeAccess {
     default boolean isReady() {
         NodeDescription self = self();
         return self.serving() && !self.draining();
+    }
+
+    /** A rotation or rename is refused while the node does not know the applications yet. */
+    default KeyGrants keyGrants() {
+        return new KeyGrants(
+                () -> applications().orElseThrow(ServingNode::starting).policies());
     }
 }

@@ -76,6 +76,7 @@ public final class OperatorApplication {
         return new KeyService(
                 node.hsm().orElseThrow(ServingNode::starting),
                 node.admin().orElseThrow(ServingNode::starting).time(),
+                node.keyGrants(),
                 caller);
     }
 }

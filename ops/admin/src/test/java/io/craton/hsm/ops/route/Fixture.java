@@ -9,9 +9,11 @@ import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.crypto.custody.SoftwareCustodian;
 import io.craton.hsm.crypto.seal.PinWrap;
+import io.craton.hsm.keys.KeyGrants;
 import io.craton.hsm.keys.attest.AttestationService;
 import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.api.Pin;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** API resources backed by in-memory tokens. */
@@ -41,6 +44,7 @@ public final class Fixture implements NodeAccess, AutoCloseable {
     public String operator = "anne";
     public Optional<OperatorSignInService> service = Optional.empty();
     public Optional<ApplicationService> applications = Optional.empty();
+    public final Map<String, AccessPolicy> policies = new ConcurrentHashMap<>();
     public int selfTests;
     public Optional<ApprovalService> approvals = Optional.empty();
 
@@ -62,6 +66,11 @@ public final class Fixture implements NodeAccess, AutoCloseable {
     @Override
     public Optional<ApplicationService> applications() {
         return applications;
+    }
+
+    @Override
+    public KeyGrants keyGrants() {
+        return new KeyGrants(() -> policies);
     }
 
     @Override

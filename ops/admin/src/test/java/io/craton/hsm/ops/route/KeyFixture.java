@@ -12,6 +12,8 @@ import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.access.Rates;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Outcome;
@@ -156,6 +158,17 @@ public final class KeyFixture implements AutoCloseable {
     public KeyFixture withAllSlots() {
         fixture.admin.allSlotsAnswer = true;
         return this;
+    }
+
+    /** Replaces the grants of an application in this token. */
+    public void grant(String application, String... grants) {
+        fixture.policies.put(
+                application,
+                new AccessPolicy(
+                        Stream.of(grants)
+                                .map(it -> Grant.parse("slot=" + slot + " " + it))
+                                .toList(),
+                        Rates.UNLIMITED));
     }
 
     public TokenSessions sessions() {

@@ -41,6 +41,8 @@ final class KeyActs {
                 Act.of("AllocateKeyUses", detail("use", it.operation().label()), detail("units", it.units()));
             case KeyChange.CompleteRotation it ->
                 Act.of("CompleteRotation", detail("overlap_millis", it.overlapMillis()), detail("force", it.force()));
+            case KeyChange.UndoRotation it -> Act.of("UndoRotation", detail("overlap_millis", it.overlapMillis()));
+            case KeyChange.Rename it -> Act.of("RenameKey", detail("new_name", it.name()));
             case KeyChange.SetSchedule it ->
                 Act.of(
                         "SetRotationSchedule",
@@ -58,7 +60,7 @@ final class KeyActs {
                         detail("hold", it.hold().word()));
             case KeyChange.CancelDeletion _ -> Act.of("CancelKeyDeletion");
             case KeyChange.Destroy it -> Act.of("DestroyKey", detail("all_versions", it.allVersions()));
-            case KeyChange.DestroyIfDue _ -> Act.of("DestroyKey", detail("all_versions", true));
+            case KeyChange.DestroyIfDue _, KeyChange.Purge _ -> Act.of("DestroyKey", detail("all_versions", true));
         };
     }
 

@@ -18,6 +18,7 @@ import io.craton.hsm.auth.application.IssuedSecret;
 import io.craton.hsm.auth.application.RegistryAuthenticator;
 import io.craton.hsm.auth.application.SignInTokens;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.application.ApplicationCodec;
 import io.craton.hsm.core.application.ApplicationCommand;
@@ -42,9 +43,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.net.ssl.X509TrustManager;
@@ -202,6 +205,12 @@ public final class ApplicationService implements AutoCloseable {
                 .filter(application -> application.policy().permitsOneOf(Right.USE, slot, key)
                         || application.policy().permitsOneOf(Set.of(Right.EXPORT), slot, key))
                 .toList();
+    }
+
+    /** The policies of all applications, by name. Does not block. */
+    public Map<String, AccessPolicy> policies() {
+        return current().applications().stream()
+                .collect(Collectors.toMap(RegisteredApplication::name, RegisteredApplication::policy));
     }
 
     /** What {@link #change} would decide. Changes nothing. */

@@ -47,6 +47,8 @@ final class OcsfEvent {
             "RemoveKeyLimits",
             "AllocateKeyUses",
             "CompleteRotation",
+            "UndoRotation",
+            "RenameKey",
             "SetRotationSchedule",
             "RemoveRotationSchedule",
             "ScheduleKeyDeletion",

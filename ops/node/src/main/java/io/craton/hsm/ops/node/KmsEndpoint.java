@@ -3,6 +3,7 @@ package io.craton.hsm.ops.node;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.core.tls.RenewableTls;
+import io.craton.hsm.keys.KeyGrants;
 import io.craton.hsm.kms.KmsAccess;
 import io.craton.hsm.kms.KmsListener;
 import io.craton.hsm.kms.KmsNode;
@@ -41,7 +42,8 @@ final class KmsEndpoint {
                 applications.authenticator(
                         tls.trustManager(), foundation.audit().operators()),
                 audited,
-                time);
+                time,
+                new KeyGrants(applications::policies));
         Optional<KmsListener.KmipPort> kmip = configuration
                 .kmip()
                 .map(it ->

@@ -81,6 +81,8 @@ final class ConsoleActions {
             entry("/slots/*/(keys/*|selected-keys)/schedule-deletion", AdminOperation.KEY_DELETION_SET),
             entry("/slots/*/keys/*/cancel-deletion", AdminOperation.KEY_DELETION_CANCEL),
             entry("/slots/*/keys/*/rotate", AdminOperation.KEY_ROTATE),
+            entry("/slots/*/keys/*/undo-rotation", AdminOperation.KEY_ROTATION_UNDO),
+            entry("/slots/*/keys/*/rename", AdminOperation.KEY_RENAME),
             entry("/slots/*/keys/*/complete-rotation", AdminOperation.KEY_ROTATION_COMPLETE),
             entry("/slots/*/keys/*/schedule", AdminOperation.KEY_ROTATION_SET),
             entry("/slots/*/keys/*/unschedule", AdminOperation.KEY_ROTATION_REMOVE),

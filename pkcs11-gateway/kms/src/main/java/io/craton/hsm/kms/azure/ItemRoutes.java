@@ -84,7 +84,7 @@ final class ItemRoutes {
     }
 
     static Item delete(AzureCall call) {
-        return current(call, call.keys().softDelete(known(call.live()), Item.RETENTION));
+        return current(call, call.keys().softDeleteUntilPurged(known(call.live()), Item.RETENTION));
     }
 
     static Item getDeleted(AzureCall call) {
@@ -96,7 +96,7 @@ final class ItemRoutes {
     }
 
     static KmsResponse purge(AzureCall call) {
-        call.keys().destroy(call.deleted(), true);
+        call.keys().purge(call.deleted());
         return KmsResponse.empty(204);
     }
 

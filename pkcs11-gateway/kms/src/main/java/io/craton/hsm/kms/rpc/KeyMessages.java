@@ -57,7 +57,7 @@ final class KeyMessages {
     }
 
     static String uid(Key key) {
-        return KeyWords.handle(key.id());
+        return key.uid();
     }
 
     private static String type(KeyDescription version) {

@@ -14,7 +14,6 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.ModeRefusal;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.SessionHandle;
-import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.mechanism.ApprovedUse;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -151,8 +150,7 @@ final class IndicatingHsm extends ForwardingHsm {
             case KeyRequest.Adopt r -> new Service(r.session());
             case HsmRequest.CopyObject r -> new Service(r.session());
             case HsmRequest.DestroyObject r -> new Service(r.session());
-            case KeyRequest.Change r
-            when !(r.change() instanceof KeyChange.Destroy || r.change() instanceof KeyChange.DestroyIfDue) -> null;
+            case KeyRequest.Change r when !r.change().destroys() -> null;
             case KeyRequest.Changing r -> new Service(r.scope().session().orElse(null));
             case HsmRequest<?> _ -> null;
         };

@@ -1,8 +1,8 @@
 package io.craton.hsm.actors.token;
 
 import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.ResidencyName;
 import io.craton.hsm.core.token.ApplicationState;
-import io.craton.hsm.core.token.ResidencyName;
 import io.craton.hsm.core.token.RestoreStep;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;

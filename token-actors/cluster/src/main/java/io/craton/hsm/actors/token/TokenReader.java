@@ -384,7 +384,8 @@ final class TokenReader {
                 TokenMachine.decide(
                         state,
                         new TokenCommand.ChangeObject(
-                                it.cause(), it.session(), vault.withAttributes(object.get(), next, state)));
+                                it.cause(), it.session(), vault.withAttributes(object.get(), next, state)),
+                        vault.keys(state).reader());
         };
     }
 

@@ -105,9 +105,12 @@ class KeyRequestTest {
         assertThat(oneByOne(_ -> {})).isEqualTo(expected);
         restrict("class=private-key allow=use,destroy");
         assertThat(find(privateKeys().build())).isEqualTo(expected);
-        assertThat(oneByOne(it -> done(keys.ask(new HsmRequest.DestroyObject(session, it)))))
+        assertThat(oneByOne(it -> keys.ask(new HsmRequest.DestroyObject(session, it))))
                 .as("while the results are destroyed")
                 .isEqualTo(expected);
+        assertThat(oneByOne(it -> done(keys.ask(new HsmRequest.DestroyObject(session, it)))))
+                .as("a current version goes after the others")
+                .containsExactly(third.main().handle());
     }
 
     private List<ObjectHandle> oneByOne(Consumer<ObjectHandle> action) {

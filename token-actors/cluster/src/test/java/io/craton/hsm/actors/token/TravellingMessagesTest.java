@@ -156,7 +156,7 @@ class TravellingMessagesTest {
                             true))),
             OBJECT,
             Optional.of(new RotationSchedule(3, 2, true, 1)),
-            Optional.of(new ScheduledDeletion(7, BY, 0)));
+            Optional.of(new ScheduledDeletion(7, BY, 0, true)));
 
     private final ActorRef<TokenReply> replyTo =
             kit.<TokenReply>createTestProbe().ref();
@@ -208,6 +208,9 @@ class TravellingMessagesTest {
                 new KeyChange.SetHold(KeyHold.OPERATOR, true),
                 new KeyChange.Destroy(false),
                 new KeyChange.AllocateUses(LimitedOperation.PROTECT_BYTES, 16),
+                new KeyChange.Purge(),
+                new KeyChange.Rename("web"),
+                new KeyChange.UndoRotation(2, 1),
                 new KeyChange.DestroyIfDue(),
                 new KeyChange.RepeatState(SUSPENSION));
         List<NewObject> objects = List.of(new NewObject(BLOB, true, BLOB, Optional.empty()));
@@ -231,6 +234,8 @@ class TravellingMessagesTest {
         List<KeyQuestion> questions = List.of(
                 new KeyQuestion.Find(new KeySelector.Named("web")),
                 new KeyQuestion.Find(new KeySelector.WithId(BLOB)),
+                new KeyQuestion.Find(new KeySelector.WithUid("0a")),
+                new KeyQuestion.Find(new KeySelector.WithPermanentName("web")),
                 new KeyQuestion.Find(new KeySelector.WithHandle(OBJECT)),
                 new KeyQuestion.ListPage("we", OBJECT, 5),
                 new KeyQuestion.ListObjects(new ObjectQuery(ATTRIBUTES, "part", OBJECT, 10)),

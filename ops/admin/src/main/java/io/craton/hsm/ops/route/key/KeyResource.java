@@ -168,7 +168,8 @@ final class KeyResource {
                         .map(TokenObject::of)
                         .toList());
         String name = call.keys().inWords(key);
-        return new Plan<>(token -> "Destroy " + objects + " in " + token, parts, () -> {
+        String early = key.deletion().isPresent() ? ", before its waiting period ends" : "";
+        return new Plan<>(token -> "Destroy " + objects + " in " + token + early, parts, () -> {
             call.keys().destroy(key, isAll);
             return new KeyChanged("Destroyed " + name + versions + "." + (isAll ? "" : remaining(key)));
         });

@@ -59,6 +59,7 @@ public final class KeyRoutes {
                         new KeyFileResource(routes).routes(),
                         new KeyStateResource(routes).routes(),
                         new RotationResource(routes).routes(),
+                        new RenameResource(routes).routes(),
                         new MigrationResource(routes).routes(),
                         new AdoptionResource(routes).routes(),
                         new KeyCertificateResource(routes).routes(),

@@ -4,6 +4,7 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.keys.KeyWords;
@@ -19,6 +20,7 @@ import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.key.KeyRoutes.Plan;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Lists, shows and destroys single PKCS#11 objects. */
@@ -66,7 +68,7 @@ final class ObjectResource {
                 page.isLast() ? null : Cursor.of(KeyWords.handle(page.reached())));
     }
 
-    /** Reads all objects first, so that a mistake in the request destroys none. */
+    /** Reads all objects first, so that a mistake in the request destroys none. A whole version goes in one change. */
     private static Plan<KeyChanged> destroy(KeyCall<Deletion.DestroyObjects> call) {
         String with = call.request().with();
         List<ObjectHandle> handles = Stream.concat(
@@ -82,7 +84,12 @@ final class ObjectResource {
         String words = KeyRecords.partsInWords(objects);
         String label = Wording.quote(call.keys().tokenLabel());
         return new Plan<>(token -> "Destroy " + words + " in " + token, "", () -> {
-            call.keys().destroyObjects(objects);
+            call.keys()
+                    .lookUp(new KeySelector.WithHandle(handles.getFirst()))
+                    .filter(key -> Set.copyOf(key.selectedVersion().handles()).equals(Set.copyOf(handles)))
+                    .ifPresentOrElse(
+                            version -> call.keys().destroy(version, false),
+                            () -> call.keys().destroyObjects(objects));
             return new KeyChanged("Destroyed " + words + " in token " + label + ".");
         });
     }

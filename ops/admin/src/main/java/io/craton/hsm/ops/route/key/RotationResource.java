@@ -10,7 +10,6 @@ import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.keys.KeyDescription;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.RotationGrants;
 import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.PeriodText;
@@ -46,6 +45,7 @@ final class RotationResource {
                 routes.direct(KeyApi.VERSIONS, RotationResource::versions),
                 routes.planned(KeyApi.ROTATE, call -> rotate(routes.asUser(call))),
                 routes.planned(KeyApi.COMPLETE_ROTATION, call -> complete(routes.asUser(call))),
+                routes.planned(KeyApi.UNDO_ROTATION, call -> undo(routes.asUser(call))),
                 routes.planned(KeyApi.SCHEDULE_ROTATION, call -> schedule(routes.asUser(call))),
                 routes.planned(KeyApi.UNSCHEDULE_ROTATION, call -> unschedule(routes.asUser(call))));
     }
@@ -118,16 +118,14 @@ final class RotationResource {
     static Plan<Rotations.Result> rotation(
             KeyCall<?> call, Key key, Rotations.Rotate terms, BiFunction<Duration, Staging, Key> change) {
         Duration overlap = overlap(key, terms.overlap());
-        List<String> losing = grants(call).losingNextVersion(key);
+        List<String> losing = losingNextVersion(call, key);
         Boolean stage = terms.stage();
-        Staging staging = stage == null
-                ? losing.isEmpty() ? Staging.IF_NEEDED : Staging.ALWAYS
-                : stage ? Staging.ALWAYS : Staging.NEVER;
-        String words = switch (staging) {
-            case ALWAYS -> "Stage the next version of " + name(key);
-            case IF_NEEDED -> "Rotate " + name(key) + withOverlap(overlap);
-            case NEVER, REPLACE -> "Rotate, without staging, " + name(key) + withOverlap(overlap);
-        };
+        Staging staging = stage == null ? Staging.IF_NEEDED : stage ? Staging.ALWAYS : Staging.NEVER;
+        String words = staging == Staging.NEVER
+                ? "Rotate, without staging, " + name(key) + withOverlap(overlap)
+                : staging == Staging.ALWAYS || !losing.isEmpty()
+                        ? "Stage the next version of " + name(key)
+                        : "Rotate " + name(key) + withOverlap(overlap);
         return Plan.of(key, words, () -> rotated(call, key, losing, () -> change.apply(overlap, staging)));
     }
 
@@ -135,7 +133,7 @@ final class RotationResource {
         Key key = call.key();
         Key.Version staged = KeyService.staged(key);
         boolean force = KeyCall.isSet(call.request().force());
-        List<String> losing = grants(call).losingStagedVersion(key);
+        List<String> losing = losing(call, key.current(), staged);
         if (!losing.isEmpty() && !force) {
             throw Refusal.conflict(notGranted(losing) + " Change the grants, or force the completion (--force).");
         }
@@ -147,11 +145,39 @@ final class RotationResource {
                 () -> rotated(call, key, losing, () -> call.keys().completeRotation(key, overlap, force)));
     }
 
+    private static Plan<Rotations.Result> undo(KeyCall<Rotations.Undo> call) {
+        Key key = call.key();
+        Key.Version newer = key.current();
+        Key.Version previous = KeyService.predecessor(key);
+        List<String> losing = losing(call, newer, previous);
+        String loss = TokenWords.clause("access ends for", losing);
+        if (!losing.isEmpty() && !KeyCall.isSet(call.request().force())) {
+            throw Refusal.conflict("Some grants do not cover version " + previous.number() + loss
+                    + ". Change the grants, or force the change (--force).");
+        }
+        Duration overlap = overlap(key, call.request().overlap());
+        String versions = "version " + previous.number() + " of the key " + Wording.quote(key.name());
+        return new Plan<>(
+                token -> "Return from version " + newer.number() + " to " + versions + withOverlap(overlap) + " in "
+                        + token + loss,
+                List.of(previous.handle(), newer.handle()),
+                () -> {
+                    Key after = call.keys().undoRotation(key, overlap);
+                    return result(
+                            call,
+                            after,
+                            KeyWords.capitalized(versions) + " is current again" + loss + "."
+                                    + after.version(newer.number())
+                                            .map(RotationResource::fate)
+                                            .orElse("") + " It can still verify, decrypt and unwrap.");
+                });
+    }
+
     private static Plan<Rotations.Result> schedule(KeyCall<Rotations.Schedule> call) {
         Key key = call.key();
         Rotations.Schedule request = call.request();
         boolean isStaged = KeyCall.isSet(request.stage());
-        List<String> losing = grants(call).losingNextVersion(key);
+        List<String> losing = losingNextVersion(call, key);
         if (!losing.isEmpty() && !isStaged) {
             throw Refusal.conflict(notGranted(losing) + " Grant the key by its label, or stage each version.");
         }
@@ -185,8 +211,17 @@ final class RotationResource {
                 () -> result(call, call.keys().unscheduleRotation(key), done));
     }
 
-    private static RotationGrants grants(KeyCall<?> call) {
-        return new RotationGrants(call.keys(), key -> call.permitted(key).orElse(List.of()));
+    private static List<String> losingNextVersion(KeyCall<?> call, Key key) {
+        return call.keys().grants().losingNextVersion(call.keys().slot(), key);
+    }
+
+    private static List<String> losing(KeyCall<?> call, Key.Version current, Key.Version next) {
+        KeyService keys = call.keys();
+        return keys.grants()
+                .losing(
+                        keys.slot(),
+                        keys.object(current.handle()).attributes(),
+                        keys.object(next.handle()).attributes());
     }
 
     private static Duration overlap(Key key, @Nullable String text) {
@@ -213,7 +248,7 @@ final class RotationResource {
         Key after = namingTheState(before, change);
         List<Key.Version> versions = after.versions();
         Key.Version newest = versions.getLast();
-        Optional<Key.Version> previous = versions.reversed().stream().skip(1).findFirst();
+        Optional<Key.Version> previous = after.version(before.current().number());
         String grants = losing.isEmpty() ? "" : " " + notGranted(losing);
         String deletion = after.deletion()
                 .map(it -> " All versions will be destroyed at " + Periods.time(it.dueMillis())

@@ -35,10 +35,12 @@ import static io.craton.hsm.core.admin.AdminOperation.KEY_GENERATE;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_IMPORT;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_LIMIT_REMOVE;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_LIMIT_SET;
+import static io.craton.hsm.core.admin.AdminOperation.KEY_RENAME;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_ROTATE;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_ROTATION_COMPLETE;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_ROTATION_REMOVE;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_ROTATION_SET;
+import static io.craton.hsm.core.admin.AdminOperation.KEY_ROTATION_UNDO;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_SELF_SIGN;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_SUSPEND;
 import static io.craton.hsm.core.admin.AdminOperation.MIGRATION_START;
@@ -207,6 +209,10 @@ final class ApprovalGuards {
             like(KEY_LIMIT_REMOVE, KEY_LIMIT_SET),
             like(KEY_ROTATE, ROTATION),
             like(KEY_ROTATION_COMPLETE, ROTATION),
+            like(KEY_ROTATION_UNDO, ROTATION),
+            like(KEY_ROTATION_UNDO, KEY_ACTIVATE),
+            // Applications no longer find the key, and another one can take its name.
+            like(KEY_RENAME, APPLICATION_UNGRANT, KEY_DISABLE, KEY_SUSPEND, KEY_ROTATE),
             like(KEY_ROTATION_SET, ROTATION),
             like(KEY_ROTATION_SET, KEY_ROTATION_REMOVE),
             like(KEY_SELF_SIGN, KEY_CSR, KEY_IMPORT),

@@ -32,9 +32,11 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.KeyIdentity;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.VersionLabels;
+import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.RotationScheduler;
@@ -56,6 +58,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,12 +68,13 @@ class RotationTest {
     private static final SlotId SLOT = new SlotId(0);
 
     private final KeyFixture keys = new KeyFixture();
+
     private final MemoryTrail trail = new MemoryTrail();
     private final HsmService hsm = new AuditedHsm(
             keys.token().service(),
             new Recorder(trail, Clock.systemUTC(), KeyUses.BATCHED, new RecordNames(_ -> "demo", true)));
-    private final RotationScheduler.Tokens tokens =
-            new RotationScheduler.Tokens(hsm, keys.token().admin()::tokenSlots);
+    private final RotationScheduler.Tokens tokens = new RotationScheduler.Tokens(
+            hsm, keys.token().admin()::tokenSlots, keys.node().keyGrants());
     private final RotationScheduler scheduler = new RotationScheduler(() -> Optional.of(tokens), Runnable::run, 0);
     private long rounds;
 
@@ -115,7 +119,7 @@ class RotationTest {
                 .containsExactly("deactivated", "unknown");
 
         keys.logIn();
-        assertThat(mac(first)).isEqualTo(Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED));
+        assertThat(mac(first)).isEqualTo(Outcome.refused(KeyRule.KEY_DEACTIVATED));
         assertThat(keys.ask(session -> new HsmRequest.Verify(session, hmac(first), Input.of(new byte[8]), mac))
                         .isDone())
                 .isTrue();
@@ -162,16 +166,16 @@ class RotationTest {
     }
 
     @Test
-    void continuesAfterAStagedOrTheCurrentVersionIsDestroyed() {
+    void continuesAfterAStagedVersionIsDestroyed() {
         String first = keys.generate("aes", "data");
         destroy(rotate(first, Map.of("stage", "true")));
         String second = rotate(first, Map.of("stage", "true"));
-        destroy(first);
+        assertThat(refusal(AdminOperation.OBJECT_DESTROY, first, Map.of())).contains("The current version cannot");
 
         KeyFixture.done(keys.call(AdminOperation.KEY_ROTATION_COMPLETE, second, Map.of()));
         rotate(second, Map.of());
 
-        assertThat(column(second, "label")).containsExactly("data.v2", "data");
+        assertThat(column(second, "label")).containsExactly("data.v1", "data.v3", "data");
     }
 
     @Test
@@ -324,7 +328,9 @@ class RotationTest {
             }
         };
         RotationScheduler waiting = new RotationScheduler(
-                () -> Optional.of(new RotationScheduler.Tokens(withoutDevice, tokens.slots())), Runnable::run, 0);
+                () -> Optional.of(new RotationScheduler.Tokens(withoutDevice, tokens.slots(), tokens.grants())),
+                Runnable::run,
+                0);
 
         await().atMost(Duration.ofMinutes(1)).until(() -> {
             int before = attempts.size();
@@ -351,7 +357,9 @@ class RotationTest {
             }
         };
         RotationScheduler paging = new RotationScheduler(
-                () -> Optional.of(new RotationScheduler.Tokens(paged, tokens.slots())), Runnable::run, 0);
+                () -> Optional.of(new RotationScheduler.Tokens(paged, tokens.slots(), tokens.grants())),
+                Runnable::run,
+                0);
         Predicate<Boolean> isOverdueAfterRound = acts -> {
             paging.poll(1, acts, TimeUnit.HOURS.toNanos(++rounds));
             return !paging.overdue().isEmpty();
@@ -440,13 +448,161 @@ class RotationTest {
     @Test
     void givesNoSuccessorALabelThatGrantsTakeForAVersionOfAnotherKey() {
         String key = generate("api.v2", Attributes.builder());
-        String staged = keys.generate("aes", "web");
-        rotate(staged, Map.of("stage", "true"));
-        keys.set(staged, AttributeType.LABEL, "www.v2");
 
         assertThat(VersionLabels.nameOf(attributes(rotate(key, Map.of())))).isEqualTo(text("api.v2"));
-        assertThat(refusal(AdminOperation.KEY_ROTATION_COMPLETE, staged, Map.of("force", "true")))
-                .contains("ends like");
+    }
+
+    @Test
+    void stagesAScheduledVersionIfALaterGrantNamesTheId() {
+        String key = keys.generate("aes", "key");
+        KeyFixture.done(keys.call(AdminOperation.KEY_ROTATION_SET, key, Map.of("every", "1d", "first", "0")));
+        keys.grant("shop", "id=" + column(key, "id").getFirst());
+
+        poll();
+
+        assertThat(column(key, "stage")).containsExactly("current", "staged");
+    }
+
+    @Test
+    void stagesAVersionThatAnApplicationWouldLoseUnlessTheOperatorInsists() {
+        String key = keys.generate("aes", "key");
+        keys.grant("shop", "label=key allow=encrypt", "id=" + column(key, "id").getFirst() + " allow=decrypt");
+
+        String staged = rotate(key, Map.of());
+        assertThat(column(key, "stage")).containsExactly("current", "staged");
+        assertThat(refusal(AdminOperation.KEY_ROTATION_COMPLETE, key, Map.of())).contains("shop");
+
+        destroy(staged);
+        rotate(key, Map.of("stage", "false"));
+        assertThat(column(key, "label")).containsExactly("key.v1", "key");
+        assertThat(column(key, "version")).containsExactly("1", "3");
+    }
+
+    @Test
+    void undoesARotationWithoutLosingAVersionOrANumber() {
+        String first = keys.generate("generic-secret", "mac");
+        String second = rotate(first, Map.of("overlap", "1d"));
+        byte[] mac = value(mac(second));
+
+        KeyFixture.done(keys.call(AdminOperation.KEY_ROTATION_UNDO, "mac", Map.of("overlap", "0")));
+        keys.token().clockOffset(Duration.ofDays(2));
+
+        assertThat(column(first, "label")).containsExactly("mac", "mac.v2");
+        assertThat(column(first, "state")).containsExactly("active", "deactivated");
+        assertThat(keys.ask(session -> new HsmRequest.Verify(session, hmac(second), Input.of(new byte[8]), mac))
+                        .isDone())
+                .isTrue();
+        assertThat(refusal(AdminOperation.KEY_ROTATION_UNDO, "mac", Map.of())).contains("can be undone only");
+        destroy(second);
+        rotate(first, Map.of("overlap", "0"));
+        assertThat(column(first, "version")).containsExactly("1", "3");
+        assertThat(refusal(AdminOperation.KEY_ROTATION_UNDO, "mac", Map.of())).contains("can be undone only");
+    }
+
+    @Test
+    void destroysTheCurrentVersionOnlyLastOrWithTheOthers() {
+        String first = keys.generate("ec", "web");
+        String second = rotate(first, Map.of());
+
+        assertThat(refusal(AdminOperation.KEY_DESTROY, "web", Map.of())).contains("Destroy the whole key", "undo");
+        assertThat(find("web"))
+                .hasSize(2)
+                .allSatisfy(part -> assertThat(keys.ask(session -> new HsmRequest.DestroyObject(session, part))
+                                .isDone())
+                        .isFalse());
+        assertThat(refusal(AdminOperation.KEY_GENERATE, "", Map.of("type", "aes", "label", "web")))
+                .contains("already has");
+
+        Stream.concat(find("web.v1").stream(), find("web").stream())
+                .toList()
+                .forEach(part -> value(keys.ask(session -> new HsmRequest.DestroyObject(session, part))));
+        assertThat(keys.generate("aes", "web")).isNotEqualTo(second);
+    }
+
+    @Test
+    void letsPkcs11NeitherRenameOneVersionNorTakeTheNameOfARotatedKey() {
+        String first = keys.generate("aes", "key");
+        String second = rotate(first, Map.of());
+        String other = keys.generate("aes", "other");
+        Attributes twin = Attributes.builder()
+                .put(AttributeType.TOKEN, true)
+                .put(AttributeType.LABEL, text("key"))
+                .put(AttributeType.VALUE_LEN, 32)
+                .build();
+
+        assertThat(List.of(relabels(first, "old"), relabels(second, "new"), relabels(other, "key")))
+                .containsOnly(false);
+        assertThat(keys.ask(session -> new HsmRequest.GenerateKey(session, Mechanism.AES_KEY_GEN, Template.of(twin)))
+                        .isDone())
+                .isFalse();
+        assertThat(relabels(other, "free")).isTrue();
+    }
+
+    private boolean relabels(String key, String label) {
+        Attributes change =
+                Attributes.builder().put(AttributeType.LABEL, text(label)).build();
+        return keys.ask(session -> new HsmRequest.SetAttributes(session, handle(key), Template.of(change)))
+                .isDone();
+    }
+
+    @Test
+    void renamesAllVersionsAndPartsAndKeepsTheUid() {
+        String first = keys.generate("ec", "web");
+        Octets uid = KeyIdentity.uidOf(attributes(first));
+        certify(first, "web");
+        ObjectHandle ownLabel = certify(first, "chain");
+        String second = rotate(first, Map.of("stage", "false"));
+        rotate(second, Map.of("stage", "true"));
+        keys.generate("aes", "taken");
+        generate("near.v1", Attributes.builder());
+        for (String label : List.of("taken", "near")) {
+            assertThat(refusal(AdminOperation.KEY_RENAME, "web", Map.of("label", label)))
+                    .contains("already has");
+        }
+
+        KeyFixture.done(keys.call(AdminOperation.KEY_RENAME, "web.v1", Map.of("label", "www")));
+
+        assertThat(column(first, "label")).containsExactly("www.v1", "www", "www.v3");
+        assertThat(find("www.v1")).hasSize(3);
+        assertThat(find("chain.v1")).containsExactly(ownLabel);
+        assertThat(Stream.of("web", "web.v1", "web.v3").map(this::find)).allMatch(List::isEmpty);
+        KeyFixture.done(keys.call(AdminOperation.KEY_DESTROY, first, Map.of()));
+        assertThat(column("uid:" + new String(uid.toByteArray(), StandardCharsets.US_ASCII), "label"))
+                .containsExactly("www", "www.v3");
+    }
+
+    @Test
+    void givesNoApplicationAKeyByRenamingItAndNamesThoseThatLoseIt() {
+        keys.generate("aes", "payroll");
+        keys.grant("shop", "label=shop-*");
+        keys.grant("hr", "label=payroll");
+
+        assertThat(refusal(AdminOperation.KEY_RENAME, "payroll", Map.of("label", "shop-1", "force", "true")))
+                .contains("further rights", "shop");
+        assertThat(refusal(AdminOperation.KEY_RENAME, "payroll", Map.of("label", "wages")))
+                .contains("access ends", "hr");
+
+        keys.grant("hr", "label=payroll", "label=wages");
+        KeyFixture.done(keys.call(AdminOperation.KEY_RENAME, "payroll", Map.of("label", "wages")));
+    }
+
+    @Test
+    void letsNoOtherObjectClaimTheUidOfAKey() {
+        String key = rotate(keys.generate("aes", "key"), Map.of());
+        Attributes claim = Attributes.builder()
+                .put(AttributeType.TOKEN, true)
+                .put(AttributeType.VALUE_LEN, 32)
+                .put(AttributeType.VENDOR_KEY_UID, KeyIdentity.uidOf(attributes(key)))
+                .build();
+
+        ObjectHandle copy = value(
+                keys.ask(session -> new HsmRequest.CopyObject(session, handle(key), Template.of(Attributes.NONE))));
+
+        assertThat(KeyIdentity.uidOf(attributes(KeyWords.handle(copy))))
+                .isNotEqualTo(KeyIdentity.uidOf(attributes(key)));
+        assertThat(keys.ask(session -> new HsmRequest.GenerateKey(session, Mechanism.AES_KEY_GEN, Template.of(claim)))
+                        .isDone())
+                .isFalse();
     }
 
     @Test
@@ -459,7 +615,7 @@ class RotationTest {
 
         rotate(KeyWords.handle(copy), Map.of("overlap", "0"));
 
-        assertThat(mac(original)).isEqualTo(Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED));
+        assertThat(mac(original)).isEqualTo(Outcome.refused(KeyRule.KEY_DEACTIVATED));
     }
 
     @Test

@@ -56,6 +56,10 @@ public final class KeyApi {
             new Endpoint<>(AdminOperation.KEY_ROTATE, Rotations.Rotate.class, Rotations.Result.class);
     public static final Endpoint<Rotations.Complete, Rotations.Result> COMPLETE_ROTATION =
             new Endpoint<>(AdminOperation.KEY_ROTATION_COMPLETE, Rotations.Complete.class, Rotations.Result.class);
+    public static final Endpoint<Rotations.Undo, Rotations.Result> UNDO_ROTATION =
+            new Endpoint<>(AdminOperation.KEY_ROTATION_UNDO, Rotations.Undo.class, Rotations.Result.class);
+    public static final Endpoint<RenameRequest, KeyChanged> RENAME =
+            new Endpoint<>(AdminOperation.KEY_RENAME, RenameRequest.class, KeyChanged.class);
     public static final Endpoint<Rotations.Schedule, Rotations.Result> SCHEDULE_ROTATION =
             new Endpoint<>(AdminOperation.KEY_ROTATION_SET, Rotations.Schedule.class, Rotations.Result.class);
     public static final Endpoint<Nothing, Rotations.Result> UNSCHEDULE_ROTATION =

@@ -18,6 +18,12 @@ public interface Rotations {
     record Complete(@Nullable String overlap, @Nullable Boolean force) implements OnRecord {}
 
     /**
+     * @param overlap how long the newer version stays active; default: that of the schedule, or 7d
+     * @param force even if an application has rights on the newer version only
+     */
+    record Undo(@Nullable String overlap, @Nullable Boolean force) implements OnRecord {}
+
+    /**
      * @param first the time until the first rotation; default: one interval
      * @param stage whether every new version waits for {@code key.complete-rotation}
      */

@@ -42,6 +42,7 @@ import picocli.CommandLine.Option;
             AttestCommands.UsageStatement.class,
             KeyGenerateCommand.class,
             KeyTagsCommand.class,
+            KeyRenameCommand.class,
             KeyImportCommand.class,
             KeyExportCommand.class,
             KeyStateCommands.Show.class,

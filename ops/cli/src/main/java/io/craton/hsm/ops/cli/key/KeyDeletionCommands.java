@@ -27,6 +27,7 @@ final class KeyDeletionCommands {
             name = "destroy",
             description = {
                 "Destroy one version of a key permanently, with its public key and certificates.",
+                "The current version can only be destroyed last, or with --all-versions.",
                 "",
                 "Example: craton-admin key destroy --token payments old-signing --all-versions",
                 "Example: craton-admin key destroy --token payments signing --only certificate"

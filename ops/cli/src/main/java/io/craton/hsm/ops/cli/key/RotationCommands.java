@@ -9,6 +9,7 @@ import io.craton.hsm.ops.cli.client.PlainText;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.TextTable;
+import io.craton.hsm.ops.program.ExitCode;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -97,14 +98,41 @@ final class RotationCommands {
                 "Generate the next version of a key. It takes over the label, and the previous version becomes LABEL.vN.",
                 "If the key has a certificate in the token, the new version is only staged.",
                 "",
-                "Example: craton-admin key rotate --token payments card-data --overlap 1d"
+                "Example: craton-admin key rotate --token payments card-data --overlap 1d",
+                "Example: craton-admin key rotate --token payments card-data --undo"
             })
     static final class Rotate extends SelectedKeyCommand.WithPin {
         @Mixin
         private Terms terms = new Terms();
 
+        @Option(
+                names = "--undo",
+                description =
+                        "Make the previous version current again, while it is still active. The newer version is kept, and still decrypts and verifies.")
+        private boolean undo;
+
+        @Option(
+                names = "--force",
+                description = "With --undo: even if an application has rights on the newer version only.")
+        private boolean force;
+
+        @Override
+        void check() throws CliException {
+            if (undo ? terms.stage != null : force) {
+                throw new CliException(ExitCode.USAGE, "--undo takes no --stage, and --force needs --undo");
+            }
+        }
+
         @Override
         int run(SelectedKey key) throws CliException {
+            if (undo) {
+                terms.confirmation.require(
+                        () -> "The previous version of the " + key.words()
+                                + " becomes current again, and the present one can only verify, decrypt and unwrap after the overlap.");
+                return report(
+                        key.call(KeyApi.UNDO_ROTATION, new Rotations.Undo(terms.overlap, force)),
+                        Rotations.Result::words);
+            }
             return report(key.call(KeyApi.ROTATE, terms.confirmed(this, key)), Rotations.Result::words);
         }
     }

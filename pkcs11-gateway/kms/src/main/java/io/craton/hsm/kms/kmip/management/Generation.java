@@ -3,7 +3,6 @@ package io.craton.hsm.kms.kmip.management;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.RotationSchedule;
-import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.KeyWords;
@@ -35,7 +34,7 @@ import java.util.stream.Stream;
 /** Create, CreateKeyPair, ReKey and ReKeyKeyPair. */
 public final class Generation {
     /** ReKey does not end the use of the old key. The client revokes that when it has replaced it. */
-    private static final Duration OVERLAP = Duration.ofMillis(RotationSchedule.MAX_MILLIS);
+    private static final Duration OVERLAP = RotationSchedule.LONGEST_OVERLAP;
 
     private static final List<Tag> DATES =
             List.of(Tag.ACTIVATION_DATE, Tag.PROCESS_START_DATE, Tag.PROTECT_STOP_DATE, Tag.DEACTIVATION_DATE);
@@ -177,8 +176,9 @@ public final class Generation {
                     "ReKey needs a symmetric key, and ReKeyKeyPair a private key.");
         }
         int number = old.stored().version().number();
-        return call.keys().rotate(old.stored().key(), OVERLAP, Staging.NEVER).versions().stream()
-                .filter(it -> it.number() > number)
+        return call.keys().rotate(old.stored().key(), OVERLAP).versions().stream()
+                .filter(it -> it.number() > number
+                        && old.stored().key().version(it.number()).isEmpty())
                 .findFirst()
                 .orElseThrow();
     }

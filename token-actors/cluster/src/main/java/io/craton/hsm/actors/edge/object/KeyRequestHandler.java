@@ -173,6 +173,8 @@ public final class KeyRequestHandler {
         int length = switch (selector) {
             case KeySelector.Named it -> it.name().length();
             case KeySelector.WithId it -> it.id().length();
+            case KeySelector.WithUid it -> it.uid().length();
+            case KeySelector.WithPermanentName it -> it.name().length();
             case KeySelector.WithHandle _ -> 0;
         };
         return length > MAX_TEXT
@@ -230,9 +232,8 @@ public final class KeyRequestHandler {
     }
 
     private Outcome<KeyChangeResult> apply(Call call, KeyRequest.Change request) {
-        boolean destroys =
-                request.change() instanceof KeyChange.Destroy || request.change() instanceof KeyChange.DestroyIfDue;
-        if (destroys) {
+        boolean destroys = request.change().destroys();
+        if (destroys || request.change() instanceof KeyChange.Rename) {
             // Only for the names, which the reply can no longer have. The leader decides, also about a retry.
             var _ = ask(call, request.scope(), new KeyQuestion.Find(new KeySelector.WithHandle(request.key())))
                     .map(answer -> answer instanceof KeyQuestion.Found it ? named(call, it.key()) : answer);
@@ -261,7 +262,8 @@ public final class KeyRequestHandler {
                                                 request.key(),
                                                 terms,
                                                 Optional.of(plan),
-                                                objects),
+                                                objects,
+                                                request instanceof KeyRequest.RotateIfDue due && due.isStaged()),
                                         Denial.LIFECYCLE_NOT_GRANTED))
                         : rotatedBefore(call, request, answer));
     }

@@ -1,4 +1,4 @@
-package io.craton.hsm.core.token;
+package io.craton.hsm.core.id;
 
 /** The name of an application's residency on a node: {@code NODE/RUN/NUMBER}, where a run is one process of the node. */
 public final class ResidencyName {
@@ -11,7 +11,7 @@ public final class ResidencyName {
     }
 
     /** Whether the earlier residency was on the same node, and ended when that node was restarted. */
-    static boolean endedWithRestart(String earlier, String present) {
+    public static boolean endedWithRestart(String earlier, String present) {
         return node(earlier).equals(node(present)) && !run(earlier).equals(run(present));
     }
 

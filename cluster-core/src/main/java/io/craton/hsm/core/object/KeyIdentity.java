@@ -1,0 +1,56 @@
+package io.craton.hsm.core.object;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.mechanism.KeyType;
+import java.util.Optional;
+
+/** The attributes of a key's main parts that stay the same when the key is rotated, renamed or restored. */
+public final class KeyIdentity {
+    /** The length of a UID, which consists of hexadecimal digits. */
+    public static final int UID_CHARS = 32;
+
+    private KeyIdentity() {}
+
+    /**
+     * The CKA_UNIQUE_ID of the key's first version, which may have been destroyed. A rotation writes it into both
+     * versions, so a key that was never rotated needs no further attribute.
+     */
+    public static Octets uidOf(Attributes main) {
+        return main.bytes(AttributeType.VENDOR_KEY_UID)
+                .or(() -> main.bytes(AttributeType.UNIQUE_ID))
+                .orElse(Octets.EMPTY);
+    }
+
+    /**
+     * The name with which the key was created, if its creator has asked that this name always means this key, as the ID
+     * of an AWS key does. No other key gets the name after a rename.
+     */
+    public static Optional<Octets> permanentNameOf(Attributes main) {
+        return main.bytes(AttributeType.VENDOR_PERMANENT_NAME);
+    }
+
+    /**
+     * Whether the permanent name also stands for the key's value. Signatures, MACs and RSA ciphertexts name no version,
+     * so their users could not follow a rotation.
+     */
+    public static boolean hasFixedValue(Attributes main) {
+        return permanentNameOf(main).isPresent() && !main.keyType().equals(Optional.of(KeyType.AES));
+    }
+
+    /** The attributes of an object with the identity of another one, whatever it claimed before. */
+    public static Attributes inherited(Attributes object, Attributes from) {
+        Attributes.Builder result = without(object).toBuilder();
+        Optional.of(uidOf(from))
+                .filter(uid -> !uid.isEmpty())
+                .ifPresent(uid -> result.put(AttributeType.VENDOR_KEY_UID, uid));
+        permanentNameOf(from).ifPresent(name -> result.put(AttributeType.VENDOR_PERMANENT_NAME, name));
+        return result.build();
+    }
+
+    public static Attributes without(Attributes object) {
+        return object.toBuilder()
+                .remove(AttributeType.VENDOR_KEY_UID)
+                .remove(AttributeType.VENDOR_PERMANENT_NAME)
+                .build();
+    }
+}

@@ -1,0 +1,183 @@
+package io.craton.hsm.core.token;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.Key.Part;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.NameRules;
+import io.craton.hsm.core.key.Rotation;
+import io.craton.hsm.core.key.Rotation.Member;
+import io.craton.hsm.core.key.VersionRecord;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.SearchTerms;
+import io.craton.hsm.core.object.VersionLabels;
+import io.craton.hsm.core.object.rules.ObjectRules;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/**
+ * Decides who may have a name. PKCS#11 lets objects share a label, but the name of a key with several versions and a
+ * {@linkplain KeyIdentity#permanentNameOf permanent name} mean one key in every interface. Pure.
+ */
+record NameDecisions(TokenKeys keys) {
+    /** Bounds the work if very many objects have the same label. A key is older than those that try to take its name. */
+    private static final int MAX_NAMESAKES = 64;
+
+    /**
+     * Why a new object cannot have its label or identity.
+     *
+     * @param mayDestroy whether the creator may destroy an existing object
+     */
+    Optional<KeyRefusal> creationRefusal(Part created, Predicate<Part> mayDestroy) {
+        Attributes claims = created.attributes();
+        if (claims.has(AttributeType.VENDOR_KEY_UID) && !takesOver(created, mayDestroy)) {
+            return Optional.of(KeyRefusal.OTHER_IDENTITY);
+        }
+        if (!claims.has(AttributeType.VENDOR_PERMANENT_NAME)) {
+            // A copy stands for its original, and programs make one to change attributes.
+            return claims.has(AttributeType.VENDOR_COPY_OF) ? Optional.empty() : labelRefusal(created);
+        }
+        if (!holdsValue(created)
+                || !created.bytes(AttributeType.VENDOR_PERMANENT_NAME).equals(created.label())) {
+            return Optional.of(KeyRefusal.OTHER_IDENTITY);
+        }
+        return keys.state().hasDataKey()
+                ? namesakes(created.label()).findAny().map(_ -> KeyRefusal.NAME_TAKEN)
+                : Optional.of(KeyRefusal.NO_LOGIN);
+    }
+
+    /** A key whose value is imported later shares its UID with the data object that stands for it until then. */
+    private boolean takesOver(Part created, Predicate<Part> mayDestroy) {
+        List<Part> holders = keys.withUid(created.bytes(AttributeType.VENDOR_KEY_UID))
+                .limit(2)
+                .toList();
+        return holders.size() == 1
+                && mayDestroy.test(holders.getFirst())
+                && (standsFor(holders.getFirst(), created) || standsFor(created, holders.getFirst()));
+    }
+
+    private static boolean standsFor(Part placeholder, Part key) {
+        return placeholder.is(ObjectClass.DATA)
+                && placeholder.bytes(AttributeType.VALUE).isEmpty()
+                && key.isKey()
+                && holdsValue(key);
+    }
+
+    /** Why an object cannot have the label that C_SetAttributeValue gives it. */
+    Optional<KeyRefusal> changeRefusal(StoredObject changed) {
+        Part before = keys.part(changed.handle()).orElse(null);
+        Part after = keys.read(List.of(changed)).stream().findFirst().orElse(null);
+        if (before == null || after == null || before.label().equals(after.label())) {
+            return Optional.empty();
+        }
+        boolean namesKey = keys.hasSeveralVersions(before.handle())
+                || before.attributes().has(AttributeType.VENDOR_PERMANENT_NAME);
+        return namesKey && !before.is(ObjectClass.CERTIFICATE)
+                ? Optional.of(KeyRefusal.RENAME_WHOLE_KEY)
+                : labelRefusal(after);
+    }
+
+    /** Public keys and certificates get the label of their key, before or after they are recorded as its parts. */
+    private Optional<KeyRefusal> labelRefusal(Part object) {
+        return holdsValue(object)
+                ? namesakes(object.label())
+                        .filter(other -> !isOfSameKey(other, object))
+                        .filter(other -> keys.hasSeveralVersions(other.handle())
+                                || other.bytes(AttributeType.VENDOR_PERMANENT_NAME)
+                                        .equals(object.label()))
+                        .findAny()
+                        .map(_ -> KeyRefusal.NAME_TAKEN)
+                : Optional.empty();
+    }
+
+    private static boolean holdsValue(Part object) {
+        return object.is(ObjectClass.PRIVATE_KEY) || object.is(ObjectClass.SECRET_KEY) || object.is(ObjectClass.DATA);
+    }
+
+    private boolean isOfSameKey(Part one, Part other) {
+        return keys.versionOf(one.handle())
+                .series()
+                .equals(keys.versionOf(other.handle()).series());
+    }
+
+    /** The objects with this label or permanent name, and the versions of a key with this name. */
+    private Stream<Part> namesakes(Octets name) {
+        return name.isEmpty()
+                ? Stream.empty()
+                : keys.reader()
+                        .candidates(SearchTerms.ofKeyName(name), new ObjectHandle(0))
+                        .limit(MAX_NAMESAKES)
+                        .flatMap(handle -> keys.part(handle).stream())
+                        .filter(part -> part.label().equals(name)
+                                || part.bytes(AttributeType.VENDOR_PERMANENT_NAME)
+                                        .equals(name)
+                                || (keys.isOfOtherVersion(part.handle())
+                                        && VersionLabels.nameOf(part.attributes())
+                                                .equals(name)));
+    }
+
+    /** Renames the parts of all versions that have the name of the key. A part with a label of its own keeps that. */
+    Decision<TokenEvent> rename(ObjectHandle key, String text) {
+        if (!NameRules.isValid(text)) {
+            return Decision.refused(Fault.ARGUMENTS_BAD);
+        }
+        List<VersionRecord> series = keys.seriesOf(key);
+        List<Member> members =
+                series.stream().flatMap(it -> keys.member(it).stream()).toList();
+        if (members.size() < series.size() || !keys.state().hasDataKey()) {
+            return Decision.refused(KeyRefusal.NO_LOGIN);
+        }
+        Member current = members.stream()
+                .filter(it -> it.version().stage() == Key.Stage.CURRENT)
+                .findFirst()
+                .orElseGet(members::getLast);
+        Octets name = Octets.wrap(text.getBytes(StandardCharsets.UTF_8));
+        Octets former = current.name();
+        if (former.equals(name)) {
+            return Decision.unchanged();
+        }
+        Part main = current.parts().getFirst();
+        if (!main.attributes().flag(AttributeType.MODIFIABLE)
+                || NameRules.isReserved(new String(former.toByteArray(), StandardCharsets.UTF_8))) {
+            return Decision.refused(KeyRefusal.NOT_RENAMABLE);
+        }
+        List<Part> renamed =
+                members.stream().flatMap(it -> it.renamed(former, name)).toList();
+        boolean isTaken = Stream.concat(
+                        keys.having(AttributeType.VENDOR_PERMANENT_NAME, name),
+                        renamed.stream()
+                                .map(Part::label)
+                                .distinct()
+                                .flatMap(label -> keys.having(AttributeType.LABEL, label)))
+                .anyMatch(other -> !isOfSameKey(other, main));
+        return isTaken ? Decision.refused(KeyRefusal.NAME_TAKEN) : written(renamed);
+    }
+
+    /** The events of one decision are written together. */
+    private Decision<TokenEvent> written(List<Part> renamed) {
+        if (!renamed.stream().allMatch(part -> ObjectRules.fitsOneObject(part.attributes()))) {
+            return Decision.refused(KeyRefusal.TOO_LARGE);
+        }
+        List<StoredObject> objects = renamed.stream()
+                .map(part -> keys.reader()
+                        .withAttributes(keys.state().object(part.handle()).orElseThrow(), part.attributes()))
+                .toList();
+        if (objects.stream().mapToLong(StoredObject::bytes).sum() > RotationDecisions.MAX_ATTRIBUTE_BYTES) {
+            return Decision.refused(KeyRefusal.TOO_LARGE_TO_RENAME);
+        }
+        return new Decision.Accepted<>(
+                objects.stream()
+                        .gather(Gatherers.windowFixed(Rotation.MAX_OBJECTS))
+                        .<TokenEvent>map(some -> new TokenEvent.KeyRotated(some, List.of(), Optional.empty()))
+                        .toList(),
+                new Result.Objects(objects.stream().map(StoredObject::handle).toList()));
+    }
+}

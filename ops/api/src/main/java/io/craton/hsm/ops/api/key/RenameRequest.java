@@ -1,0 +1,7 @@
+package io.craton.hsm.ops.api.key;
+
+import io.craton.hsm.ops.api.OnRecord;
+import org.jspecify.annotations.Nullable;
+
+/** @param force even if an application loses rights on the key, because its grant names the present label */
+public record RenameRequest(String label, @Nullable Boolean force) implements OnRecord {}

@@ -1,0 +1,37 @@
+package io.craton.hsm.ops.cli.key;
+
+import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.KeyChanged;
+import io.craton.hsm.ops.api.key.RenameRequest;
+import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.command.Confirmation;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Renames a key. */
+@Command(
+        name = "rename",
+        description = {
+            "Rename all versions of a key, with their public keys and certificates.",
+            "Aliases and ciphertexts follow the key. Programs and grants that use the old name do not.",
+            "",
+            "Example: craton-admin key rename --token payments card-data --to cards"
+        })
+final class KeyRenameCommand extends SelectedKeyCommand.WithPin {
+    @Option(names = "--to", required = true, paramLabel = "LABEL", description = "The new name.")
+    private String label = "";
+
+    @Option(names = "--force", description = "Even if an application loses access, because its grant has the old name.")
+    private boolean force;
+
+    @Mixin
+    private Confirmation confirmation = new Confirmation();
+
+    @Override
+    int run(SelectedKey key) throws CliException {
+        confirmation.require(
+                () -> "Programs that look for the " + key.words() + " by its present name will no longer find it.");
+        return report(key.call(KeyApi.RENAME, new RenameRequest(label, force)), KeyChanged::words);
+    }
+}
