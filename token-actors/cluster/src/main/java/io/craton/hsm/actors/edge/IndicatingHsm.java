@@ -86,15 +86,7 @@ final class IndicatingHsm extends ForwardingHsm {
         Use use = service == null ? null : service.use();
 
         if (service != null) {
-            note(
-                    call,
-                    service.session(),
-                    outcome.isDone()
-                            && isSoftware(call, request)
-                            && (use == null
-                                    || custodian
-                                            .indicator(use.mechanism(), use.operation(), use.parameters())
-                                            .isApproved()));
+            note(call, service.session(), outcome.isDone() && isSoftware(call, request) && isApproved(use));
         } else if (request instanceof HsmRequest.GetAttributes read
                 && outcome instanceof Outcome.Done<?>(List<?> answers)) {
             noteRead(call, read, answers);
@@ -102,6 +94,13 @@ final class IndicatingHsm extends ForwardingHsm {
             session(call, resumed.session()).ifPresent(it -> it.indicate(call));
         }
         return outcome instanceof Outcome.Refused<R> refused ? explained(refused, use) : outcome;
+    }
+
+    private boolean isApproved(@Nullable Use use) {
+        return use == null
+                || custodian
+                        .indicator(use.mechanism(), use.operation(), use.parameters())
+                        .isApproved();
     }
 
     /** SP 800-56A, section 5.8, forbids this, and later uses of the key would be reported as approved. */
@@ -178,12 +177,14 @@ final class IndicatingHsm extends ForwardingHsm {
 
     /** A node that follows a schedule has no session that knows the token. */
     private boolean isSoftware(Call call, HsmRequest<?> request) {
-        return !(request instanceof KeyRequest<?> it && it.scope().session().isEmpty())
-                || (next.ask(
-                                        call.until(call.deadlineNanos()),
-                                        new HsmRequest.GetToken(it.scope().slot()))
-                                instanceof Outcome.Done<TokenView>(TokenView token)
-                        && token.device().isEmpty());
+        if (!(request instanceof KeyRequest<?> it) || it.scope().session().isPresent()) {
+            return true;
+        }
+        Outcome<TokenView> view = next.ask(
+                call.until(call.deadlineNanos()),
+                new HsmRequest.GetToken(it.scope().slot()));
+        return view instanceof Outcome.Done<TokenView>(TokenView token)
+                && token.device().isEmpty();
     }
 
     /** Neither the use of a key that is not active, nor anything on a token in a device, is an approved service. */

@@ -93,11 +93,15 @@ final class LeaseKeeper {
         List<SlotId> used = tokens.slotsKnownHere();
         return CompletableFuture.allOf(held.stream()
                 .filter(token -> used.contains(token.slot()))
-                .map(token -> ask(token, RELEASE_TIMEOUT)
-                        .thenCompose(reply -> reply instanceof TokenReply.Renewed(long term, long _, long grant)
-                                ? giveBack(token.slot(), term, grant, RELEASE_TIMEOUT)
-                                : CompletableFuture.completedStage(reply))
-                        .toCompletableFuture())
+                .map(this::release)
                 .toArray(CompletableFuture<?>[]::new));
+    }
+
+    private CompletableFuture<TokenReply> release(EdgeToken token) {
+        return ask(token, RELEASE_TIMEOUT)
+                .thenCompose(reply -> reply instanceof TokenReply.Renewed(long term, long _, long grant)
+                        ? giveBack(token.slot(), term, grant, RELEASE_TIMEOUT)
+                        : CompletableFuture.completedStage(reply))
+                .toCompletableFuture();
     }
 }

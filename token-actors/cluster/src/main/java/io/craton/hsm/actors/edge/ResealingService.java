@@ -54,16 +54,13 @@ public final class ResealingService {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         long left = 0;
         for (SlotId slot : tokens.directory().written(group)) {
-            TokenReply reply = tokens.ask(
-                    slot,
-                    deadline,
-                    replyTo -> new TokenMessage.SealAgain(
-                            journals.contains(TokenJournal.persistenceId(consensus, slot, group)),
-                            sessions.stream()
-                                    .filter(session -> session.slot().equals(slot))
-                                    .limit(TokenMessage.SealAgain.MAX_SESSIONS)
-                                    .toList(),
-                            replyTo));
+            boolean needsSnapshot = journals.contains(TokenJournal.persistenceId(consensus, slot, group));
+            List<SessionHandle> own = sessions.stream()
+                    .filter(session -> session.slot().equals(slot))
+                    .limit(TokenMessage.SealAgain.MAX_SESSIONS)
+                    .toList();
+            TokenReply reply =
+                    tokens.ask(slot, deadline, replyTo -> new TokenMessage.SealAgain(needsSnapshot, own, replyTo));
             if (!(reply instanceof TokenReply.SealedAgain(long ofToken))) {
                 return OptionalLong.empty();
             }

@@ -55,9 +55,9 @@ final class KeyIds {
             byPublicKey.computeIfAbsent(
                     publicKey(half),
                     info -> Stream.concat(halves.stream(), drafts.stream())
-                            .filter(other ->
-                                    publicKey(other).equals(info) && !id(other).isEmpty())
+                            .filter(other -> publicKey(other).equals(info))
                             .map(KeyIds::id)
+                            .filter(id -> !id.isEmpty())
                             .findFirst()
                             .orElseGet(this::next));
         }

@@ -73,21 +73,23 @@ public final class KeyMaker {
      * @param work generates, imports or accepts this one key
      */
     <T> Outcome<T> make(Call call, KeyScope scope, Attributes key, Pace pace, Function<KeyCustodian, Outcome<T>> work) {
-        return deviceOf(call, scope)
-                .flatMap(device -> custodians.of(device).flatMap(custodian -> {
-                    var creation = custodian.plan(key).orElse(null);
-                    if (creation == null) {
-                        return custodians.run(call, device, pace, () -> work.apply(custodian));
-                    }
-                    return custodians
-                            .requireUp(device.orElseThrow())
-                            .flatMap(_ -> ownerOf(call, scope, key))
-                            .flatMap(owner -> create(
-                                    call,
-                                    new Intent(scope.slot(), device.orElseThrow(), creation.label(), owner),
-                                    pace,
-                                    () -> work.apply(creation.custodian())));
-                }));
+        Outcome<Optional<DeviceBinding>> bound = deviceOf(call, scope);
+        if (!(bound instanceof Outcome.Done<Optional<DeviceBinding>>(Optional<DeviceBinding> device))) {
+            return bound.asRefusal();
+        }
+        Outcome<KeyCustodian> found = custodians.of(device);
+        if (!(found instanceof Outcome.Done<KeyCustodian>(KeyCustodian custodian))) {
+            return found.asRefusal();
+        }
+        var creation = custodian.plan(key).orElse(null);
+        if (creation == null) {
+            return custodians.run(call, device, pace, () -> work.apply(custodian));
+        }
+        return custodians
+                .requireUp(device.orElseThrow())
+                .flatMap(_ -> ownerOf(call, scope, key))
+                .map(owner -> new Intent(scope.slot(), device.orElseThrow(), creation.label(), owner))
+                .flatMap(intent -> create(call, intent, pace, () -> work.apply(creation.custodian())));
     }
 
     /**
@@ -99,12 +101,11 @@ public final class KeyMaker {
                 || (copy.flag(AttributeType.TOKEN) && source.attributes().flag(AttributeType.TOKEN))) {
             return Outcome.done(copy);
         }
-        return custodians
-                .of(slot)
-                .flatMap(custodian ->
-                        source.deviceEntry().isPresent() || custodian.plan(copy).isPresent()
-                                ? Outcome.refused(KeyRefusal.DEVICE_COPY)
-                                : Outcome.done(copy));
+        return custodians.of(slot).flatMap(custodian -> {
+            boolean isInDevice =
+                    source.deviceEntry().isPresent() || custodian.plan(copy).isPresent();
+            return isInDevice ? Outcome.refused(KeyRefusal.DEVICE_COPY) : Outcome.done(copy);
+        });
     }
 
     private Outcome<Optional<EdgeSession>> ownerOf(Call call, KeyScope scope, Attributes key) {

@@ -96,20 +96,14 @@ public final class ObjectFinder {
         SlotId slot = session.handle().slot();
         AccessPolicy policy = call.policy();
         // One more shows whether this is the last page.
-        Outcome<List<ObjectHandle>> inToken = replica.read(
-                call,
-                slot,
-                token -> after.isSessionObject()
-                        ? Outcome.done(List.of())
-                        : token.find(
-                                call,
-                                wanted,
-                                after,
-                                limit + 1,
-                                object -> PartGrants.maySearch(policy, slot, object.attributes(), wanted)
-                                        && matches(object.attributes(), wanted)
-                                        && PartGrants.isVisible(
-                                                policy, slot, object.attributes(), () -> token.holders(object))));
+        Outcome<List<ObjectHandle>> inToken = replica.read(call, slot, token -> {
+            Predicate<EdgeObject> isFound = object -> PartGrants.maySearch(policy, slot, object.attributes(), wanted)
+                    && matches(object.attributes(), wanted)
+                    && PartGrants.isVisible(policy, slot, object.attributes(), () -> token.holders(object));
+            return after.isSessionObject()
+                    ? Outcome.done(List.of())
+                    : token.find(call, wanted, after, limit + 1, isFound);
+        });
         return inToken.flatMap(ofToken -> {
             Stream<ObjectHandle> ofSessions = registry.residencies().sessionsOf(call.application(), slot).stream()
                     .flatMap(owner -> handles(owner.matching(wanted), object -> !object.needsMajority()));
@@ -123,11 +117,13 @@ public final class ObjectFinder {
 
     /** See {@link io.craton.hsm.core.token.TokenKeys#matches}. The replica's keys state their versions. */
     private static boolean matches(Attributes object, Attributes wanted) {
-        return ObjectRules.isFoundBy(object, wanted)
-                || (VersionLabels.namesVersion(wanted)
-                        && object.number(AttributeType.VENDOR_KEY_VERSION)
-                                .filter(version -> VersionLabels.matchesByName(object, version, wanted))
-                                .isPresent());
+        if (ObjectRules.isFoundBy(object, wanted)) {
+            return true;
+        }
+        return VersionLabels.namesVersion(wanted)
+                && object.number(AttributeType.VENDOR_KEY_VERSION)
+                        .filter(version -> VersionLabels.matchesByName(object, version, wanted))
+                        .isPresent();
     }
 
     private static FoundObjects page(

@@ -94,18 +94,19 @@ public final class ObjectPlacement {
 
     /** The results share their material with the given drafts. */
     private static List<Draft> numbered(List<Draft> drafts, int number) {
-        if (number == 1) {
-            return drafts;
+        return number == 1
+                ? drafts
+                : drafts.stream().map(draft -> numbered(draft, number)).toList();
+    }
+
+    private static Draft numbered(Draft draft, int number) {
+        if (draft.attributes().keyType().isEmpty()) {
+            return draft;
         }
-        return drafts.stream()
-                .map(draft -> draft.attributes().keyType().isEmpty()
-                        ? draft
-                        : new Draft(
-                                draft.attributes().toBuilder()
-                                        .put(AttributeType.VENDOR_KEY_VERSION, number)
-                                        .build(),
-                                draft.material()))
-                .toList();
+        Attributes attributes = draft.attributes().toBuilder()
+                .put(AttributeType.VENDOR_KEY_VERSION, number)
+                .build();
+        return new Draft(attributes, draft.material());
     }
 
     private static List<ObjectHandle> named(Call call, List<ObjectHandle> handles, List<Draft> drafts) {

@@ -14,8 +14,10 @@ import io.craton.hsm.core.mechanism.MechanismPolicy;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.rules.KeyPairAttributes;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.token.NewObject;
+import io.craton.hsm.crypto.custody.CheckedKey;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.util.List;
 import java.util.Optional;
@@ -62,22 +64,25 @@ public final class SuccessorFactory {
 
     private Outcome<List<NewObject>> pair(Call call, KeyScope scope, Successor plan) {
         Mechanism mechanism = plan.mechanism();
-        return ObjectRules.generatedKeyPair(mechanism, Template.of(plan.publicKey()), Template.of(plan.key()))
-                .flatMap(pair -> maker.make(
-                                call,
-                                scope,
-                                pair.privateKey(),
-                                mechanism.pace(plan.operation()),
-                                custodian -> custodian.generateKeyPair(mechanism, pair.wanted()))
-                        .map(made -> {
-                            UnaryOperator<Attributes> complete = key -> ObjectRules.withFacts(
-                                    factory.marked(key, mechanism, Operation.GENERATE_KEY_PAIR), made.facts());
-                            return List.of(
-                                    sealed(scope.slot(), new Draft(complete.apply(pair.privateKey()), made.material())),
-                                    sealed(
-                                            scope.slot(),
-                                            new Draft(complete.apply(pair.publicKey()), Optional.empty())));
-                        }));
+        Outcome<KeyPairAttributes> wanted =
+                ObjectRules.generatedKeyPair(mechanism, Template.of(plan.publicKey()), Template.of(plan.key()));
+        if (!(wanted instanceof Outcome.Done<KeyPairAttributes>(KeyPairAttributes pair))) {
+            return wanted.asRefusal();
+        }
+        Outcome<CheckedKey> generated = maker.make(
+                call,
+                scope,
+                pair.privateKey(),
+                mechanism.pace(plan.operation()),
+                custodian -> custodian.generateKeyPair(mechanism, pair.wanted()));
+        if (!(generated instanceof Outcome.Done<CheckedKey>(CheckedKey made))) {
+            return generated.asRefusal();
+        }
+        UnaryOperator<Attributes> complete =
+                key -> ObjectRules.withFacts(factory.marked(key, mechanism, Operation.GENERATE_KEY_PAIR), made.facts());
+        return Outcome.done(List.of(
+                sealed(scope.slot(), new Draft(complete.apply(pair.privateKey()), made.material())),
+                sealed(scope.slot(), new Draft(complete.apply(pair.publicKey()), Optional.empty()))));
     }
 
     private Outcome<List<NewObject>> secret(Call call, KeyScope scope, Successor plan) {

@@ -17,6 +17,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.x509.Der;
+import io.craton.hsm.crypto.custody.DeviceCustodian;
 import io.craton.hsm.crypto.encoding.KeyTemplates;
 import java.util.List;
 import java.util.Optional;
@@ -39,40 +40,44 @@ public final class UnwrappedKeys {
         if (!request.key().flag(AttributeType.TOKEN)) {
             return Outcome.refused(Fault.ARGUMENTS_BAD);
         }
-        return transport
-                .unwrap(
-                        call,
-                        request.session(),
-                        request.use(),
-                        request.wrapped().toByteArray(),
-                        Template.of(request.key()),
-                        (attributes, value) -> factory.accepted(call, request.session(), attributes, value))
-                .flatMap(main -> {
-                    try (main) {
-                        return request.kind().isEmpty()
-                                        || KeySpec.describe(main.attributes()).equals(request.kind())
-                                ? withPublicKey(call, request.session(), request.publicKey(), main, store)
-                                : Outcome.refused(Fault.KEY_SIZE_RANGE);
-                    }
-                });
+        Outcome<Draft> unwrapped = transport.unwrap(
+                call,
+                request.session(),
+                request.use(),
+                request.wrapped().toByteArray(),
+                Template.of(request.key()),
+                (attributes, value) -> factory.accepted(call, request.session(), attributes, value));
+        if (!(unwrapped instanceof Outcome.Done<Draft>(Draft main))) {
+            return unwrapped.asRefusal();
+        }
+        try (main) {
+            if (!request.kind().isEmpty()
+                    && !KeySpec.describe(main.attributes()).equals(request.kind())) {
+                return Outcome.refused(Fault.KEY_SIZE_RANGE);
+            }
+            return withPublicKey(call, request.session(), request.publicKey(), main, store);
+        }
     }
 
     /** The same for a key that is in the device already. Like an unwrapped key, it has an unknown past. */
     <T> Outcome<T> adopt(
             Call call, KeyRequest.Adopt request, DeviceBinding device, Function<List<Draft>, Outcome<T>> store) {
+        Outcome<Draft> adopted = custodians.of(device).flatMap(custodian -> mainPart(call, request, custodian));
+        if (!(adopted instanceof Outcome.Done<Draft>(Draft main))) {
+            return adopted.asRefusal();
+        }
+        try (main) {
+            return withPublicKey(call, request.session(), Successor.counterpart(main.attributes()), main, store);
+        }
+    }
+
+    private Outcome<Draft> mainPart(Call call, KeyRequest.Adopt request, DeviceCustodian custodian) {
         SessionHandle session = request.session();
         return custodians
-                .of(device)
-                .flatMap(custodian -> custodians
-                        .run(call, session.slot(), Pace.SLOW, () -> custodian.find(request.label(), request.id()))
-                        .flatMap(found -> adopted(found.attributes(), request.changes())
-                                .map(factory::marked)
-                                .flatMap(key -> factory.accepted(call, session, key, custodian.adoption(found)))))
-                .flatMap(main -> {
-                    try (main) {
-                        return withPublicKey(call, session, Successor.counterpart(main.attributes()), main, store);
-                    }
-                });
+                .run(call, session.slot(), Pace.SLOW, () -> custodian.find(request.label(), request.id()))
+                .flatMap(found -> adopted(found.attributes(), request.changes())
+                        .map(factory::marked)
+                        .flatMap(key -> factory.accepted(call, session, key, custodian.adoption(found))));
     }
 
     private static Outcome<Attributes> adopted(Attributes found, Attributes changes) {

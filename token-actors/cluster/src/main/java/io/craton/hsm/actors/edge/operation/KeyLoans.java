@@ -112,23 +112,25 @@ public final class KeyLoans {
             OperationSpec use,
             EdgeObject known,
             Function<OpenKey, Outcome<PartialOperation>> work) {
-        return borrow(call, session, use, known).flatMap(loan -> {
-            Outcome<PartialOperation> begun = UseDigest.begin(crypto, operation, use)
-                    .flatMap(digest -> {
-                        Outcome<PartialOperation> parts = custodians
-                                .of(session.slot())
-                                .flatMap(loan.object()::key)
-                                .flatMap(work);
-                        if (!parts.isDone()) {
-                            digest.close();
-                        }
-                        return parts.map(it -> new LentOperation(use, it, digest, loan));
-                    });
-            if (!begun.isDone()) {
-                loan.close();
-            }
-            return begun;
-        });
+        Outcome<Loan> borrowed = borrow(call, session, use, known);
+        if (!(borrowed instanceof Outcome.Done<Loan>(Loan loan))) {
+            return borrowed.asRefusal();
+        }
+        Outcome<PartialOperation> begun = UseDigest.begin(crypto, operation, use)
+                .flatMap(digest -> {
+                    Outcome<PartialOperation> parts = custodians
+                            .of(session.slot())
+                            .flatMap(loan.object()::key)
+                            .flatMap(work);
+                    if (!parts.isDone()) {
+                        digest.close();
+                    }
+                    return parts.map(it -> new LentOperation(use, it, digest, loan));
+                });
+        if (!begun.isDone()) {
+            loan.close();
+        }
+        return begun;
     }
 
     private Outcome<Loan> borrow(Call call, SessionHandle session, OperationSpec use, EdgeObject known) {
@@ -163,11 +165,8 @@ public final class KeyLoans {
     /** Returns USER_NOT_LOGGED_IN if the PIN was not entered or was used for other input. */
     private Outcome<Outcome.Unit> spend(Call call, SessionHandle session, OperationSpec use, Octets input) {
         long number = use.login().orElseThrow().use();
-        return sessions.ask(
-                        call,
-                        session.slot(),
-                        new TokenCommand.SpendLogin(
-                                call.application(), session, use.key(), number, input, System.currentTimeMillis()))
-                .map(_ -> Outcome.Unit.UNIT);
+        TokenCommand spend = new TokenCommand.SpendLogin(
+                call.application(), session, use.key(), number, input, System.currentTimeMillis());
+        return sessions.ask(call, session.slot(), spend).map(_ -> Outcome.Unit.UNIT);
     }
 }

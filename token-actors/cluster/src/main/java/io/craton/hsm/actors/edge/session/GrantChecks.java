@@ -195,8 +195,8 @@ public final class GrantChecks {
                 && policy.permits(Right.CREATE, slot, before)
                 && policy.permits(Right.CREATE, slot, after)
                 && Stream.of(Right.values())
-                        .allMatch(right -> policy.permits(right, slot, before)
-                                || !policy.bringsCloserTo(right, slot, before, after));
+                        .filter(right -> !policy.permits(right, slot, before))
+                        .noneMatch(right -> policy.bringsCloserTo(right, slot, before, after));
         if (!isGranted) {
             return Outcome.refused(Fault.ACTION_PROHIBITED, Denial.CHANGE_NOT_GRANTED);
         }
@@ -265,11 +265,16 @@ public final class GrantChecks {
                 .flatMap(login -> login.equals(Optional.of(Role.USER))
                         ? search.find(call, session, name, FoundObjects.START, MAX_WITH_SAME_NAME + 1)
                         : Outcome.refused(Fault.USER_NOT_LOGGED_IN))
-                .flatMap(handles -> handles.size() > MAX_WITH_SAME_NAME
-                        ? Outcome.done(false)
-                        : read(call, session, FoundObjects.at(handles, true).handles())
-                                .flatMap(others -> areOwn(call, session, others)))
+                .flatMap(handles -> areFewAndOwn(call, session, handles))
                 .flatMap(own -> own ? Outcome.OK : Outcome.refused(Fault.ACTION_PROHIBITED, Denial.NAME_IN_USE));
+    }
+
+    private Outcome<Boolean> areFewAndOwn(Call call, EdgeSession session, List<ObjectHandle> positions) {
+        if (positions.size() > MAX_WITH_SAME_NAME) {
+            return Outcome.done(false);
+        }
+        return read(call, session, FoundObjects.at(positions, true).handles())
+                .flatMap(others -> areOwn(call, session, others));
     }
 
     /** Whether the application could have created each of these objects, or the key that it belongs to. */

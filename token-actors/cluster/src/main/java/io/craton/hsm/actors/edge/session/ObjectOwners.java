@@ -88,12 +88,14 @@ final class ObjectOwners {
         if (checked != null && checked.sessions() == here.sessions() && checked.moves() == call.moves()) {
             return true;
         }
-        boolean areAllLoaded = here.knowsAll(slot, call.moves())
-                && here.sessions().entrySet().stream()
-                        .filter(session -> session.getKey().slot().equals(slot))
-                        .allMatch(session -> session.getValue().isMissing(call.moves())
-                                ? application.empty().contains(session.getKey(), call)
-                                : isLoaded(session.getKey(), session.getValue(), call));
+        boolean areAllLoaded = here.knowsAll(slot, call.moves());
+        for (var session : here.sessions().entrySet()) {
+            if (areAllLoaded && session.getKey().slot().equals(slot)) {
+                areAllLoaded = session.getValue().isMissing(call.moves())
+                        ? application.empty().contains(session.getKey(), call)
+                        : isLoaded(session.getKey(), session.getValue(), call);
+            }
+        }
         if (areAllLoaded) {
             application.checked().put(slot, new Checked(here.sessions(), call.moves()));
         }

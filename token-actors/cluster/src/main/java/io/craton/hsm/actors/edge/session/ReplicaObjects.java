@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -86,14 +87,11 @@ public final class ReplicaObjects implements AutoCloseable {
 
     private static <T> Outcome<T> readOnce(
             Call call, SlotId slot, Map<SlotId, CompletableFuture<T>> cache, Supplier<T> read) {
-        var reading = cache.computeIfAbsent(
-                slot,
-                _ -> CompletableFuture.supplyAsync(
-                        read,
-                        task -> Thread.ofPlatform()
-                                .daemon()
-                                .name("craton-replica-" + slot.value())
-                                .start(task)));
+        Executor ownThread = task -> Thread.ofPlatform()
+                .daemon()
+                .name("craton-replica-" + slot.value())
+                .start(task);
+        var reading = cache.computeIfAbsent(slot, _ -> CompletableFuture.supplyAsync(read, ownThread));
         try {
             return Outcome.done(TokenClient.await(reading, call.deadlineNanos()));
         } catch (TimeoutException e) {

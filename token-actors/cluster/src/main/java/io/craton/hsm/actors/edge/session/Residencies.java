@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -318,13 +319,14 @@ public final class Residencies implements EdgeSession.Host {
     private void tell(ApplicationId application, Effect.OnToken notice) {
         switch (notice) {
             case Effect.Announce(SlotId slot, String name, long moves) -> {
-                var _ = tokens.askUntilAnswered(
-                                slot, replyTo -> new TokenMessage.AttachApplication(application, name, replyTo))
-                        .thenAccept(reply -> happened(
-                                application,
-                                reply instanceof TokenReply.Attached attached
-                                        ? new Event.Listed(name, slot, moves, attached.sessions())
-                                        : new Event.Unanswered(name, slot)));
+                CompletionStage<TokenReply> asked = tokens.askUntilAnswered(
+                        slot, replyTo -> new TokenMessage.AttachApplication(application, name, replyTo));
+                var _ = asked.thenAccept(reply -> {
+                    Event event = reply instanceof TokenReply.Attached attached
+                            ? new Event.Listed(name, slot, moves, attached.sessions())
+                            : new Event.Unanswered(name, slot);
+                    happened(application, event);
+                });
             }
             case Effect.AnnounceEnd(SlotId slot, String name, boolean forGood) -> {
                 TokenCommand end =

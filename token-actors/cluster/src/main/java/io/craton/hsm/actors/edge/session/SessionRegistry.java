@@ -347,9 +347,9 @@ public final class SessionRegistry {
             Optional<Outcome<EdgeSession>> ready =
                     answerOf(awaited, awaited.ready().thenApply(Outcome::done), call);
             if (ready.isPresent()) {
-                return ready.get()
-                        .flatMap(loaded ->
-                                loaded.isAheadOf(call) ? Outcome.refused(Fault.NO_MAJORITY) : Outcome.done(loaded));
+                boolean isAhead =
+                        ready.get() instanceof Outcome.Done<EdgeSession>(var loaded) && loaded.isAheadOf(call);
+                return isAhead ? Outcome.refused(Fault.NO_MAJORITY) : ready.get();
             }
             // The copy has stopped. Only the token's leader knows whether the session has ended.
             copy = session(call, session.handle());

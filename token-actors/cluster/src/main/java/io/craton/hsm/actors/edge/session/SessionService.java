@@ -9,6 +9,7 @@ import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
@@ -146,44 +147,39 @@ public final class SessionService {
         if (!registry.isKnownSlot(slot)) {
             return Outcome.refused(Fault.SLOT_ID_INVALID);
         }
-        return withPin(
-                slot,
-                soPin,
-                pin -> change(
+        return newPins.seal(slot, soPin)
+                .flatMap(pin -> change(
                         call, slot, replyTo -> new TokenMessage.InitializeToken(cause(call), pin, label, replyTo)));
     }
 
     public Outcome<Outcome.Unit> initPin(Call call, SessionHandle session, Secret pin) {
-        return inSlotOf(
-                session,
-                slot -> withPin(
-                        slot,
-                        pin,
-                        blob -> change(
-                                call,
-                                slot,
-                                replyTo -> new TokenMessage.SetUserPin(cause(call), session, blob, replyTo))));
+        return inSlotOf(session, slot -> newPins.seal(slot, pin))
+                .flatMap(blob -> change(
+                        call,
+                        session.slot(),
+                        replyTo -> new TokenMessage.SetUserPin(cause(call), session, blob, replyTo)));
     }
 
     public Outcome<Outcome.Unit> setPin(Call call, SessionHandle session, Secret oldPin, Secret newPin) {
-        return inSlotOf(
-                session,
-                slot -> withPin(slot, newPin, sealedNew -> {
-                    if (oldPin.length() > TokenLimits.MAX_PIN_BYTES) {
-                        return Outcome.refused(Fault.PIN_LEN_RANGE);
-                    }
-                    Octets sealedOld = transit.seal(oldPin, SealContext.ofPin(slot));
-                    // Changing a PIN that applications share would lock out the others.
-                    boolean mayChangeShared = call.policy().permitsAny(Right.SO, slot);
-                    Outcome<Outcome.Unit> changed = change(
-                            call,
-                            slot,
-                            replyTo -> new TokenMessage.ChangePin(
-                                    cause(call), session, sealedOld, sealedNew, mayChangeShared, replyTo));
-                    return changed.isRefused(Fault.ACTION_PROHIBITED)
-                            ? Outcome.refused(Fault.ACTION_PROHIBITED, Denial.SO_NOT_GRANTED)
-                            : changed;
-                }));
+        Outcome<Octets> sealed = inSlotOf(session, slot -> newPins.seal(slot, newPin));
+        if (!(sealed instanceof Outcome.Done<Octets>(Octets sealedNew))) {
+            return sealed.asRefusal();
+        }
+        if (oldPin.length() > TokenLimits.MAX_PIN_BYTES) {
+            return Outcome.refused(Fault.PIN_LEN_RANGE);
+        }
+        SlotId slot = session.slot();
+        Octets sealedOld = transit.seal(oldPin, SealContext.ofPin(slot));
+        // Changing a PIN that applications share would lock out the others.
+        boolean mayChangeShared = call.policy().permitsAny(Right.SO, slot);
+        Outcome<Outcome.Unit> changed = change(
+                call,
+                slot,
+                replyTo -> new TokenMessage.ChangePin(
+                        cause(call), session, sealedOld, sealedNew, mayChangeShared, replyTo));
+        return changed.isRefused(Fault.ACTION_PROHIBITED)
+                ? Outcome.refused(Fault.ACTION_PROHIBITED, Denial.SO_NOT_GRANTED)
+                : changed;
     }
 
     public Outcome<SessionHandle> open(Call call, SlotId slot, boolean readWrite) {
@@ -204,10 +200,9 @@ public final class SessionService {
         TokenReply reply = tokens.ask(slot, call.deadlineNanos(), replyTo -> new TokenMessage.Change(open, replyTo));
         return switch (result(call, reply instanceof TokenReply.InDevice it ? it.reply() : reply)) {
             case Outcome.Done<Result>(Result.Session(SessionHandle handle)) -> {
-                registry.token(slot)
-                        .noteDevice(
-                                handle,
-                                reply instanceof TokenReply.InDevice it ? Optional.of(it.device()) : Optional.empty());
+                Optional<DeviceBinding> device =
+                        reply instanceof TokenReply.InDevice it ? Optional.of(it.device()) : Optional.empty();
+                registry.token(slot).noteDevice(handle, device);
                 residencies.happened(
                         application, new Event.Opened(residency, handle, call.request(), readWrite, call.moves()));
                 yield Outcome.done(handle);
@@ -405,10 +400,6 @@ public final class SessionService {
         return session.isWellFormed() && registry.isKnownSlot(session.slot())
                 ? next.apply(session.slot())
                 : Outcome.refused(Fault.SESSION_HANDLE_INVALID);
-    }
-
-    private <T> Outcome<T> withPin(SlotId slot, Secret pin, Function<Octets, Outcome<T>> next) {
-        return newPins.seal(slot, pin).flatMap(next);
     }
 
     public NewPinSealer newPins() {

@@ -54,14 +54,11 @@ public final class TokenSearch {
         return inSteps(
                 after,
                 limit,
-                (last, size) -> tokens.ask(
-                        slot,
-                        call.deadlineNanos(),
-                        replyTo -> new TokenMessage.FindGranted(
-                                new TokenMessage.FindObjects(
-                                        call.application(), session.handle(), wanted, last, size, replyTo),
-                                grants,
-                                findsRetired(call))));
+                (last, size) -> tokens.ask(slot, call.deadlineNanos(), replyTo -> {
+                    var search = new TokenMessage.FindObjects(
+                            call.application(), session.handle(), wanted, last, size, replyTo);
+                    return new TokenMessage.FindGranted(search, grants, findsRetired(call));
+                }));
     }
 
     /**
@@ -70,22 +67,22 @@ public final class TokenSearch {
      */
     public static Outcome<List<ObjectHandle>> inSteps(
             ObjectHandle after, int limit, BiFunction<ObjectHandle, Integer, TokenReply> steps) {
-        return pass(after, limit, steps).flatMap(found -> {
-            if (after.equals(FoundObjects.START)
-                    || FoundObjects.isOfOtherVersion(after)
-                    || (found.size() == limit && !FoundObjects.isOfOtherVersion(found.getLast()))) {
-                return Outcome.done(found);
-            }
-            return pass(FoundObjects.ofOtherVersion(FoundObjects.START), limit, steps)
-                    .map(others -> Stream.concat(
-                                    found.stream(),
-                                    others.stream()
-                                            .filter(it ->
-                                                    FoundObjects.handleAt(it).compareTo(after) <= 0))
+        Outcome<List<ObjectHandle>> page = pass(after, limit, steps);
+        if (!(page instanceof Outcome.Done<List<ObjectHandle>>(List<ObjectHandle> found))
+                || after.equals(FoundObjects.START)
+                || FoundObjects.isOfOtherVersion(after)
+                || (found.size() == limit && !FoundObjects.isOfOtherVersion(found.getLast()))) {
+            return page;
+        }
+        return pass(FoundObjects.ofOtherVersion(FoundObjects.START), limit, steps)
+                .map(others -> {
+                    Stream<ObjectHandle> passed = others.stream()
+                            .filter(it -> FoundObjects.handleAt(it).compareTo(after) <= 0);
+                    return Stream.concat(found.stream(), passed)
                             .sorted()
                             .limit(limit)
-                            .toList());
-        });
+                            .toList();
+                });
     }
 
     private static Outcome<List<ObjectHandle>> pass(
