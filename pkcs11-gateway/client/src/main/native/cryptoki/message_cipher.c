@@ -16,12 +16,13 @@ static CK_RV read_parameters(const void *parameter, CK_ULONG size, CK_GCM_MESSAG
 }
 
 /*
- * Whether the node generates the IV, which makes the encryption an approved service (FIPS 140-3 IG C.H). The message
- * must fit one request: parts that are sent again after a fail-over would get another IV.
+ * Whether the node generates the IV. The encryption then needs no right to decrypt, and is an approved service (FIPS
+ * 140-3 IG C.H). The message must fit one request: parts that are sent again after a fail-over would get another IV.
  */
 static bool uses_node_iv(const struct ch_session *session, uint8_t kind, const CK_GCM_MESSAGE_PARAMS *parameters, CK_ULONG size) {
-    return kind == CH_OPERATION_ENCRYPT && atomic_load(&session->transport->approved_mode)
-        && (parameters->ivGenerator == CKG_GENERATE || parameters->ivGenerator == CKG_GENERATE_RANDOM)
+    return kind == CH_OPERATION_ENCRYPT
+        && (parameters->ivGenerator == CKG_GENERATE_RANDOM
+            || (parameters->ivGenerator == CKG_GENERATE && atomic_load(&session->transport->approved_mode)))
         && parameters->ulIvLen == NODE_IV_BYTES && parameters->ulIvFixedBits == 0
         && size <= CH_MAX_DATA_BYTES - CH_MAX_PARAMETER_BYTES;
 }

@@ -1,62 +1,48 @@
 package io.craton.hsm.core.access;
 
+import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import java.util.Collections;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.separation.UseTable;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The rights that a call needs on a token key. A call that gives the result of another operation needs the right for
- * that operation too, so that no right is a way around another (docs/concepts/access.md).
+ * The rights that a call needs on a token key. It needs the right for every operation that it amounts to in
+ * the {@link UseTable}, so that no right is a way around another (docs/concepts/access.md).
  */
 public final class RequiredRights {
     /** Most uses need one right, and must not allocate a set for it. */
     private static final List<Set<Right>> SINGLE =
             Stream.of(Right.values()).map(right -> Set.of(right)).toList();
 
-    /** Without padding, all operations with the private key are the same function. */
-    private static final Set<Right> RAW_RSA = Collections.unmodifiableSet(EnumSet.of(Right.DECRYPT, Right.SIGN));
-
-    /** The length of the DigestInfo of SHA-512. */
-    private static final int MAX_DIGEST_INFO_BYTES = 83;
-
     private RequiredRights() {}
 
-    /** For the key of an operation. With {@link Operation#DIGEST}, for a key whose value is digested. */
-    public static Set<Right> toUse(
-            Attributes key, Operation operation, Mechanism mechanism, MechanismParameters parameters) {
-        Set<Right> rights = only(Right.of(operation));
-        Optional<Operation> other = mechanism.alsoDoes(operation, parameters);
-        if (other.isPresent()) {
-            rights = union(rights, only(Right.of(other.get())));
-        }
-        if (mechanism == Mechanism.RSA_X_509 && (rights.contains(Right.SIGN) || rights.contains(Right.UNWRAP))) {
-            rights = union(RAW_RSA, rights);
-        }
-        if (operation == Operation.DIGEST) {
-            return union(rights, toExpose(key));
-        }
-        return operation == Operation.DERIVE ? union(rights, toDeriveFrom(key, mechanism)) : rights;
-    }
-
     /**
-     * As above, for an operation on this much input. A fixed padding protects only short input: the signatures of two
-     * long ones, chosen to fit, decrypt any ciphertext (Girault and Misarsky, Eurocrypt 1997).
+     * For the key of an operation. With {@link Operation#DIGEST}, for a key whose value is digested.
+     *
+     * @param inputBytes 0 unless the operation has its whole input
      */
     public static Set<Right> toUse(
             Attributes key, Operation operation, Mechanism mechanism, MechanismParameters parameters, int inputBytes) {
-        Set<Right> rights = toUse(key, operation, mechanism, parameters);
-        return mechanism == Mechanism.RSA_PKCS && inputBytes > MAX_DIGEST_INFO_BYTES && rights.contains(Right.SIGN)
-                ? union(RAW_RSA, rights)
-                : rights;
+        Set<Right> rights = only(Right.of(operation));
+        Set<Operation> others = UseTable.effects(key, operation, mechanism, parameters, inputBytes)
+                .needRights(key);
+        if (!others.isEmpty()) {
+            rights = EnumSet.copyOf(rights);
+            others.stream().map(Right::of).forEach(rights::add);
+        }
+        if (operation == Operation.DIGEST || mechanism.algorithm() == Algorithm.HASHED_KEY) {
+            return union(rights, toExpose(key));
+        }
+        return mechanism.algorithm().containsBaseKey() ? union(rights, toCopy(key)) : rights;
     }
 
     @SuppressWarnings("EnumOrdinal") // The list is in the order of the constants.
@@ -74,20 +60,9 @@ public final class RequiredRights {
         return all;
     }
 
-    private static Set<Right> toDeriveFrom(Attributes key, Mechanism mechanism) {
-        Algorithm algorithm = mechanism.algorithm();
-        if (algorithm.containsBaseKey()) {
-            return toCopy(key);
-        }
-        if (algorithm == Algorithm.AES_ECB_DATA || algorithm == Algorithm.AES_CBC_DATA) {
-            return Set.of(Right.ENCRYPT);
-        }
-        return algorithm == Algorithm.HASHED_KEY ? toExpose(key) : Set.of();
-    }
-
     /** For a key that the parameters of a derivation name as further input. */
-    public static Set<Right> toDeriveWith(Attributes key, Mechanism mechanism) {
-        return union(only(Right.DERIVE), mechanism.algorithm().containsBaseKey() ? toCopy(key) : toExpose(key));
+    public static Set<Right> toDeriveWith(Attributes key, Mechanism mechanism, MechanismParameters parameters) {
+        return union(toUse(key, Operation.DERIVE, mechanism, parameters, 0), toExpose(key));
     }
 
     /** The key rules keep digests and derivations from revealing a key only if its value cannot be read. */
@@ -108,13 +83,27 @@ public final class RequiredRights {
 
     /**
      * For the key that unwraps or decapsulates {@code received}, in addition to {@link #toUse}. If the new key can be
-     * extracted, or the refusals are a padding oracle, unwrapping is decryption.
+     * extracted, unwrapping is decryption.
      */
     public static Set<Right> toReceive(Attributes received, Mechanism mechanism) {
-        return mechanism.does(Operation.UNWRAP)
-                        && (received.flag(AttributeType.EXTRACTABLE)
-                                || !mechanism.algorithm().unwrapsSafely())
-                ? Set.of(Right.DECRYPT)
+        return mechanism.does(Operation.UNWRAP) && received.flag(AttributeType.EXTRACTABLE)
+                ? only(Right.DECRYPT)
                 : Set.of();
+    }
+
+    /**
+     * For a caller that changes a key and may also use it. Without a usage, the other uses of the key need fewer rights,
+     * but can still do its work.
+     */
+    public static Set<Right> toTurnOff(Attributes before, Attributes after) {
+        Set<Right> rights = EnumSet.noneOf(Right.class);
+        if (before.objectClass().filter(ObjectClass::holdsKeyMaterial).isPresent()) {
+            for (Operation operation : Operation.values()) {
+                LimitedOperation.of(operation)
+                        .filter(usage -> usage.isPermittedBy(before) && !usage.isPermittedBy(after))
+                        .ifPresent(_ -> rights.add(Right.of(operation)));
+            }
+        }
+        return rights;
     }
 }

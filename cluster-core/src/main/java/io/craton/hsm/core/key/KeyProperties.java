@@ -3,8 +3,11 @@ package io.craton.hsm.core.key;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.lifecycle.KeyDates;
+import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.object.KeyTags;
@@ -12,10 +15,12 @@ import io.craton.hsm.core.object.ObjectClass;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeyProperties {
     /** The default purposes of the key's type, no dates, and no way out of the token. */
-    public static final KeyProperties DEFAULT = new KeyProperties(Attributes.NONE, Set.of(), Exposure.NONE, Map.of());
+    public static final KeyProperties DEFAULT =
+            new KeyProperties(Attributes.NONE, Set.of(), Exposure.NONE, Map.of(), null);
 
     /** How the value of a private or secret key may leave its token. */
     public enum Exposure {
@@ -41,8 +47,16 @@ public final class KeyProperties {
     private final Exposure exposure;
     private final Map<ObjectClass, Attributes> ofParts;
 
+    /** The algorithms that the key allows besides those of its purposes. Null if it allows every mechanism. */
+    private final @Nullable Set<Algorithm> binding;
+
     private KeyProperties(
-            Attributes common, Set<KeyPurpose> purposes, Exposure exposure, Map<ObjectClass, Attributes> ofParts) {
+            Attributes common,
+            Set<KeyPurpose> purposes,
+            Exposure exposure,
+            Map<ObjectClass, Attributes> ofParts,
+            @Nullable Set<Algorithm> binding) {
+        this.binding = binding;
         this.ofParts = Map.copyOf(ofParts);
         this.common = common;
         this.purposes = Set.copyOf(purposes);
@@ -51,11 +65,21 @@ public final class KeyProperties {
 
     /** @param chosen empty for the default of the key's type */
     public KeyProperties withPurposes(Set<KeyPurpose> chosen) {
-        return new KeyProperties(common, chosen, exposure, ofParts);
+        return new KeyProperties(common, chosen, exposure, ofParts, binding);
+    }
+
+    /**
+     * Makes a key that allows only the mechanisms of its purposes, for ever and in all its versions. It has one purpose,
+     * unless several are chosen.
+     *
+     * @param further algorithms that the key's type in the caller's protocol also has
+     */
+    public KeyProperties bound(Algorithm... further) {
+        return new KeyProperties(common, purposes, exposure, ofParts, Set.of(further));
     }
 
     public KeyProperties withExposure(Exposure chosen) {
-        return new KeyProperties(common, purposes, chosen, ofParts);
+        return new KeyProperties(common, purposes, chosen, ofParts, binding);
     }
 
     /** Sets CKA_ID, by which programs match the parts of a key. Without one, the key gets a random ID. */
@@ -87,14 +111,14 @@ public final class KeyProperties {
         if (chosen != KeyDerivation.NONE) {
             changed.put(AttributeType.VENDOR_DERIVATION, chosen.number());
         }
-        return new KeyProperties(changed.build(), purposes, exposure, ofParts);
+        return new KeyProperties(changed.build(), purposes, exposure, ofParts, binding);
     }
 
     /** Gives one part attributes of its own, which override all other properties. */
     public KeyProperties withPart(ObjectClass part, Attributes own) {
         Map<ObjectClass, Attributes> changed = new HashMap<>(ofParts);
         changed.put(part, own);
-        return new KeyProperties(common, purposes, exposure, changed);
+        return new KeyProperties(common, purposes, exposure, changed, binding);
     }
 
     public Attributes ofPart(ObjectClass part) {
@@ -102,7 +126,7 @@ public final class KeyProperties {
     }
 
     private KeyProperties with(AttributeType type, Octets value) {
-        return new KeyProperties(common.toBuilder().put(type, value).build(), purposes, exposure, ofParts);
+        return new KeyProperties(common.toBuilder().put(type, value).build(), purposes, exposure, ofParts, binding);
     }
 
     public Optional<Octets> id() {
@@ -139,9 +163,14 @@ public final class KeyProperties {
             // The token sets CKA_SIGN by default, but no mechanism signs with these keys.
             KeyPurpose.SIGN.put(key, objectClass, false);
         }
-        // Among several possible purposes, the token chooses the default.
-        if (!purposes.isEmpty() || possible.size() == 1) {
-            possible.forEach(it -> it.put(key, objectClass, purposes.isEmpty() || purposes.contains(it)));
+        Set<KeyPurpose> chosen =
+                purposes.isEmpty() ? Set.of(type == KeyType.AES ? KeyPurpose.ENCRYPT : possible.getFirst()) : purposes;
+        // Among several possible purposes of a key that is not bound, the token chooses the default.
+        if (!purposes.isEmpty() || possible.size() == 1 || binding != null) {
+            possible.forEach(it -> it.put(key, objectClass, chosen.contains(it)));
+        }
+        if (binding != null) {
+            key.put(AttributeType.ALLOWED_MECHANISMS, AttributeValue.of(mechanisms(type, chosen, binding)));
         }
         if (objectClass.holdsKeyMaterial()) {
             key.put(AttributeType.PRIVATE, true)
@@ -152,5 +181,13 @@ public final class KeyProperties {
             key.remove(AttributeType.VENDOR_DERIVATION);
         }
         return key.putAll(ofPart(objectClass)).build();
+    }
+
+    private static List<Mechanism> mechanisms(KeyType type, Set<KeyPurpose> purposes, Set<Algorithm> further) {
+        Set<Algorithm> algorithms = new HashSet<>(further);
+        purposes.forEach(it -> algorithms.addAll(it.algorithms()));
+        return Stream.of(Mechanism.values())
+                .filter(it -> it.accepts(type) && algorithms.contains(it.algorithm()))
+                .toList();
     }
 }

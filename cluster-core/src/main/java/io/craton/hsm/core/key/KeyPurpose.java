@@ -1,6 +1,7 @@
 package io.craton.hsm.core.key;
 
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
@@ -83,6 +84,28 @@ public enum KeyPurpose {
     /** Whether a key has this purpose in at least one direction. */
     public boolean isAllowedBy(Attributes key) {
         return key.flag(ofPrivateKey) || key.flag(ofPublicKey);
+    }
+
+    /** The algorithms of a key that is bound to this purpose.  */
+    Set<Algorithm> algorithms() {
+        return switch (this) {
+            case SIGN ->
+                EnumSet.of(
+                        Algorithm.RSA_PSS,
+                        Algorithm.RSA_PKCS1,
+                        Algorithm.ECDSA,
+                        Algorithm.EDDSA,
+                        Algorithm.ML_DSA,
+                        Algorithm.SLH_DSA,
+                        Algorithm.HSS,
+                        Algorithm.XMSS,
+                        Algorithm.HMAC,
+                        Algorithm.AES_CMAC);
+            case ENCRYPT -> EnumSet.of(Algorithm.AES_GCM, Algorithm.CHACHA20_POLY1305, Algorithm.RSA_OAEP);
+            case WRAP -> EnumSet.of(Algorithm.AES_KW, Algorithm.AES_KWP, Algorithm.RSA_OAEP, Algorithm.RSA_AES_KW);
+            case DERIVE -> EnumSet.of(Algorithm.ECDH, Algorithm.HKDF, Algorithm.COUNTER_KDF);
+            case ENCAPSULATE -> EnumSet.of(Algorithm.ML_KEM, Algorithm.XWING);
+        };
     }
 
     /** Allows or forbids this purpose in a key of the given class. */

@@ -1,12 +1,11 @@
 package io.craton.hsm.core.lifecycle;
 
 import io.craton.hsm.core.limit.LimitedOperation;
-import io.craton.hsm.core.mechanism.Mechanism;
-import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.rules.KeyRule;
+import io.craton.hsm.core.separation.UseEffects;
 import java.util.Optional;
 
 /**
@@ -70,17 +69,15 @@ public record KeyValidity(KeyState recorded, long startMillis, long endMillis) {
     }
 
     /**
-     * The rule that forbids this use, if any. No state makes a key usable before its start. Only an active key may do
-     * what {@linkplain Mechanism#alsoDoes amounts to} signing. Other such uses are the only way to read existing data,
-     * so only a suspension forbids them: it can be lifted.
+     * The rule that forbids this use, if any. No state makes a key usable before its start. A suspended key does nothing
+     * that amounts to an operation which it does not permit. The other states cannot be lifted, so they keep the uses that
+     * are the only way to read existing data.
      */
-    public Optional<KeyRule> checkUse(
-            Operation operation, Mechanism mechanism, MechanismParameters parameters, long millis) {
+    public Optional<KeyRule> checkUse(Attributes key, Operation operation, UseEffects effects, long millis) {
         KeyState state = stateAt(millis);
-        boolean doesMore = mechanism
-                .alsoDoes(operation, parameters)
-                .filter(other -> other == Operation.SIGN || state == KeyState.SUSPENDED)
-                .isPresent();
+        boolean doesMore = state == KeyState.SUSPENDED
+                ? !effects.needPermission(key).stream().allMatch(state::permits)
+                : effects.alwaysInclude(Operation.SIGN);
         return state.permits(operation) && millis >= startMillis && !doesMore ? Optional.empty() : checkActive(millis);
     }
 

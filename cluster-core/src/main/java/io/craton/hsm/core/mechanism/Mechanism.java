@@ -195,9 +195,6 @@ public enum Mechanism {
 
     private static final int AES_BLOCK_BYTES = 16;
 
-    /** The shortest MACs of IPsec and SSH, and the shortest tag of AES-GCM. */
-    private static final int MIN_UNGUESSABLE_MAC_BYTES = 12;
-
     private final int id;
     private final Algorithm algorithm;
     private final Definition definition;
@@ -289,6 +286,11 @@ public enum Mechanism {
         return ParameterRules.fit(this, parameters);
     }
 
+    /** Whether an encryption can leave its IV to the token, with {@link MechanismParameters.GcmNewIv}. */
+    public boolean takesTokenIv() {
+        return parameters() == Kind.GCM || parameters() == Kind.POLY1305;
+    }
+
     public Output output() {
         return definition.output;
     }
@@ -323,25 +325,5 @@ public enum Mechanism {
     /** Whether a derived key must be protected at least as well as its base key. */
     public boolean inheritsSensitivity() {
         return algorithm.containsBaseKey() || parameters() == Kind.TLS_EXPORT;
-    }
-
-    /**
-     * The operation whose result a caller can also get from this one. Raw RSA decryption is signing, decryption in
-     * counter mode is encryption, and ECDH decapsulation is derivation. Verifying ever longer prefixes of a MAC finds
-     * the whole MAC, one byte at a time.
-     */
-    public Optional<Operation> alsoDoes(Operation operation, MechanismParameters parameters) {
-        if ((operation == Operation.DECRYPT && this == RSA_X_509)
-                || (operation == Operation.VERIFY
-                        && parameters instanceof MechanismParameters.MacLength(int bytes)
-                        && bytes < MIN_UNGUESSABLE_MAC_BYTES)) {
-            return Optional.of(Operation.SIGN);
-        }
-        if (operation == Operation.DECRYPT && this == AES_CTR) {
-            return Optional.of(Operation.ENCRYPT);
-        }
-        return operation == Operation.DECAPSULATE && algorithm == Algorithm.ECDH
-                ? Optional.of(Operation.DERIVE)
-                : Optional.empty();
     }
 }

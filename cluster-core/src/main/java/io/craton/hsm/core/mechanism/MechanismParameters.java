@@ -23,8 +23,8 @@ public sealed interface MechanismParameters {
     record Gcm(Octets iv, Octets aad, int tagBits) implements MechanismParameters {}
 
     /**
-     * A single-part AES-GCM encryption for which the module generates the IV (SP 800-38D, section 8.2.2). The output is the
-     * IV, the ciphertext and the tag.
+     * A single-part encryption with AES-GCM or ChaCha20-Poly1305 for which the module generates the IV (SP 800-38D,
+     * section 8.2.2). The output is the IV, the ciphertext and the tag.
      */
     record GcmNewIv(Octets aad, int tagBits) implements MechanismParameters {
         public static final int IV_BYTES = 12;

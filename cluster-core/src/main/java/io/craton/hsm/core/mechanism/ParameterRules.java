@@ -55,10 +55,12 @@ final class ParameterRules {
                         : parameters instanceof MechanismParameters.Gcm gcm && isGcm(gcm);
             case CCM -> parameters instanceof MechanismParameters.Ccm ccm && isCcm(ccm);
             case POLY1305 ->
-                parameters instanceof MechanismParameters.Gcm gcm
-                        && isGcm(gcm)
-                        && gcm.iv().length() == CHACHA20_NONCE_BYTES
-                        && gcm.tagBits() == MAX_GCM_TAG_BITS;
+                parameters instanceof MechanismParameters.GcmNewIv(Octets aad, int tagBits)
+                        ? isGcm(aad, tagBits) && tagBits == MAX_GCM_TAG_BITS
+                        : parameters instanceof MechanismParameters.Gcm gcm
+                                && isGcm(gcm)
+                                && gcm.iv().length() == CHACHA20_NONCE_BYTES
+                                && gcm.tagBits() == MAX_GCM_TAG_BITS;
             case MAC_LENGTH ->
                 parameters instanceof MechanismParameters.MacLength(int bytes)
                         && bytes >= 1

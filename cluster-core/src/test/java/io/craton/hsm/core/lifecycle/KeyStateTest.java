@@ -13,6 +13,8 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.KeyRule;
+import io.craton.hsm.core.separation.UseEffects;
+import io.craton.hsm.core.separation.UseTable;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -95,10 +98,13 @@ final class KeyStateTest {
 
         assertThat(LongStream.of(START - 1, START, END - 1, END).mapToObj(validity::stateAt))
                 .containsExactly(before, recorded, recorded, after);
-        assertThat(validity.checkUse(Operation.DECRYPT, Mechanism.AES_CBC, None.NONE, START - 1))
-                .isPresent();
-        assertThat(validity.checkUse(Operation.DECRYPT, Mechanism.AES_CBC, None.NONE, END))
-                .isEmpty();
+        assertThat(checkDecryption(validity, Mechanism.AES_CBC, START - 1)).isPresent();
+        assertThat(checkDecryption(validity, Mechanism.AES_CBC, END)).isEmpty();
+    }
+
+    private static Optional<KeyRule> checkDecryption(KeyValidity validity, Mechanism mechanism, long millis) {
+        UseEffects effects = UseTable.effects(DATED, Operation.DECRYPT, mechanism, None.NONE, 0);
+        return validity.checkUse(DATED, Operation.DECRYPT, effects, millis);
     }
 
     @Test
@@ -112,10 +118,8 @@ final class KeyStateTest {
     void allowsRawRsaDecryptionOnlyWhileActive() {
         KeyValidity validity = KeyValidity.of(DATED);
 
-        assertThat(validity.checkUse(Operation.DECRYPT, Mechanism.RSA_X_509, None.NONE, START))
-                .isEmpty();
-        assertThat(validity.checkUse(Operation.DECRYPT, Mechanism.RSA_X_509, None.NONE, END))
-                .contains(KeyRule.KEY_DEACTIVATED);
+        assertThat(checkDecryption(validity, Mechanism.RSA_X_509, START)).isEmpty();
+        assertThat(checkDecryption(validity, Mechanism.RSA_X_509, END)).contains(KeyRule.KEY_DEACTIVATED);
     }
 
     @Test

@@ -128,8 +128,10 @@ public record KeyDescription(Key.Version version) {
         }
         List<Mechanism> allowed = key.mechanisms(AttributeType.ALLOWED_MECHANISMS);
         if (!allowed.isEmpty()) {
-            sentences.add("Limited to "
+            sentences.add("Allows only the " + (allowed.size() == 1 ? "mechanism " : "mechanisms ")
                     + KeyWords.list(allowed.stream().map(Mechanism::name).toList()) + ".");
+        } else {
+            sentences.add("Allows every mechanism of its type and usages.");
         }
         return sentences;
     }

@@ -219,21 +219,15 @@ public final class KeyOperations {
                 throw Refusal.malformed("Convergent encryption takes no associated data, because a repeated plaintext"
                         + " would then allow forgeries. Make it part of the context.");
             }
-            // For AES-GCM and for a convergent key, the token chooses the IV and returns it first.
-            boolean isGenerated = !isConvergent && key.scheme().mechanism() == Mechanism.AES_GCM;
-            byte[] iv = new byte[key.scheme().ivBytes()];
-            int prefix = isGenerated || isConvergent ? 0 : iv.length;
-            if (prefix > 0) {
-                ModuleRandom.fill(iv);
-            }
+            // The token chooses the IV and returns it first. A convergent key ignores the one in the parameters.
             Octets aad = Octets.copyOf(associatedData);
-            byte[] encrypted = key.ask(
-                    isGenerated
+            byte[] ciphertext = key.ask(
+                    !isConvergent && key.scheme().mechanism().takesTokenIv()
                             ? new MechanismParameters.GcmNewIv(aad, Scheme.GCM_TAG_BITS)
-                            : key.scheme().parameters(Octets.wrap(iv), aad),
+                            : key.scheme()
+                                    .parameters(
+                                            Octets.wrap(new byte[key.scheme().ivBytes()]), aad),
                     (session, use) -> new HsmRequest.Encrypt(session, use, Input.of(plaintext)));
-            byte[] ciphertext = Arrays.copyOf(iv, prefix + encrypted.length);
-            System.arraycopy(encrypted, 0, ciphertext, prefix, encrypted.length);
             return new Result(version.number(), key.scheme().mechanism(), Octets.wrap(ciphertext));
         });
     }

@@ -45,9 +45,12 @@ enum SubkeyUse {
 
     /** The attributes from which the mechanism follows. */
     Attributes attributes(Attributes key) {
-        return this == HMAC_KEY || this == VALUE_AS_HMAC_KEY
-                ? key.toBuilder().put(KeyType.GENERIC_SECRET).build()
-                : key;
+        return switch (this) {
+            case NONE, DERIVED -> key;
+            case HMAC_KEY -> Attributes.builder().put(KeyType.GENERIC_SECRET).build();
+            case VALUE_AS_HMAC_KEY ->
+                key.toBuilder().put(KeyType.GENERIC_SECRET).build();
+        };
     }
 
     MechanismParameters parameters(MechanismParameters ofMechanism, Octets context) {

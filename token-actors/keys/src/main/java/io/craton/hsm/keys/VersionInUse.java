@@ -25,6 +25,7 @@ import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.KeyRule;
@@ -65,10 +66,24 @@ public final class VersionInUse {
         this.choice = choice;
         this.context = context;
         this.subkey = SubkeyUse.of(attributes, purpose, choice, context, this::subject);
-        this.scheme = Scheme.of(purpose, subkey.attributes(attributes), choice).orElseThrow(() -> unsuitable(purpose));
+        this.scheme = scheme(purpose, subkey.attributes(attributes));
         details.obstacle(operation, purpose, keys.time()).ifPresent(reason -> {
             throw Refusal.of(Fault.KEY_FUNCTION_NOT_PERMITTED, subject() + reason);
         });
+    }
+
+    /** If the key allows no mechanism that fits, the token gets the usual one, and refuses and records the use. */
+    private Scheme scheme(Scheme.Purpose purpose, Attributes key) {
+        Optional<Scheme> allowed = Scheme.of(purpose, key, choice);
+        return allowed.isPresent()
+                ? allowed.get()
+                : Scheme.of(
+                                purpose,
+                                key.toBuilder()
+                                        .remove(AttributeType.ALLOWED_MECHANISMS)
+                                        .build(),
+                                choice)
+                        .orElseThrow(() -> unsuitable(purpose));
     }
 
     /** Uses the selected part of a key, whatever the stage of its version. */
@@ -132,13 +147,6 @@ public final class VersionInUse {
         }
     }
 
-    /** For a use that the token does not see as such. */
-    public void require(Right right, String action) {
-        if (!token.permits(right, attributes)) {
-            throw TokenRefusals.notGranted(Fault.KEY_FUNCTION_NOT_PERMITTED, action + " with " + key(), right.text());
-        }
-    }
-
     public <R> R ask(MechanismParameters parameters, BiFunction<SessionHandle, OperationSpec, HsmRequest<R>> request) {
         OperationSpec use = new OperationSpec(scheme.mechanism(), subkey.parameters(parameters, context), part());
         return token.inSession(session -> request.apply(session, use), this::explained);
@@ -180,7 +188,11 @@ public final class VersionInUse {
         if (Denial.of(refused).equals(Optional.of(Denial.USE_NOT_GRANTED))) {
             Right missing =
                     refused.reason(MissingRight.class).map(MissingRight::right).orElse(Right.of(operation));
-            return TokenRefusals.notGranted(fault, KeyWords.word(operation) + " with " + key(), missing.text());
+            String action = missing == Right.of(operation)
+                    ? KeyWords.word(operation) + " with " + key()
+                    : missing.text() + " with " + key() + ", which this use of " + scheme.mechanism()
+                            + " could also do";
+            return TokenRefusals.notGranted(fault, action, missing.text());
         }
         if (refused.isRefused(KeyRule.KEY_DISABLED)) {
             return TokenAccess.refusal(KeyRefusal.of(version.holds()));
@@ -250,8 +262,8 @@ public final class VersionInUse {
                 .keyState()
                 .filter(state -> !state.permits(operation))
                 .map(state -> " is " + state.word() + ", so it cannot " + verb + ".")
-                .orElseGet(
-                        () -> " is not permitted to " + verb + " with " + scheme.mechanism() + ". Check its usages.");
+                .orElseGet(() -> " is not permitted to " + verb + " with " + scheme.mechanism()
+                        + ". Check its usages and mechanisms.");
     }
 
     /** The same for every cause, so that it tells an attacker nothing. */

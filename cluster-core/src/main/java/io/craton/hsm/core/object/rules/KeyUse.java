@@ -15,6 +15,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.separation.UseTable;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +59,33 @@ final class KeyUse {
 
     static Outcome<Unit> usable(
             Attributes key, Operation operation, Mechanism mechanism, MechanismParameters parameters) {
+        Outcome<Unit> usable = fits(key, operation, mechanism, parameters);
+        if (!usable.isDone()) {
+            return usable;
+        }
+        if (!UseTable.lists(key, operation, mechanism, parameters)) {
+            return Outcome.refused(Fault.MECHANISM_INVALID);
+        }
+        return evadesDecryptUsage(key, operation, mechanism, parameters)
+                ? Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED)
+                : usable;
+    }
+
+    /**
+     * Programs rely on usage attributes that restrict functions and not results, as the standard defines them. So only a
+     * key that is bound to its mechanisms loses a use, and only one that works as well with an IV from the token.
+     */
+    private static boolean evadesDecryptUsage(
+            Attributes key, Operation operation, Mechanism mechanism, MechanismParameters parameters) {
+        return operation == Operation.ENCRYPT
+                && mechanism.takesTokenIv()
+                && !key.flag(AttributeType.DECRYPT)
+                && !key.mechanisms(AttributeType.ALLOWED_MECHANISMS).isEmpty()
+                && UseTable.effects(key, operation, mechanism, parameters, 0).alwaysInclude(Operation.DECRYPT);
+    }
+
+    private static Outcome<Unit> fits(
+            Attributes key, Operation operation, Mechanism mechanism, MechanismParameters parameters) {
         if (!(parameters instanceof MechanismParameters.Subkey subkey)) {
             return usable(key, operation, mechanism).flatMap(_ -> parametersFit(mechanism, parameters));
         }
@@ -75,12 +103,14 @@ final class KeyUse {
         return usable.flatMap(_ -> parametersFit(mechanism, subkey.inner()));
     }
 
-    /** A key that only wraps or derives, or whose uses were turned off, computes no HMACs either. */
+    /**
+     * A key that only wraps or derives, or whose uses were turned off, computes no HMACs either. CKA_ALLOWED_MECHANISMS
+     * restricts the key's own value, of which the HMACs reveal nothing.
+     */
     private static Outcome<Unit> hasHmacKey(Attributes key, Mechanism mechanism) {
         boolean isPermitted = mechanism.algorithm() == Algorithm.HMAC
                 && ObjectSchema.of(key).has(AttributeType.VENDOR_HMAC_KEY)
-                && (key.flag(AttributeType.SIGN) || key.flag(AttributeType.DECRYPT))
-                && allows(key, mechanism);
+                && (key.flag(AttributeType.SIGN) || key.flag(AttributeType.DECRYPT));
         return isPermitted ? Outcome.OK : Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED);
     }
 
@@ -123,12 +153,12 @@ final class KeyUse {
                 : Outcome.refused(Fault.KEY_SIZE_RANGE);
     }
 
-    static Outcome<Unit> digestible(Attributes key) {
+    static Outcome<Unit> digestible(Attributes key, Mechanism digest) {
         if (!key.objectClass().equals(Optional.of(ObjectClass.SECRET_KEY))) {
             return Outcome.refused(Fault.KEY_TYPE_INCONSISTENT);
         }
         // Two digests compute the first step of HKDF, and with it every subkey of a derived key.
-        if (KeyLimits.areOn(key) || key.has(AttributeType.VENDOR_DERIVATION)) {
+        if (KeyLimits.areOn(key) || key.has(AttributeType.VENDOR_DERIVATION) || !allows(key, digest)) {
             return Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED);
         }
         long bytes = key.number(AttributeType.VALUE_LEN).orElse(0L);

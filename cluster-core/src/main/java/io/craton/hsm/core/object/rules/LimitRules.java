@@ -23,8 +23,15 @@ final class LimitRules {
                         .isPresent();
     }
 
-    /** Another use could do the work of the limited one: raw RSA signing decrypts, for example. */
-    static boolean gainsUse(Attributes before, Attributes after) {
-        return KeyLimits.areOn(before) && LimitedOperation.anyGained(before, after);
+    /**
+     * Whether a change of the usages evades a limit. A further use could do the work of the limited one, and without the
+     * limited usage, the others would no longer count against it.
+     */
+    static boolean evades(Attributes before, Attributes after) {
+        return KeyLimits.areOn(before)
+                && (LimitedOperation.anyGained(before, after)
+                        || KeyLimits.of(after).limits().stream()
+                                .anyMatch(it -> it.operation().isPermittedBy(before)
+                                        && !it.operation().isPermittedBy(after)));
     }
 }

@@ -54,7 +54,7 @@ final class ObjectChange {
             }
         }
         Attributes result = current.toBuilder().putAll(changes).build();
-        if (LimitRules.gainsUse(current, result)) {
+        if (LimitRules.evades(current, result)) {
             return Outcome.refused(Fault.ATTRIBUTE_READ_ONLY);
         }
         return ValueRules.fitsOneObject(result)

@@ -179,8 +179,8 @@ public final class ObjectRules {
      * <p>Refused: KEY_TYPE_INCONSISTENT if it is not a secret key, KEY_SIZE_RANGE if the value is unreadable and so
      * short that its digest would reveal it.
      */
-    public static Outcome<Unit> digestible(Attributes key) {
-        return KeyUse.digestible(key);
+    public static Outcome<Unit> digestible(Attributes key, Mechanism digest) {
+        return KeyUse.digestible(key, digest);
     }
 
     /**

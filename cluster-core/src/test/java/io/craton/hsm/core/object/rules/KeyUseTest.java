@@ -141,8 +141,8 @@ final class KeyUseTest {
                 .put(AttributeType.SENSITIVE, sensitive)
                 .put(AttributeType.EXTRACTABLE, extractable)
                 .build();
-        assertThat(fault(ObjectRules.digestible(key))).isEqualTo(expected);
-        assertThat(ObjectRules.digestible(allUsages(Kind.RSA_PRIVATE)))
+        assertThat(fault(ObjectRules.digestible(key, Mechanism.SHA256))).isEqualTo(expected);
+        assertThat(ObjectRules.digestible(allUsages(Kind.RSA_PRIVATE), Mechanism.SHA256))
                 .isEqualTo(Outcome.refused(Fault.KEY_TYPE_INCONSISTENT));
     }
 

@@ -115,6 +115,7 @@ final class KeyManagement {
                                 spec.spec,
                                 KeyProperties.DEFAULT
                                         .withPurposes(Set.of(usage.purpose))
+                                        .bound()
                                         .with(KeyProperty.TAGS, tags.isEmpty() ? null : tags));
         return described(call, new AwsKey(name, key, spec, List.of(usage)));
     }

@@ -10,6 +10,7 @@ import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.SuppliedKey;
@@ -98,8 +99,10 @@ final class KeyRoutes {
         if (change.disables()) {
             call.keys().configuration().requireLifecycle(call.name(), spec, "disable a key");
         }
-        Key key = creation.apply(
-                KeyProperties.DEFAULT.withPurposes(purposes).with(KeyProperty.TAGS, tags.isEmpty() ? null : tags));
+        Key key = creation.apply(KeyProperties.DEFAULT
+                .withPurposes(purposes)
+                .bound(Algorithm.AES_KW, Algorithm.AES_KWP)
+                .with(KeyProperty.TAGS, tags.isEmpty() ? null : tags));
         return ItemRoutes.current(call, change.disables() ? call.keys().setVersionEnabled(key, false) : key);
     }
 

@@ -86,6 +86,7 @@ final class KeyMessages {
                 .withPurposes(options.getPurposesList().stream()
                         .map(it -> KeyPurpose.valueOf(it.name()))
                         .collect(Collectors.toSet()))
+                .bound()
                 .withExposure(options.getWrappable() ? KeyProperties.Exposure.WRAPPED : KeyProperties.Exposure.NONE)
                 .with(KeyProperty.TAGS, given(options.getTags()))
                 .with(KeyProperty.VALID_FROM, given(options.getValidFrom()))

@@ -60,7 +60,12 @@ class GrantedChangeTest {
     void permitsExactlyTheGrantedOperations(
             String allow, boolean sign, boolean read, boolean create, boolean copy, boolean change, boolean destroy) {
         for (String keys : List.of("label=@own*", "keys=all")) {
-            ObjectHandle key = app.key("@own");
+            ObjectHandle key = app.asOwner(generate(
+                    app.owning,
+                    app.aes("@own")
+                            .put(AttributeType.ENCRYPT, false)
+                            .put(AttributeType.DECRYPT, false)
+                            .put(AttributeType.DERIVE, false)));
             app.grant(keys + " allow=" + allow);
             Template toSession = Template.of(
                     Attributes.builder().put(AttributeType.TOKEN, false).build());

@@ -8,6 +8,7 @@ import static io.craton.hsm.actors.edge.TestApplication.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.access.ApplicationCounts;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
@@ -52,17 +53,27 @@ class GrantedRightsTest {
 
     @Test
     void needsExactlyTheRightOfEachOperation() {
-        ObjectHandle key = key(hidden("@own"));
+        ObjectHandle key = key(onlyFor(AttributeType.SIGN, AttributeType.VERIFY));
+        ObjectHandle cipher = key(onlyFor(AttributeType.ENCRYPT, AttributeType.DECRYPT));
+        HsmRequest.Encrypt encrypt = new HsmRequest.Encrypt(
+                session,
+                new OperationSpec(Mechanism.AES_GCM, new MechanismParameters.GcmNewIv(Octets.EMPTY, 128), cipher),
+                DATA);
+        byte[] sealed = done(app.ask(encrypt));
         ObjectHandle wrapping = key(wrapping());
         ObjectHandle moving = done(app.ask(generate(session, extractable("").put(AttributeType.TOKEN, false))));
         byte[] mac = done(app.ask(app.mac(key)));
         byte[] wrapped = done(app.ask(wrap(wrapping, moving)));
         Map<Right, HsmRequest<?>> requests = Map.of(
-                Right.ENCRYPT, new HsmRequest.Encrypt(session, use(Mechanism.AES_ECB, key), DATA),
-                Right.DECRYPT, new HsmRequest.Decrypt(session, use(Mechanism.AES_ECB, key), DATA),
+                Right.ENCRYPT, encrypt,
+                Right.DECRYPT,
+                        new HsmRequest.Decrypt(
+                                session,
+                                gcm(Octets.copyOf(sealed, 0, 12), cipher),
+                                Input.of(sealed, 12, sealed.length - 12)),
                 Right.SIGN, app.mac(key),
                 Right.VERIFY, new HsmRequest.Verify(session, use(Mechanism.AES_CMAC, key), DATA, mac),
-                Right.DERIVE, hash(key),
+                Right.DERIVE, hash(key(onlyFor(AttributeType.DERIVE))),
                 Right.WRAP, wrap(wrapping, moving),
                 Right.UNWRAP, unwrap(wrapping, wrapped, false));
 
@@ -72,6 +83,37 @@ class GrantedRightsTest {
             app.grant("label=@own allow=" + right.text());
             done(app.ask(request));
         });
+    }
+
+    @Test
+    void choosesNoInputOfAesWithOnlyTheRightToEncrypt() {
+        ObjectHandle key = key(onlyFor(AttributeType.ENCRYPT));
+        Octets block = Octets.wrap(new byte[16]);
+        List<OperationSpec> uses = List.of(
+                use(Mechanism.AES_ECB, key),
+                new OperationSpec(Mechanism.AES_CBC, new MechanismParameters.Iv(block), key),
+                new OperationSpec(Mechanism.AES_CTR, new MechanismParameters.Counter(32, block), key),
+                gcm(block, key));
+
+        for (OperationSpec use : uses) {
+            app.grant("label=@own allow=encrypt");
+            unusable(new HsmRequest.Encrypt(session, use, DATA), Denial.USE_NOT_GRANTED);
+            unusable(new HsmRequest.BeginOperation(session, 1, Operation.ENCRYPT, use), Denial.USE_NOT_GRANTED);
+            app.grant("label=@own allow=encrypt,decrypt");
+            done(app.ask(new HsmRequest.Encrypt(session, use, DATA)));
+        }
+    }
+
+    @Test
+    void cannotTurnOffAUsageToImitateIt() {
+        ObjectHandle key = key(onlyFor(AttributeType.ENCRYPT, AttributeType.SIGN));
+        app.grant("label=@own allow=encrypt,decrypt,create,destroy");
+
+        unusable(new HsmRequest.Encrypt(session, use(Mechanism.AES_ECB, key), DATA), Denial.USE_NOT_GRANTED);
+        app.assertDenied(
+                change(key, Attributes.builder().put(AttributeType.SIGN, false)),
+                Fault.ACTION_PROHIBITED,
+                Denial.CHANGE_NOT_GRANTED);
     }
 
     @Test
@@ -262,7 +304,8 @@ class GrantedRightsTest {
         ObjectHandle key = key(hidden("@own"));
         app.grant("label=@own");
         done(app.ask(new HsmRequest.BeginOperation(session, 2, Operation.DECRYPT, use(Mechanism.AES_ECB, key))));
-        done(app.ask(new HsmRequest.BeginOperation(session, 3, Operation.SIGN, use(Mechanism.AES_CMAC, key))));
+        done(app.ask(new HsmRequest.BeginOperation(
+                session, 3, Operation.SIGN, use(Mechanism.AES_CMAC, key(onlyFor(AttributeType.SIGN))))));
         done(app.ask(digest(key)));
 
         app.grant("label=@own allow=sign");
@@ -320,15 +363,24 @@ class GrantedRightsTest {
     }
 
     private Attributes.Builder wrapping() {
-        Attributes.Builder key = hidden("@own").put(AttributeType.WRAP, true).put(AttributeType.UNWRAP, true);
+        return onlyFor(AttributeType.WRAP, AttributeType.UNWRAP);
+    }
+
+    private Attributes.Builder onlyFor(AttributeType... usages) {
+        Attributes.Builder key = hidden("@own");
         Stream.of(
                         AttributeType.ENCRYPT,
                         AttributeType.DECRYPT,
                         AttributeType.SIGN,
                         AttributeType.VERIFY,
                         AttributeType.DERIVE)
-                .forEach(use -> key.put(use, false));
+                .forEach(usage -> key.put(usage, false));
+        Stream.of(usages).forEach(usage -> key.put(usage, true));
         return key;
+    }
+
+    private static OperationSpec gcm(Octets iv, ObjectHandle key) {
+        return new OperationSpec(Mechanism.AES_GCM, new MechanismParameters.Gcm(iv, Octets.EMPTY, 128), key);
     }
 
     private HsmRequest.WrapKey wrap(ObjectHandle wrapping, ObjectHandle key) {

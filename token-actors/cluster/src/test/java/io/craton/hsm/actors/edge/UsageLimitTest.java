@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.AttributeAnswer;
@@ -77,6 +78,30 @@ final class UsageLimitTest {
                         .put(AttributeType.SENSITIVE, false)
                         .put(AttributeType.EXTRACTABLE, true)
                         .build())));
+    }
+
+    @Test
+    void computesNoKeyStreamAfterTheLastDecryption() {
+        ObjectHandle key = done(ask(new HsmRequest.GenerateKey(
+                session,
+                Mechanism.AES_KEY_GEN,
+                Template.of(limits("decrypt=1")
+                        .put(AttributeType.TOKEN, true)
+                        .put(AttributeType.VALUE_LEN, 32)
+                        .build()))));
+        OperationSpec ecb = new OperationSpec(Mechanism.AES_ECB, MechanismParameters.None.NONE, key);
+        OperationSpec ownIv = new OperationSpec(
+                Mechanism.AES_GCM, new MechanismParameters.Gcm(Octets.wrap(new byte[12]), Octets.EMPTY, 128), key);
+        OperationSpec tokenIv =
+                new OperationSpec(Mechanism.AES_GCM, new MechanismParameters.GcmNewIv(Octets.EMPTY, 128), key);
+        done(ask(new HsmRequest.Decrypt(session, ecb, Input.of(DATA))));
+
+        for (OperationSpec use : List.of(ecb, ownIv)) {
+            assertRefused(ask(new HsmRequest.Encrypt(session, use, Input.of(DATA))), Fault.KEY_EXHAUSTED);
+            assertRefused(ask(new HsmRequest.BeginOperation(session, 1, Operation.ENCRYPT, use)), Fault.KEY_EXHAUSTED);
+        }
+        done(ask(new HsmRequest.Encrypt(session, tokenIv, Input.of(DATA))));
+        assertRefused(set(key, Attributes.builder().put(AttributeType.DECRYPT, false)), Fault.ATTRIBUTE_READ_ONLY);
     }
 
     private ObjectHandle key(String limits) {

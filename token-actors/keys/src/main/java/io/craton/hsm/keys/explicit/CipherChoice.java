@@ -35,7 +35,7 @@ public record CipherChoice(Algorithm algorithm, MechanismParameters parameters, 
 
     /** The same cipher with an IV that the module generates and returns first. Empty if it cannot replace this IV. */
     public Optional<CipherChoice> withModuleIv() {
-        return algorithm == Algorithm.AES_GCM
+        return (algorithm == Algorithm.AES_GCM || algorithm == Algorithm.CHACHA20_POLY1305)
                         && randomIv.length() == MechanismParameters.GcmNewIv.IV_BYTES
                         && parameters instanceof MechanismParameters.Gcm(Octets _, Octets aad, int tagBits)
                 ? Optional.of(new CipherChoice(
@@ -82,14 +82,16 @@ public record CipherChoice(Algorithm algorithm, MechanismParameters parameters, 
         return algorithm == Algorithm.AES_KW || algorithm == Algorithm.AES_KWP;
     }
 
-    /** Whether it applies AES to single blocks without authentication, from which a caller can build other modes. */
-    boolean isUnauthenticated() {
-        return Set.of(Algorithm.AES_ECB, Algorithm.AES_CBC, Algorithm.AES_CBC_PAD, Algorithm.AES_CTR)
-                .contains(algorithm);
-    }
-
-    /** Whether an encryption can give the key stream of somebody else's message. */
-    boolean revealsKeyStream() {
-        return randomIv.isEmpty() && (isUnauthenticated() || tagBytes() > 0);
+    /** Whether the token takes its input in parts, with the parameters as they are. */
+    boolean worksInParts() {
+        return padding == Padding.NONE
+                && Set.of(
+                                Algorithm.AES_ECB,
+                                Algorithm.AES_CBC,
+                                Algorithm.AES_CBC_PAD,
+                                Algorithm.AES_CTR,
+                                Algorithm.AES_GCM,
+                                Algorithm.CHACHA20_POLY1305)
+                        .contains(algorithm);
     }
 }

@@ -8,7 +8,6 @@ import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.id.ObjectHandle;
-import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.keys.KeyOperations;
 import io.craton.hsm.keys.TokenAccess;
@@ -70,9 +69,7 @@ public final class CipherStreams {
      * @throws Refusal TOO_MANY_REQUESTS if the session has {@link #MAX_PER_SESSION} streams
      */
     public Octets begin(PartOperations part, Operation operation, CipherChoice cipher) {
-        if (cipher.padding() != Padding.NONE
-                || cipher.algorithm() == Algorithm.AES_CCM
-                || (!cipher.isUnauthenticated() && cipher.tagBytes() == 0)) {
+        if (!cipher.worksInParts()) {
             throw Refusal.of(Fault.MECHANISM_INVALID, "This cipher or padding does not work in several parts.");
         }
         VersionInUse use = part.inUse(operation, cipher);

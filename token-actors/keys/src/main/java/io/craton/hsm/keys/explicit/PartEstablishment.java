@@ -29,7 +29,6 @@ import io.craton.hsm.keys.KeyEstablishment;
 import io.craton.hsm.keys.KeyEstablishment.NewKey;
 import io.craton.hsm.keys.KeyOperations;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.MechanismChoice;
 import io.craton.hsm.keys.Scheme;
 import io.craton.hsm.keys.Scheme.Purpose;
@@ -127,12 +126,6 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
                     ProblemKind.NOT_ALLOWED,
                     "A key that you cannot read derives only keys that are not extractable, with 128, 192 or a larger multiple of 64 bits.");
         }
-        if (object.objectClass() == ObjectClass.SECRET_KEY
-                && (object.permits(Operation.SIGN) || object.permits(Operation.ENCRYPT))) {
-            throw new Refusal(
-                    ProblemKind.NOT_ALLOWED,
-                    "A MAC or an encryption with this key could reveal the derived key. Use a key whose only usage is to derive.");
-        }
         if (!derivesItself(how)) {
             throw Refusal.of(
                     Fault.MECHANISM_INVALID, "This derivation needs another type of key, or one that you can read.");
@@ -222,7 +215,15 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
             CipherChoice cipher,
             BiFunction<SessionHandle, OperationSpec, HsmRequest<byte[]>> request) {
         VersionInUse original = inUse(operation, cipher.mechanism());
-        original.require(Right.of(operation), KeyWords.word(operation));
+        // The token sees only the copy, which needs no grant and allows every mechanism.
+        if (Scheme.of(Purpose.EXPLICIT, object.attributes(), cipher.mechanism()).isEmpty()) {
+            throw Refusal.of(Fault.KEY_FUNCTION_NOT_PERMITTED, "The key does not allow this mechanism.");
+        }
+        if (!keys.token().permits(Right.of(operation), object.attributes())) {
+            throw new Refusal(
+                    ProblemKind.NOT_ALLOWED,
+                    "The application needs the right " + Right.of(operation).text() + " on the key.");
+        }
         if (object.objectClass() == ObjectClass.SECRET_KEY
                 && object.attributes().flag(AttributeType.VENDOR_FIPS_APPROVED)
                 && !cipher.isKeyWrap()) {

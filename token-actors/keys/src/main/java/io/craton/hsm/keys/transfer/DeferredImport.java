@@ -147,8 +147,10 @@ public record DeferredImport(KeyService keys, String name) {
                     Placeholder.IMPORT.tagsWith(present, ""),
                     ApplicationTags.of(present.current()),
                     Map.of(CHECK, check));
-            KeyProperties properties =
-                    KeyProperties.DEFAULT.withPurposes(announced.purposes()).with(KeyProperty.TAGS, tags);
+            KeyProperties properties = KeyProperties.DEFAULT
+                    .withPurposes(announced.purposes())
+                    .bound()
+                    .with(KeyProperty.TAGS, tags);
             new WrappedImport(keys, wrappingKey::handle)
                     .importKey(new KeyEstablishment.NewKey(name, spec, properties), SETTINGS, Duration.ZERO, wrapped);
         });

@@ -102,7 +102,7 @@ record TransitKeyType(String word, int number, KeySpec spec, Set<KeyPurpose> pur
     }
 
     KeyProperties properties() {
-        return KeyProperties.DEFAULT.withPurposes(purposes);
+        return KeyProperties.DEFAULT.withPurposes(purposes).bound();
     }
 
     boolean isCipher() {

@@ -242,20 +242,15 @@ class KmipCryptographyTest {
         Ttlv key = client.register(KEY, CIPHER);
 
         assertThat(writer.refused(Operation.ENCRYPT, key, ECB, DATA)).isEqualTo(ResultReason.PERMISSION_DENIED);
+        assertThat(writer.call(Operation.ENCRYPT, key, with(BlockCipherMode.GCM, RANDOM), DATA)
+                        .has(Tag.IV_COUNTER_NONCE))
+                .isTrue();
         for (BlockCipherMode mode : List.of(BlockCipherMode.CBC, BlockCipherMode.CTR, BlockCipherMode.GCM)) {
-            assertThat(writer.call(Operation.ENCRYPT, key, with(mode, RANDOM), DATA)
-                            .has(Tag.IV_COUNTER_NONCE))
-                    .isTrue();
-            for (boolean inParts : List.of(false, true)) {
-                assertThatThrownBy(() -> writer.call(
-                                Operation.ENCRYPT,
-                                key,
-                                with(mode, RANDOM),
-                                DATA,
-                                Tag.IV_COUNTER_NONCE.of(bytes(16)),
-                                Tag.INIT_INDICATOR.of(inParts)))
-                        .hasMessageContaining("--allow decrypt");
-            }
+            Ttlv how = with(mode, RANDOM);
+            assertThatThrownBy(() -> writer.call(Operation.ENCRYPT, key, how, DATA, Tag.IV_COUNTER_NONCE.of(bytes(16))))
+                    .hasMessageContaining("--allow decrypt");
+            assertThatThrownBy(() -> writer.call(Operation.ENCRYPT, key, how, DATA, Tag.INIT_INDICATOR.of(true)))
+                    .hasMessageContaining("--allow decrypt");
         }
     }
 
@@ -296,12 +291,14 @@ class KmipCryptographyTest {
     }
 
     @Test
-    void decryptsNoBlocksWithAKeyThatWraps() {
+    void decryptsWithAKeyThatWrapsOnlyWithTheRightToUnwrap() {
+        KmipClient reader =
+                KmipClient.of(FIXTURE, FIXTURE.application("opener", "slot=0 keys=all allow=encrypt,decrypt,wrap"));
         Ttlv key = client.confined("DECRYPT WRAP_KEY");
 
         for (Ttlv how : List.of(ECB, with(BlockCipherMode.NIST_KEY_WRAP))) {
-            assertThatThrownBy(() -> kmip.call(Operation.DECRYPT, key, how, DATA))
-                    .hasMessageContaining("can wrap keys");
+            assertThatThrownBy(() -> reader.call(Operation.DECRYPT, key, how, DATA))
+                    .hasMessageContaining("--allow unwrap");
         }
     }
 

@@ -169,7 +169,10 @@ public final class KeyTransport {
         List<ObjectResolver.Resolved> others = new ArrayList<>();
         for (ObjectHandle handle : use.parameters().otherKeys()) {
             Outcome<Outcome.Unit> added = access.openKey(
-                            call, session, handle, key -> RequiredRights.toDeriveWith(key, use.mechanism()))
+                            call,
+                            session,
+                            handle,
+                            key -> RequiredRights.toDeriveWith(key, use.mechanism(), use.parameters()))
                     .flatMap(other -> ObjectRules.usable(other.object().attributes(), Operation.DERIVE, use.mechanism())
                             .flatMap(_ -> access.states()
                                     .permits(call, session.slot(), other.object(), Operation.DERIVE, use))

@@ -115,6 +115,7 @@ public final class DataPlane {
             Computation<T> work) {
         UsageBudget.Charge charge = limits.charge(call, session.slot(), use.key(), operation, bytes);
         int inputBytes = input.map(Input::length).orElse(0);
+
         return metered(
                 operation,
                 use,
@@ -187,7 +188,7 @@ public final class DataPlane {
                         .of(session.slot())
                         .flatMap(custodian -> allowed(custodian, resolved, operation, use)
                                 .flatMap(_ -> access.states()
-                                        .permits(call, session.slot(), resolved.object(), operation, use))
+                                        .permits(call, session.slot(), resolved.object(), operation, use, inputBytes))
                                 .flatMap(_ -> budget.spend(
                                         call,
                                         session.slot(),

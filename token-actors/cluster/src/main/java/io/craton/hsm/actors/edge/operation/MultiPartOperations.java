@@ -183,7 +183,7 @@ public final class MultiPartOperations {
         }
         ActiveOperation next = begun.with(key);
         EdgeObject object = key.resolved().object();
-        return ObjectRules.digestible(object.attributes())
+        return ObjectRules.digestible(object.attributes(), begun.use().mechanism())
                 .flatMap(_ -> checkState(call, session, begun, key))
                 .flatMap(_ -> next.reserve(0))
                 .flatMap(_ -> {

@@ -21,6 +21,8 @@ import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.limit.StatefulSigning;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.separation.UseEffects;
+import io.craton.hsm.core.separation.UseTable;
 import io.craton.hsm.crypto.custody.OpenKey;
 import java.time.Duration;
 import java.util.List;
@@ -88,7 +90,7 @@ public final class UsageBudget {
             if (isPaid || key.limits().isEmpty()) {
                 return Outcome.OK;
             }
-            for (LimitedOperation counter : counters(key, operation, use)) {
+            for (LimitedOperation counter : counters(key, operation, use, bytes)) {
                 Outcome<Outcome.Unit> paid = take(call, new Counted(slot, handle, counter), key, counter.units(bytes));
                 if (!paid.isDone()) {
                     return paid;
@@ -112,9 +114,11 @@ public final class UsageBudget {
     }
 
     /** The limits of the key that a use counts against. */
-    private static List<LimitedOperation> counters(EdgeObject key, Operation operation, OperationSpec use) {
+    private static List<LimitedOperation> counters(EdgeObject key, Operation operation, OperationSpec use, long bytes) {
+        UseEffects effects = UseTable.effects(
+                key.attributes(), operation, use.mechanism(), use.parameters(), Math.toIntExact(bytes));
         List<LimitedOperation> types = Stream.concat(
-                        Stream.of(operation), use.mechanism().alsoDoes(operation, use.parameters()).stream())
+                        Stream.of(operation), effects.needPermission(key.attributes()).stream())
                 .flatMap(it -> LimitedOperation.of(it).stream())
                 .toList();
         return Stream.of(LimitedOperation.values())
@@ -130,7 +134,7 @@ public final class UsageBudget {
         }
         EdgeObject key = operation.keys().getFirst().resolved().object();
         if (!key.limits().restrict(counter)
-                || !counters(key, operation.operation(), operation.use()).contains(counter)) {
+                || !counters(key, operation.operation(), operation.use(), 0).contains(counter)) {
             return Outcome.OK;
         }
         long before = operation.countedBytes().getAndAdd(bytes);

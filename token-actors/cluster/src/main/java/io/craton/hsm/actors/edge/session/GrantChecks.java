@@ -194,6 +194,9 @@ public final class GrantChecks {
         boolean isGranted = policy.permits(Right.DESTROY, slot, before)
                 && policy.permits(Right.CREATE, slot, before)
                 && policy.permits(Right.CREATE, slot, after)
+                && (!policy.permitsOneOf(Right.USE, slot, before)
+                        || RequiredRights.toTurnOff(before, after).stream()
+                                .allMatch(right -> policy.permits(right, slot, before)))
                 && Stream.of(Right.values())
                         .filter(right -> !policy.permits(right, slot, before))
                         .noneMatch(right -> policy.bringsCloserTo(right, slot, before, after));

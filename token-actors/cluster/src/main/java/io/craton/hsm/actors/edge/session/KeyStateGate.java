@@ -19,6 +19,8 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.KeyRule;
+import io.craton.hsm.core.separation.UseEffects;
+import io.craton.hsm.core.separation.UseTable;
 import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.core.token.TokenCommand;
 import java.time.Duration;
@@ -57,6 +59,12 @@ public final class KeyStateGate {
     /** Refused: KEY_FUNCTION_NOT_PERMITTED; NO_MAJORITY if this node cannot know the state. */
     public Outcome<Outcome.Unit> permits(
             Call call, SlotId slot, EdgeObject key, Operation operation, OperationSpec use) {
+        return permits(call, slot, key, operation, use, 0);
+    }
+
+    /** The same for an operation that has its whole input. */
+    public Outcome<Outcome.Unit> permits(
+            Call call, SlotId slot, EdgeObject key, Operation operation, OperationSpec use, int inputBytes) {
         if (key.isAlwaysActive()) {
             return Outcome.OK;
         }
@@ -65,7 +73,9 @@ public final class KeyStateGate {
                 .flatMap(validity -> {
                     long now = time.millis();
                     call.names().noteState(validity.stateAt(now));
-                    return Outcome.enforce(validity.checkUse(operation, use.mechanism(), use.parameters(), now));
+                    UseEffects effects = UseTable.effects(
+                            key.attributes(), operation, use.mechanism(), use.parameters(), inputBytes);
+                    return Outcome.enforce(validity.checkUse(key.attributes(), operation, effects, now));
                 });
     }
 
