@@ -1,5 +1,5 @@
 @import io.craton.hsm.core.admin.AdminOperation
-@import io.craton.hsm.core.key.KeyProperty
+@import io.craton.hsm.core.object.TagNotation
 @import io.craton.hsm.core.key.KeySpec
 @import io.craton.hsm.ops.console.key.KeyChoices
 @import io.craton.hsm.ops.console.page.Frame
@@ -26,13 +26,10 @@
       @endif
     @endfor
     <div class="fields">
-      @for(KeyProperty property : KeyProperty.ofKind(KeyProperty.Kind.DATE))
-        @template.ui.field(label = property.title() + " (optional)", name = property.field(), type = "date", hint = property.hint())
-      @endfor
+      @template.ui.field(label = "Valid from (optional)", name = "validFrom", type = "date", hint = "The first day of use, in UTC.")
+      @template.ui.field(label = "Valid until (optional)", name = "validUntil", type = "date", hint = "The last day of use, in UTC.")
     </div>
-    @for(KeyProperty property : KeyProperty.descriptions())
-      @template.ui.field(label = property.title() + " (optional)", name = property.field(), hint = property.hint())
-    @endfor
+    @template.ui.field(label = "Tags (optional)", name = "tags", hint = TagNotation.HINT)
     @template.ui.field(label = "ID (optional)", name = "id", pattern = "([0-9a-fA-F]{2})*", hint = "Hexadecimal. The key gets a random ID if you leave it empty.")
     @template.ui.check(label = "Extractable", name = "extractable", hint = "The key can be wrapped and transferred to other tokens.")
   `)

@@ -1,5 +1,4 @@
 @import io.craton.hsm.core.admin.AdminOperation
-@import io.craton.hsm.core.key.KeyProperty
 @import io.craton.hsm.ops.api.key.KeyDetails
 @import io.craton.hsm.ops.api.key.KeyEntry
 @import io.craton.hsm.ops.api.key.KeyLimitView
@@ -49,9 +48,7 @@
     @template.ui.fact(name = "Certificate", content = @`<a href="${shown.link()}?view=certificates">Valid until ${key.certifiedUntil()} (UTC)</a>`)
   @endif
   @if(key.keyType() != null)
-    @for(KeyProperty property : KeyProperty.descriptions())
-      @template.ui.fact(name = property.title(), value = key.text(property).replace(",", ", "))
-    @endfor
+    @template.ui.fact(name = "Tags", value = key.tagsInWords().replace(",", ", "))
   @endif
   @template.ui.fact(name = "Kept in", value = shown.details().keptIn())
   @template.ui.fact(name = "Protection", value = String.join(" ", shown.details().protection()))

@@ -1,5 +1,5 @@
 @import io.craton.hsm.core.admin.AdminOperation
-@import io.craton.hsm.core.key.KeyProperty
+@import io.craton.hsm.core.object.TagNotation
 @import io.craton.hsm.ops.api.key.KeyEntry
 @import io.craton.hsm.ops.api.key.KeyLimitView
 @import io.craton.hsm.ops.api.key.VersionList
@@ -29,12 +29,10 @@
     `)
     @template.key-export(frame = frame, shown = shown)
   @endif
-  @if(loggedIn && key.keyType() != null && frame.may(AdminOperation.KEY_CHANGE_PROPERTY))
-    @for(KeyProperty property : KeyProperty.descriptions())
-      @template.ui.dialog(frame = frame, label = "Edit " + property.field(), about = "of " + KeyFormat.label(key), submit = "Save", action = shown.forms() + "/properties", fields = Map.of("property", property.field(), "replace", "true"), cli = "craton-admin key " + property.field() + shown.selection() + " --replace --set TEXT", content = @`
-        @template.ui.field(label = property.title(), name = "set", value = key.text(property), hint = property.hint())
-      `)
-    @endfor
+  @if(loggedIn && key.keyType() != null && frame.may(AdminOperation.KEY_TAG))
+    @template.ui.dialog(frame = frame, label = "Edit tags", about = "of " + KeyFormat.label(key), submit = "Save", action = shown.forms() + "/tags", fields = Map.of("replace", "true"), cli = "craton-admin key tags" + shown.selection() + " --replace --set TEXT", content = @`
+      @template.ui.field(label = "Tags", name = "set", value = key.tagsInWords(), hint = TagNotation.HINT)
+    `)
   @endif
   @if(loggedIn && frame.may(AdminOperation.KEY_RENAME))
     @template.ui.dialog(frame = frame, label = "Rename", about = KeyFormat.label(key), action = shown.forms() + "/rename",

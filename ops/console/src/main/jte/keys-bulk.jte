@@ -1,5 +1,5 @@
 <%-- The actions for several keys. All can be undone, and all need the same permission as the list. --%>
-@import io.craton.hsm.core.key.KeyProperty
+@import io.craton.hsm.core.object.TagNotation
 @import io.craton.hsm.ops.console.page.Frame
 @import java.util.Map
 @param Frame frame
@@ -7,8 +7,8 @@
 !{String path = "/slots/" + slot + "/selected-keys/";}
 !{var reason = @`@template.ui.field(label = "Reason", name = "reason", required = true, hint = "The token and the audit log keep it.")`;}
 @template.ui.bulk(content = @`
-  @template.ui.dialog(frame = frame, label = "Change tags", about = "of the selected keys", action = path + "properties", fields = Map.of("property", KeyProperty.TAGS.field()), content = @`
-    @template.ui.field(label = "Tags to set", name = "set", hint = KeyProperty.TAGS.hint())
+  @template.ui.dialog(frame = frame, label = "Change tags", about = "of the selected keys", action = path + "tags", content = @`
+    @template.ui.field(label = "Tags to set", name = "set", hint = TagNotation.HINT)
     @template.ui.field(label = "Tags to remove", name = "remove", hint = "Their names, separated by commas.")
   `)
   @template.ui.dialog(frame = frame, label = "Suspend", about = "the selected keys", action = path + "suspend", content = @`

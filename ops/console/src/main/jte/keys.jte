@@ -1,5 +1,4 @@
 @import io.craton.hsm.core.Printable
-@import io.craton.hsm.core.key.KeyProperty
 @import io.craton.hsm.ops.api.key.KeyEntry
 @import io.craton.hsm.ops.api.key.KeyList
 @import io.craton.hsm.ops.console.key.KeyChoices
@@ -35,9 +34,7 @@
   @template.ui.select(label = "Usage", name = "usage", value = list.value("usage"), options = List.of("", "All", "sign", "Sign", "verify", "Verify", "encrypt", "Encrypt", "decrypt", "Decrypt", "wrap", "Wrap", "unwrap", "Unwrap", "derive", "Derive"))
   @template.ui.select(label = "State", name = "state", value = list.value("state"), options = KeyChoices.states())
   @template.ui.select(label = "Unused for", name = "unusedDays", value = list.value("unusedDays"), options = List.of("", "Any time", "7", "7 days", "30", "30 days", "90", "90 days", "365", "A year"))
-  @for(KeyProperty property : KeyProperty.descriptions())
-    @template.ui.field(label = property.title(), name = property.field(), type = "search", value = list.value(property.field()))
-  @endfor
+  @template.ui.field(label = "Tags", name = "tags", type = "search", value = list.value("tags"))
   <input type="hidden" name="sort" value="${list.value("sort")}">
   @template.ui.menu(about = "of the list", label = "Columns", content = @`
     <fieldset>
@@ -69,7 +66,7 @@
     @for(KeyEntry key : list.rows())
       !{boolean isUnique = list.rows().stream().filter(it -> it.label().equals(key.label())).count() == 1;}
       <tr>
-        <th scope="row">@if(loggedIn)@template.ui.pick(id = key.key(), name = KeyFormat.label(key))@endif<a href="${list.path()}/${KeyFormat.address(key, isSorted && isUnique)}">${KeyFormat.label(key)}</a>@template.key-extractable(how = key.extractable())@if(!KeyFormat.expiry(key).isEmpty()) @template.ui.badge(text = KeyFormat.expiry(key), tone = "warn")@endif<span class="sub">${KeyFormat.kind(key)}@if(!isUnique && !key.label().isEmpty()), handle ${key.key()}@endif@if(key.deletionAt() != null), deletion scheduled@endif</span>@for(String text : key.properties().values())<span class="sub">${Printable.shortened(text)}</span>@endfor</th>
+        <th scope="row">@if(loggedIn)@template.ui.pick(id = key.key(), name = KeyFormat.label(key))@endif<a href="${list.path()}/${KeyFormat.address(key, isSorted && isUnique)}">${KeyFormat.label(key)}</a>@template.key-extractable(how = key.extractable())@if(!KeyFormat.expiry(key).isEmpty()) @template.ui.badge(text = KeyFormat.expiry(key), tone = "warn")@endif<span class="sub">${KeyFormat.kind(key)}@if(!isUnique && !key.label().isEmpty()), handle ${key.key()}@endif@if(key.deletionAt() != null), deletion scheduled@endif</span>@for(String text : key.tags().isEmpty() ? List.<String>of() : List.of(key.tagsInWords()))<span class="sub">${Printable.shortened(text)}</span>@endfor</th>
         @for(KeyColumn column : columns)
           <td data-label="${column.title()}" class="${column.isWideOnly() && (column != KeyColumn.STATE || key.availability().reasons().isEmpty()) ? "wide-only" : ""}${column == KeyColumn.USES ? " num" : ""}">@template.key-cell(frame = frame, key = key, column = column)</td>
         @endfor

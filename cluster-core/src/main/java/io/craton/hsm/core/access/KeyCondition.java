@@ -42,7 +42,7 @@ public record KeyCondition(AttributeType type, AttributeValue value, boolean isP
         AttributeType type = named(AttributeType.values(), name)
                 .filter(it -> !it.isKeyMaterial())
                 // Operators change tags without the approvals that a grant needs.
-                .filter(it -> it != AttributeType.VENDOR_TAGS && it != AttributeType.VENDOR_METADATA)
+                .filter(it -> !it.isDescriptive())
                 .orElseThrow(() -> notSelectable(name));
         return switch (type.kind()) {
             case BYTES -> bytes(type, text);

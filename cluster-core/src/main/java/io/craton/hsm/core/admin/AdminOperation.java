@@ -614,12 +614,12 @@ public enum AdminOperation {
             MANAGE_OBJECTS,
             "Make the previous version of a key current again, and keep the newer one",
             Trait.APPROVAL),
-    KEY_CHANGE_PROPERTY(
-            "key.change-property",
+    KEY_TAG(
+            "key.tag",
             POST,
-            "/api/v1/token-sessions/{token-session}/keys/{key}/properties",
+            "/api/v1/token-sessions/{token-session}/keys/{key}/tags",
             MANAGE_OBJECTS,
-            "Change a property that describes a key",
+            "Set or remove tags of a key",
             Trait.APPROVAL),
     KEY_LIMIT_SHOW(
             "key-limit.show",

@@ -9,6 +9,7 @@ import io.craton.hsm.core.codec.proto.TokenStateProto;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.VersionLedger;
+import io.craton.hsm.core.lifecycle.Constraints;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStates;
@@ -41,6 +42,9 @@ final class KeyStateRecords {
         record.earlyStartMillis().ifPresent(entry::setEarlyStartMillis);
         record.scheduledEnd().ifPresent(change -> entry.setScheduledEnd(write(change)));
         record.holds().forEach(hold -> entry.addHolds(hold.ordinal()));
+        if (!record.constraints().equals(Constraints.NONE)) {
+            entry.setConstraints(ConstraintRecords.write(record.constraints()));
+        }
         return entry.build();
     }
 
@@ -71,7 +75,8 @@ final class KeyStateRecords {
                         .distinct()
                         .sorted()
                         .toList(),
-                proto.getTimesDisabled());
+                proto.getTimesDisabled(),
+                proto.hasConstraints() ? ConstraintRecords.read(proto.getConstraints()) : Constraints.NONE);
     }
 
     private static KeyHold hold(int ordinal) {

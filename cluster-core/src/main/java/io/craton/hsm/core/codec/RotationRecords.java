@@ -1,5 +1,6 @@
 package io.craton.hsm.core.codec;
 
+import io.craton.hsm.core.codec.proto.AttributesChangedProto;
 import io.craton.hsm.core.codec.proto.DeletionProto;
 import io.craton.hsm.core.codec.proto.KeyRotatedProto;
 import io.craton.hsm.core.codec.proto.KeyStageProto;
@@ -106,6 +107,20 @@ final class RotationRecords {
                 proto.getObjectsList().stream().map(SharedRecords::read).toList(),
                 read(proto.getVersionsList()),
                 proto.hasCreator() ? Optional.of(UsageRecords.read(proto.getCreator())) : Optional.empty());
+    }
+
+    static AttributesChangedProto write(TokenEvent.AttributesChanged event) {
+        return AttributesChangedProto.newBuilder()
+                .addAllObjects(
+                        event.objects().stream().map(SharedRecords::write).toList())
+                .build();
+    }
+
+    static TokenEvent read(AttributesChangedProto proto) {
+        Check.known(proto);
+        Check.within(1, VersionLedger.MAX_VERSIONS * Key.MAX_PARTS, proto.getObjectsCount(), "changed objects");
+        return new TokenEvent.AttributesChanged(
+                proto.getObjectsList().stream().map(SharedRecords::read).toList());
     }
 
     static KeyVersionProto write(VersionRecord version) {

@@ -127,6 +127,8 @@ public final class TokenEventCodec {
             case TokenEvent.Duplicated it -> proto.setDuplicated(DuplicateRecords.write(it));
             case TokenEvent.Restoring it -> proto.setRestoring(RestoreRecords.write(it));
             case TokenEvent.HoldChanged it -> proto.setHoldChanged(KeyStateRecords.write(it));
+            case TokenEvent.ConstraintsChanged it -> proto.setConstraintsChanged(ConstraintRecords.write(it));
+            case TokenEvent.AttributesChanged it -> proto.setAttributesChanged(RotationRecords.write(it));
             case TokenEvent.KeyStatesChanged it -> proto.setKeyStatesChanged(KeyStateRecords.write(it));
             case TokenEvent.UsesReported it -> proto.setUsesReported(UsageRecords.write(it.report()));
             case TokenEvent.SealedAgain it -> proto.setSealedAgain(proto(it));
@@ -249,6 +251,8 @@ public final class TokenEventCodec {
             case DEVICE_LEDGER_CHANGED -> DeviceRecords.read(proto.getDeviceLedgerChanged());
             case DUPLICATED -> DuplicateRecords.read(proto.getDuplicated());
             case RESTORING -> RestoreRecords.read(proto.getRestoring());
+            case CONSTRAINTS_CHANGED -> ConstraintRecords.read(proto.getConstraintsChanged());
+            case ATTRIBUTES_CHANGED -> RotationRecords.read(proto.getAttributesChanged());
             case HOLD_CHANGED -> KeyStateRecords.read(proto.getHoldChanged());
             case KEY_STATES_CHANGED -> KeyStateRecords.read(proto.getKeyStatesChanged());
             case USES_REPORTED -> UsageRecords.read(proto.getUsesReported());

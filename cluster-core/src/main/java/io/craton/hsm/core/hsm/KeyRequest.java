@@ -10,6 +10,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyCreation;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
@@ -81,8 +82,18 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
     record Change(KeyScope scope, ObjectHandle key, KeyChange change) implements Changing {}
 
     /** Generates the next version. See {@link VersionTerms}. */
-    record Rotate(SessionHandle session, ObjectHandle key, int ifVersion, long overlapMillis, Staging staging)
+    record Rotate(
+            SessionHandle session,
+            ObjectHandle key,
+            int ifVersion,
+            long overlapMillis,
+            Staging staging,
+            List<KeyEdit> edits)
             implements Changing {
+        public Rotate(SessionHandle session, ObjectHandle key, int ifVersion, long overlapMillis, Staging staging) {
+            this(session, key, ifVersion, overlapMillis, staging, List.of());
+        }
+
         @Override
         public KeyScope scope() {
             return KeyScope.of(session);
@@ -100,8 +111,19 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
             int ifVersion,
             long overlapMillis,
             Staging staging,
-            List<Template> templates)
+            List<Template> templates,
+            List<KeyEdit> edits)
             implements Changing {
+        public AddVersion(
+                SessionHandle session,
+                ObjectHandle key,
+                int ifVersion,
+                long overlapMillis,
+                Staging staging,
+                List<Template> templates) {
+            this(session, key, ifVersion, overlapMillis, staging, templates, List.of());
+        }
+
         @Override
         public KeyScope scope() {
             return KeyScope.of(session);

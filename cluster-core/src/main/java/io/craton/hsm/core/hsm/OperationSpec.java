@@ -4,6 +4,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.core.mechanism.Operation;
 import java.util.Optional;
 
 /**
@@ -11,9 +12,15 @@ import java.util.Optional;
  *
  * @param key {@link #NO_KEY} for a digest
  * @param login present if the user entered the PIN for this use
+ * @param wrapsData whether an encryption or decryption is that of a key which the caller holds. Among the {@linkplain
+ *     io.craton.hsm.core.lifecycle.VersionConstraints#permitted permitted operations}, it then needs wrapping or unwrapping.
  */
 public record OperationSpec(
-        Mechanism mechanism, MechanismParameters parameters, ObjectHandle key, Optional<Login> login) {
+        Mechanism mechanism,
+        MechanismParameters parameters,
+        ObjectHandle key,
+        Optional<Login> login,
+        boolean wrapsData) {
     /** The handle that stands for no key. */
     public static final ObjectHandle NO_KEY = new ObjectHandle(0);
 
@@ -27,5 +34,17 @@ public record OperationSpec(
 
     public OperationSpec(Mechanism mechanism, MechanismParameters parameters, ObjectHandle key) {
         this(mechanism, parameters, key, Optional.empty());
+    }
+
+    public OperationSpec(Mechanism mechanism, MechanismParameters parameters, ObjectHandle key, Optional<Login> login) {
+        this(mechanism, parameters, key, login, false);
+    }
+
+    /** The operation that the constraints of the key must permit. */
+    public Operation constrainedAs(Operation operation) {
+        if (!wrapsData || (operation != Operation.ENCRYPT && operation != Operation.DECRYPT)) {
+            return operation;
+        }
+        return operation == Operation.ENCRYPT ? Operation.WRAP : Operation.UNWRAP;
     }
 }

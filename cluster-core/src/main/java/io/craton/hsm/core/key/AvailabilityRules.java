@@ -5,6 +5,7 @@ import io.craton.hsm.core.device.DeviceHealth;
 import io.craton.hsm.core.hsm.ModeRefusal;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.limit.Limit;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.limit.LimitedOperation;
@@ -110,7 +111,8 @@ public record AvailabilityRules(
         Attributes attributes = version.main().attributes();
         addState(stops, version.status().validity());
         version.holds().forEach(hold -> stops.addIf(true, Obstacle.of(hold), ALL));
-        stops.addIf(version.state() == KeyState.DISABLED && version.holds().isEmpty(), Obstacle.ORIGINAL_DISABLED, ALL);
+        stops.addIf(
+                KeyValidity.of(attributes).isDisabled() && version.holds().isEmpty(), Obstacle.ORIGINAL_DISABLED, ALL);
         addLimits(stops, version.main());
         stops.addIf(
                 ModeRefusal.ofKey(attributes, isInApprovedMode).isPresent(),
@@ -156,6 +158,12 @@ public record AvailabilityRules(
         stops.addIf(validity.recorded() == KeyState.SUSPENDED, Obstacle.SUSPENDED, PROTECTING);
         stops.addIf(nowMillis >= validity.endMillis(), Obstacle.EXPIRED, PROTECTING);
         stops.addIf(nowMillis < validity.startMillis(), Obstacle.PRE_ACTIVE, ALL);
+        VersionConstraints constraints = validity.constraints();
+        stops.addIf(
+                constraints.minimum() != VersionConstraints.Minimum.MET,
+                Obstacle.BELOW_MINIMUM_VERSION,
+                constraints.minimum().isOutOfUse() ? ALL : PROTECTING);
+        stops.addIf(nowMillis >= constraints.expiresMillis(), Obstacle.EXPIRED, PROTECTING);
         stops.addIf(validity.dependsOnTime() && !isTimeAgreed, Obstacle.TIME_UNKNOWN, ALL);
     }
 

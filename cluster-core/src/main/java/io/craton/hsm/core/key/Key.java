@@ -2,14 +2,17 @@ package io.craton.hsm.core.key;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyIdentity;
+import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.usage.KeyTotals;
 import io.craton.hsm.core.usage.KeyUser;
@@ -19,6 +22,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * A key as people think of it: a name and versions, each of which consists of PKCS#11 objects. Every token object
@@ -191,12 +195,12 @@ public record Key(
             return status.record().holds();
         }
 
-        /** Whether this version is disabled by itself, whatever applies to the whole key. */
-        public boolean isDisabled() {
-            return holds().stream().anyMatch(hold -> !hold.isOnWholeKey());
+        /** Its own, and those of the keys that it was copied from. */
+        public VersionConstraints constraints() {
+            return status.validity().constraints();
         }
 
-        /** The state that it has if it is not disabled. */
+        /** The state that it has without its holds. */
         public KeyState stateIfEnabled(long nowMillis) {
             return state == KeyState.DISABLED ? status.validity().stateAt(nowMillis) : state;
         }
@@ -272,6 +276,15 @@ public record Key(
     /** The main part of the current version, whose attributes describe the key. */
     public Part main() {
         return current().main();
+    }
+
+    public KeyConstraints constraints() {
+        return current().status().record().constraints().ofKey();
+    }
+
+    /** Those of the current version, in a new map. */
+    public SortedMap<String, String> tags() {
+        return KeyTags.of(main().attributes());
     }
 
     /** The state of the current version. */

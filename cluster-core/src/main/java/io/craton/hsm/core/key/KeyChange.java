@@ -5,6 +5,7 @@ import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
+import java.util.List;
 
 /** A change of a key that stores no new object. The request names the key by the handle of one of its parts. */
 public sealed interface KeyChange {
@@ -96,6 +97,17 @@ public sealed interface KeyChange {
 
     /** Idempotent. */
     record CancelDeletion() implements KeyChange {}
+
+    /**
+     * Applies all edits or none. Idempotent. Constraints of a version apply to the named one. The result lists the main parts
+     * that it covers, oldest first.
+     *
+     * @param describesVersion whether texts change in the named version, rather than in the current and the staged one
+     */
+    record Edit(List<KeyEdit> edits, boolean describesVersion) implements KeyChange {}
+
+    /** Repeats an edit that a restore has undone, if it restricts the key further. Only a node may ask for it. */
+    record RepeatEdit(KeyEdit edit) implements KeyChange {}
 
     /**
      * Only an operator may destroy a key that waits for its deletion.

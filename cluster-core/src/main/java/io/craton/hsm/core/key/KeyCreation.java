@@ -1,19 +1,31 @@
 package io.craton.hsm.core.key;
 
+import java.util.List;
+
 /**
  * Says that the objects of a request are one new key. The token then refuses them if another key has their label or ID,
  * which PKCS#11 does not require, and keys without an ID get a random one.
  *
  * @param firstVersion above 1 for a key whose older versions were destroyed in another system. The label must then not
  *     end like that of the version.
+ * @param edits the constraints that it has from the start; its texts are among the attributes of its main part
  */
-public record KeyCreation(int firstVersion) {
+public record KeyCreation(int firstVersion, List<KeyEdit> edits) {
     /** A key that begins with version 1. */
     public static final KeyCreation DEFAULT = new KeyCreation(1);
 
+    public KeyCreation(int firstVersion) {
+        this(firstVersion, List.of());
+    }
+
     public KeyCreation {
+        edits = edits.stream().filter(it -> !(it instanceof KeyEdit.OfText)).toList();
         if (firstVersion < 1) {
             throw new IllegalArgumentException("first version " + firstVersion);
         }
+    }
+
+    public KeyCreation with(List<KeyEdit> chosen) {
+        return new KeyCreation(firstVersion, chosen);
     }
 }

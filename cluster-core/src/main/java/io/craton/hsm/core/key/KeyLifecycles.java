@@ -2,11 +2,14 @@ package io.craton.hsm.core.key;
 
 import io.craton.hsm.core.device.DeviceLedger;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.lifecycle.Constraints;
 import io.craton.hsm.core.lifecycle.Duplicates;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyStates;
+import io.craton.hsm.core.lifecycle.StateRecord;
 import io.craton.hsm.core.limit.LimitLedger;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -57,11 +60,18 @@ public record KeyLifecycles(
         return new KeyLifecycles(
                         parts.without(object),
                         versions.without(object),
-                        states.without(object),
+                        statesWithout(object),
                         limits.without(object),
                         duplicates.without(object),
                         devices)
                 .reindexed(withCompanions(object));
+    }
+
+    /** Only copies follow the constraints of a destroyed key, so those of others need not displace older records. */
+    private KeyStates statesWithout(ObjectHandle object) {
+        boolean isFollowed = duplicates.copied().containsKey(object);
+        return (isFollowed || !states.records().containsKey(object) ? states : states.with(object, Constraints.NONE))
+                .without(object);
     }
 
     public KeyLifecycles withParts(Collection<PartRecord> changed) {
@@ -96,8 +106,20 @@ public record KeyLifecycles(
                 .with(devices.withoutReferences());
     }
 
-    /** Whether the object is part of such a key. Destroying or renaming it would let another key take its name. */
-    public boolean isDisabledByOperator(ObjectHandle object) {
-        return states.of(mainOf(object)).holds().contains(KeyHold.OPERATOR);
+    /** Why applications may not change or destroy the object, if so. That would let another key take its name. */
+    public Optional<KeyRefusal> stopByOperator(ObjectHandle object) {
+        StateRecord record = states.of(mainOf(object));
+        if (record.holds().contains(KeyHold.OPERATOR)) {
+            return Optional.of(KeyRefusal.DISABLED_BY_OPERATOR);
+        }
+        return record.isSuspendedByOperator() ? Optional.of(KeyRefusal.SUSPENDED_BY_OPERATOR) : Optional.empty();
+    }
+
+    /** Why the object must not be destroyed, whatever the grants. The certificates of a protected key can be replaced. */
+    public Optional<KeyRefusal> protection(ObjectHandle object, boolean isFromOperator) {
+        return stopByOperator(object)
+                .filter(_ -> !isFromOperator)
+                .or(() -> Optional.of(KeyRefusal.DELETION_PROTECTED)
+                        .filter(_ -> states.of(object).constraints().protectFromDeletion()));
     }
 }

@@ -10,10 +10,10 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyDerivation;
-import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.core.object.ObjectClass;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class KeyProperties {
     /** The default purposes of the key's type, no dates, and no way out of the token. */
     public static final KeyProperties DEFAULT =
-            new KeyProperties(Attributes.NONE, Set.of(), Exposure.NONE, Map.of(), null);
+            new KeyProperties(Attributes.NONE, Set.of(), Exposure.NONE, Map.of(), null, List.of());
 
     /** How the value of a private or secret key may leave its token. */
     public enum Exposure {
@@ -40,12 +40,13 @@ public final class KeyProperties {
         READABLE
     }
 
-    /** The attributes of the private, secret and public key. Descriptions are left out of the public key. */
+    /** The attributes of the private, secret and public key. */
     private final Attributes common;
 
     private final Set<KeyPurpose> purposes;
     private final Exposure exposure;
     private final Map<ObjectClass, Attributes> ofParts;
+    private final List<KeyEdit> edits;
 
     /** The algorithms that the key allows besides those of its purposes. Null if it allows every mechanism. */
     private final @Nullable Set<Algorithm> binding;
@@ -55,7 +56,9 @@ public final class KeyProperties {
             Set<KeyPurpose> purposes,
             Exposure exposure,
             Map<ObjectClass, Attributes> ofParts,
-            @Nullable Set<Algorithm> binding) {
+            @Nullable Set<Algorithm> binding,
+            List<KeyEdit> edits) {
+        this.edits = List.copyOf(edits);
         this.binding = binding;
         this.ofParts = Map.copyOf(ofParts);
         this.common = common;
@@ -65,7 +68,7 @@ public final class KeyProperties {
 
     /** @param chosen empty for the default of the key's type */
     public KeyProperties withPurposes(Set<KeyPurpose> chosen) {
-        return new KeyProperties(common, chosen, exposure, ofParts, binding);
+        return new KeyProperties(common, chosen, exposure, ofParts, binding, edits);
     }
 
     /**
@@ -75,11 +78,11 @@ public final class KeyProperties {
      * @param further algorithms that the key's type in the caller's protocol also has
      */
     public KeyProperties bound(Algorithm... further) {
-        return new KeyProperties(common, purposes, exposure, ofParts, Set.of(further));
+        return new KeyProperties(common, purposes, exposure, ofParts, Set.of(further), edits);
     }
 
     public KeyProperties withExposure(Exposure chosen) {
-        return new KeyProperties(common, purposes, chosen, ofParts, binding);
+        return new KeyProperties(common, purposes, chosen, ofParts, binding, edits);
     }
 
     /** Sets CKA_ID, by which programs match the parts of a key. Without one, the key gets a random ID. */
@@ -88,21 +91,44 @@ public final class KeyProperties {
     }
 
     /**
-     * Sets a property from its text. Dates are days in UTC, and the period includes both.
+     * Sets the first and the last day of use, in UTC and as YYYY-MM-DD. Null leaves a date as it is.
      *
-     * @param text null to leave the property as it is
-     * @throws Refusal if the text is malformed, or the period would end before it starts
+     * @throws Refusal if a date is malformed, or the period would end before it starts
      */
-    public KeyProperties with(KeyProperty property, @Nullable String text) {
-        KeyProperties changed = text == null ? this : with(property.attribute(), property.encode(text));
-        LocalDate first =
-                KeyDates.date(changed.common, AttributeType.START_DATE).orElse(LocalDate.MIN);
-        if (KeyDates.date(changed.common, AttributeType.END_DATE)
-                .orElse(LocalDate.MAX)
-                .isBefore(first)) {
+    public KeyProperties withDates(@Nullable String first, @Nullable String last) {
+        if (first != null && last != null && date(last).isBefore(date(first))) {
             throw Refusal.malformed("The last day of a key must not be before its first day.");
         }
-        return changed;
+        KeyProperties started = first == null ? this : with(AttributeType.START_DATE, KeyDates.encode(date(first)));
+        return last == null ? started : started.with(AttributeType.END_DATE, KeyDates.encode(date(last)));
+    }
+
+    private static LocalDate date(String text) {
+        LocalDate date;
+        try {
+            date = LocalDate.parse(text);
+        } catch (DateTimeParseException e) {
+            throw Refusal.malformed("A date must have the form YYYY-MM-DD.");
+        }
+        if (date.getYear() < 1_900 || date.getYear() > 9_999) {
+            throw Refusal.malformed("The dates of a key must be in the years 1900 to 9999.");
+        }
+        return date;
+    }
+
+    /** Adds constraints, tags or a description. The key has them from the moment that it exists. */
+    public KeyProperties with(List<KeyEdit> more) {
+        return new KeyProperties(
+                common,
+                purposes,
+                exposure,
+                ofParts,
+                binding,
+                Stream.concat(edits.stream(), more.stream()).toList());
+    }
+
+    public KeyProperties withTags(Map<String, String> tags) {
+        return with(List.of(new KeyEdit.SetTags(tags, false)));
     }
 
     /** Makes a key that works only with a context. */
@@ -111,14 +137,14 @@ public final class KeyProperties {
         if (chosen != KeyDerivation.NONE) {
             changed.put(AttributeType.VENDOR_DERIVATION, chosen.number());
         }
-        return new KeyProperties(changed.build(), purposes, exposure, ofParts, binding);
+        return new KeyProperties(changed.build(), purposes, exposure, ofParts, binding, edits);
     }
 
     /** Gives one part attributes of its own, which override all other properties. */
     public KeyProperties withPart(ObjectClass part, Attributes own) {
         Map<ObjectClass, Attributes> changed = new HashMap<>(ofParts);
         changed.put(part, own);
-        return new KeyProperties(common, purposes, exposure, changed, binding);
+        return new KeyProperties(common, purposes, exposure, changed, binding, edits);
     }
 
     public Attributes ofPart(ObjectClass part) {
@@ -126,15 +152,16 @@ public final class KeyProperties {
     }
 
     private KeyProperties with(AttributeType type, Octets value) {
-        return new KeyProperties(common.toBuilder().put(type, value).build(), purposes, exposure, ofParts, binding);
+        return new KeyProperties(
+                common.toBuilder().put(type, value).build(), purposes, exposure, ofParts, binding, edits);
     }
 
     public Optional<Octets> id() {
         return common.bytes(AttributeType.ID).filter(id -> !id.isEmpty());
     }
 
-    public String tags() {
-        return KeyTags.of(common);
+    public List<KeyEdit> edits() {
+        return edits;
     }
 
     public Exposure exposure() {
@@ -176,8 +203,8 @@ public final class KeyProperties {
             key.put(AttributeType.PRIVATE, true)
                     .put(AttributeType.SENSITIVE, exposure != Exposure.READABLE)
                     .put(AttributeType.EXTRACTABLE, exposure != Exposure.NONE);
+            key.putAll(KeyEdits.applied(edits, Attributes.NONE));
         } else {
-            KeyProperty.descriptions().forEach(it -> key.remove(it.attribute()));
             key.remove(AttributeType.VENDOR_DERIVATION);
         }
         return key.putAll(ofPart(objectClass)).build();
@@ -189,5 +216,10 @@ public final class KeyProperties {
         return Stream.of(Mechanism.values())
                 .filter(it -> it.accepts(type) && algorithms.contains(it.algorithm()))
                 .toList();
+    }
+
+    /** What the request that creates such a key carries besides its templates. */
+    public KeyCreation creation() {
+        return KeyCreation.DEFAULT.with(edits);
     }
 }

@@ -3,6 +3,7 @@ package io.craton.hsm.core.key;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.lifecycle.KeyHold;
+import io.craton.hsm.core.object.KeyTags;
 import java.util.List;
 
 /** Why a token refuses a request about a key. The texts are for operators. */
@@ -45,6 +46,15 @@ public enum KeyRefusal implements Reason.WithFault {
             Fault.DEVICE_ERROR,
             "The token's device does not answer, or does not have the key. Try again. If this continues, see 'craton-admin device list'."),
     DISABLED_BY_OPERATOR("The key or secret is disabled by an operator. Only an operator can enable or destroy it."),
+    SUSPENDED_BY_OPERATOR("The key or secret is suspended by an operator. Only an operator can change or destroy it."),
+    DELETION_PROTECTED("Deletion is not allowed for this key. Allow it in the key's configuration first."),
+    IMPORT_ONLY("This imported key does not allow generated versions. Import the next version."),
+    NOT_MODIFIABLE("The key or secret is not modifiable (CKA_MODIFIABLE)."),
+    INVALID_MINIMUM(
+            Fault.ARGUMENTS_BAD,
+            "A minimum version must be between 1 and the latest version, and the minimum encryption version must not be below the minimum decryption version."),
+    INVALID_PERIOD(Fault.ARGUMENTS_BAD, "A version must not expire before it starts."),
+    TOO_MANY_TAGS(Fault.ARGUMENTS_BAD, KeyTags.LIMITS),
     DEVICE_COPY("In a device, a key can be copied only from a token object to a token object."),
     NO_DEVICE("The token does not keep its keys in a device."),
     CURRENT_VERSION(

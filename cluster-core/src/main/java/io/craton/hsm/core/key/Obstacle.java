@@ -44,7 +44,7 @@ public enum Obstacle {
             case APPLICATION -> DISABLED_BY_APPLICATION;
             case DELETION -> PENDING_DELETION;
             case VERSION -> VERSION_DISABLED;
-            case MINIMUM_VERSION -> BELOW_MINIMUM_VERSION;
+
             case ARCHIVE -> ARCHIVED;
         };
     }

@@ -125,7 +125,7 @@ public record Successor(Mechanism mechanism, Attributes key, Attributes publicKe
         return key.build();
     }
 
-    /** Trust is not inherited, because only the security officer gives it. The token adds the identity. */
+    /** Only the security officer gives trust. The leader adds the identity, the tags and the description. */
     private static Attributes template(Attributes key, Octets id) {
         ObjectSchema schema = ObjectSchema.of(key);
         Attributes.Builder template = Attributes.builder();
@@ -149,6 +149,8 @@ public record Successor(Mechanism mechanism, Attributes key, Attributes publicKe
                 .withoutOneTimeKeys()
                 .applyTo(template.remove(AttributeType.TRUSTED)
                         .remove(AttributeType.VENDOR_END_TIME)
+                        .remove(AttributeType.VENDOR_TAGS)
+                        .remove(AttributeType.VENDOR_DESCRIPTION)
                         .put(AttributeType.ID, id)
                         .build());
     }

@@ -17,8 +17,7 @@ public enum KeyHold {
     DELETION,
     /** An application has disabled one version. */
     VERSION,
-    /** The version is below the key's minimum decryption version. */
-    MINIMUM_VERSION,
+
     /** An application has archived one object. The other parts of its version stay usable. */
     ARCHIVE;
 
@@ -32,7 +31,7 @@ public enum KeyHold {
         return other == this || (this == OPERATOR && (other == APPLICATION || other == VERSION || other == ARCHIVE));
     }
 
-    /** The name in the API and in logs, such as {@code minimum-version}. */
+    /** The name in the API and in logs, such as {@code operator}. */
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

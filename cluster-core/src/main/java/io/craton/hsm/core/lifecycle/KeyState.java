@@ -13,8 +13,10 @@ public enum KeyState {
     DEACTIVATED(4),
     COMPROMISED(5),
     DESTROYED(6),
-    /** Not in the standard. It hides the other state of a key while that has a {@link KeyHold}, and permits nothing. */
-    DISABLED(7);
+    /** Not in the standard. It hides the other state of a key while a hold or a constraint stops every use. */
+    DISABLED(7),
+    /** Not in the standard. An active key has it while its {@link VersionConstraints} keep it from protecting data. */
+    RESTRICTED(8);
 
     private final int id;
 
@@ -40,7 +42,7 @@ public enum KeyState {
     public boolean permits(Operation operation) {
         return switch (this) {
             case ACTIVE -> true;
-            case SUSPENDED, DEACTIVATED, COMPROMISED -> processesProtectedData(operation);
+            case RESTRICTED, SUSPENDED, DEACTIVATED, COMPROMISED -> processesProtectedData(operation);
             case PRE_ACTIVE, DESTROYED, DISABLED -> false;
         };
     }
@@ -55,10 +57,10 @@ public enum KeyState {
     /** The transitions of figure 3 of the standard. */
     public boolean mayBecome(KeyState next) {
         return switch (next) {
-            case PRE_ACTIVE, DISABLED -> false;
+            case PRE_ACTIVE, DISABLED, RESTRICTED -> false;
             case ACTIVE -> this == PRE_ACTIVE || this == SUSPENDED;
-            case SUSPENDED -> this == ACTIVE;
-            case DEACTIVATED -> this == ACTIVE || this == SUSPENDED;
+            case SUSPENDED -> this == ACTIVE || this == RESTRICTED;
+            case DEACTIVATED -> this == ACTIVE || this == RESTRICTED || this == SUSPENDED;
             case COMPROMISED -> this != COMPROMISED && this != DESTROYED;
             case DESTROYED -> this != DESTROYED;
         };

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The recorded states and holds of the keys of a token. Immutable.
+ * The recorded states, holds and constraints of the keys of a token. Immutable.
  *
  * @param destroyed the keys in {@code records} that no longer exist; their copies still follow their records
  * @param byTime the keys, by the time of their last change
@@ -79,6 +79,17 @@ public record KeyStates(
         return changed;
     }
 
+    public KeyStates with(ObjectHandle object, Constraints constraints) {
+        return replaced(object, Optional.of(of(object).with(constraints)).filter(it -> !it.equals(StateRecord.NONE)));
+    }
+
+    /** The constraints of the key, and of the keys that it was copied from. */
+    public VersionConstraints constraintsWithOriginals(ObjectHandle key, Attributes stored) {
+        return KeyCopies.originals(stored).stream()
+                .map(original -> of(original).constraints().ofVersion())
+                .reduce(of(key).constraints().ofVersion(), VersionConstraints::and);
+    }
+
     /** Adds the record of the key to its stored attributes, where {@link KeyValidity#of} finds it. */
     public Attributes overlay(ObjectHandle key, Attributes stored) {
         StateRecord record = records.get(key);
@@ -90,7 +101,7 @@ public record KeyStates(
         return overlayWithOriginals(key, stored, StateRecord::validity);
     }
 
-    /** What the state of the key would follow from if it were enabled. Changes of state apply to this. */
+    /** What the state of the key would follow from without holds and constraints. Changes of state apply to this. */
     public KeyValidity validityWithoutHolds(ObjectHandle key, Attributes stored) {
         return KeyValidity.of(overlayWithOriginals(
                 key, stored, record -> record.withoutHolds().validity()));

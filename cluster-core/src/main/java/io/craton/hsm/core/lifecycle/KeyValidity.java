@@ -15,10 +15,18 @@ import java.util.Optional;
  * @param startMillis the start of the active period, since the epoch
  * @param endMillis the first millisecond after it
  */
-public record KeyValidity(KeyState recorded, long startMillis, long endMillis) {
+public record KeyValidity(KeyState recorded, long startMillis, long endMillis, VersionConstraints constraints) {
     public static final KeyValidity UNRESTRICTED = new KeyValidity(KeyState.ACTIVE, Long.MIN_VALUE, Long.MAX_VALUE);
 
-    /** @param key with the {@linkplain KeyStates#overlay overlay} of its token, as in leases and lists */
+    public KeyValidity(KeyState recorded, long startMillis, long endMillis) {
+        this(recorded, startMillis, endMillis, VersionConstraints.NONE);
+    }
+
+    /**
+     * Attributes do not show the constraints; {@link #with} adds them.
+     *
+     * @param key with the {@linkplain KeyStates#overlay overlay} of its token, as in leases and lists
+     */
     public static KeyValidity of(Attributes key) {
         return new KeyValidity(
                 key.number(AttributeType.VENDOR_KEY_STATE)
@@ -32,7 +40,7 @@ public record KeyValidity(KeyState recorded, long startMillis, long endMillis) {
 
     /** Writes the recorded state and the end into the attributes, where they are stricter than the present ones. */
     public Attributes addedTo(Attributes key) {
-        if (equals(UNRESTRICTED)) {
+        if (with(VersionConstraints.NONE).equals(UNRESTRICTED)) {
             return key;
         }
         Attributes.Builder all = key.toBuilder()
@@ -42,12 +50,17 @@ public record KeyValidity(KeyState recorded, long startMillis, long endMillis) {
         return (endsEarlier ? all.put(AttributeType.VENDOR_DEACTIVATION_TIME, endMillis) : all).build();
     }
 
+    public KeyValidity with(VersionConstraints changed) {
+        return new KeyValidity(recorded, startMillis, endMillis, changed);
+    }
+
+    /** Whether the key has a hold. */
     public boolean isDisabled() {
         return recorded == KeyState.DISABLED;
     }
 
     public boolean dependsOnTime() {
-        return startMillis != Long.MIN_VALUE || endMillis != Long.MAX_VALUE;
+        return startMillis != Long.MIN_VALUE || endMillis != Long.MAX_VALUE || constraints.dependsOnTime();
     }
 
     /** The restrictions of both. */
@@ -55,10 +68,20 @@ public record KeyValidity(KeyState recorded, long startMillis, long endMillis) {
         return new KeyValidity(
                 recorded.id() >= other.recorded.id() ? recorded : other.recorded,
                 Math.max(startMillis, other.startMillis),
-                Math.min(endMillis, other.endMillis));
+                Math.min(endMillis, other.endMillis),
+                constraints.and(other.constraints));
     }
 
     public KeyState stateAt(long millis) {
+        if (constraints.checkEnabled(millis).isPresent()) {
+            return KeyState.DISABLED;
+        }
+        KeyState state = unconstrainedStateAt(millis);
+        return state == KeyState.ACTIVE && constraints.checkProtects(millis).isPresent() ? KeyState.RESTRICTED : state;
+    }
+
+    /** The state that the key has if its constraints are lifted. */
+    public KeyState unconstrainedStateAt(long millis) {
         if (recorded == KeyState.COMPROMISED || recorded == KeyState.DEACTIVATED || isDisabled()) {
             return recorded;
         }
@@ -75,7 +98,7 @@ public record KeyValidity(KeyState recorded, long startMillis, long endMillis) {
      */
     public Optional<KeyRule> checkUse(Attributes key, Operation operation, UseEffects effects, long millis) {
         KeyState state = stateAt(millis);
-        boolean doesMore = state == KeyState.SUSPENDED
+        boolean doesMore = recorded == KeyState.SUSPENDED
                 ? !effects.needPermission(key).stream().allMatch(state::permits)
                 : effects.alwaysInclude(Operation.SIGN);
         return state.permits(operation) && millis >= startMillis && !doesMore ? Optional.empty() : checkActive(millis);
@@ -100,7 +123,25 @@ public record KeyValidity(KeyState recorded, long startMillis, long endMillis) {
             case SUSPENDED -> Optional.of(KeyRule.KEY_SUSPENDED);
             case DEACTIVATED, DESTROYED -> Optional.of(KeyRule.KEY_DEACTIVATED);
             case COMPROMISED -> Optional.of(KeyRule.KEY_COMPROMISED);
-            case DISABLED -> Optional.of(KeyRule.KEY_DISABLED);
+            case DISABLED -> isDisabled() ? Optional.of(KeyRule.KEY_DISABLED) : constraints.checkEnabled(millis);
+            case RESTRICTED -> constraints.checkProtects(millis);
         };
+    }
+
+    /**
+     * Whether the value may be read, if attributes and grants allow it. A client that applies a key itself needs the value
+     * before the key's period and after it. Reading is the only use of a secret, so that must be within its period.
+     */
+    public boolean revealsValueAt(long millis, boolean isSecret) {
+        return recorded != KeyState.SUSPENDED
+                && !isDisabled()
+                && !constraints.isDeletedAt(millis)
+                && constraints.minimum() != VersionConstraints.Minimum.BELOW_DECRYPTION
+                && (!isSecret || constraints.isInPeriodAt(millis));
+    }
+
+    /** Whether {@link #revealsValueAt} is true at any time. */
+    public boolean alwaysRevealsValue() {
+        return !constraints.dependsOnTime() && revealsValueAt(0, true);
     }
 }

@@ -29,7 +29,10 @@ public record StateChange(KeyState to, String reason, UserAndTime by) {
 
     /** @throws IllegalArgumentException if the state or the reason cannot be recorded */
     public static void check(KeyState to, String reason) {
-        if (to == KeyState.PRE_ACTIVE || to == KeyState.DESTROYED || to == KeyState.DISABLED) {
+        if (to == KeyState.PRE_ACTIVE
+                || to == KeyState.DESTROYED
+                || to == KeyState.DISABLED
+                || to == KeyState.RESTRICTED) {
             throw new IllegalArgumentException("the state " + to.word() + " is not recorded");
         }
         if (reason.getBytes(StandardCharsets.UTF_8).length > MAX_REASON_BYTES) {
@@ -39,5 +42,10 @@ public record StateChange(KeyState to, String reason, UserAndTime by) {
 
     public long atMillis() {
         return by.atMillis();
+    }
+
+    /** Whether an operator has suspended the key with this change, so that only an operator can change the state again. */
+    public boolean isSuspensionByOperator() {
+        return to == KeyState.SUSPENDED && by.user().isOperator();
     }
 }

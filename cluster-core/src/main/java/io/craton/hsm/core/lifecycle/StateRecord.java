@@ -17,9 +17,10 @@ public record StateRecord(
         Optional<Long> earlyStartMillis,
         Optional<StateChange> scheduledEnd,
         List<KeyHold> holds,
-        long timesDisabled) {
+        long timesDisabled,
+        Constraints constraints) {
     public static final StateRecord NONE =
-            new StateRecord(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), 0);
+            new StateRecord(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), 0, Constraints.NONE);
 
     /** The state without regard to any date or hold. */
     public KeyState state() {
@@ -31,29 +32,41 @@ public record StateRecord(
         return new KeyValidity(
                 holds.isEmpty() ? state() : KeyState.DISABLED,
                 Long.MIN_VALUE,
-                scheduledEnd.map(StateChange::atMillis).orElse(Long.MAX_VALUE));
+                scheduledEnd.map(StateChange::atMillis).orElse(Long.MAX_VALUE),
+                constraints.ofVersion());
     }
 
-    /** Ignores a change that is not a transition, so nothing revives a deactivated or compromised key. */
+    /**
+     * Ignores a change that is not a transition, so nothing revives a deactivated or compromised key. An operator's
+     * suspension replaces that of an application, which could otherwise end it.
+     */
     public StateRecord after(StateChange change, StateChange.Effect effect) {
-        boolean isTransition = state().mayBecome(change.to());
+        boolean isTransition = state().mayBecome(change.to())
+                || (state() == KeyState.SUSPENDED && change.isSuspensionByOperator() && !isSuspendedByOperator());
         return switch (effect) {
             case IMMEDIATE ->
                 isTransition
-                        ? new StateRecord(Optional.of(change), earlyStartMillis, scheduledEnd, holds, timesDisabled)
+                        ? new StateRecord(
+                                Optional.of(change), earlyStartMillis, scheduledEnd, holds, timesDisabled, constraints)
                         : this;
             case EARLY_START ->
                 isTransition || state() == KeyState.ACTIVE
                         ? new StateRecord(
-                                Optional.of(change), Optional.of(change.atMillis()), scheduledEnd, holds, timesDisabled)
+                                Optional.of(change),
+                                Optional.of(change.atMillis()),
+                                scheduledEnd,
+                                holds,
+                                timesDisabled,
+                                constraints)
                         : this;
             case CANCELLED_END ->
                 scheduledEnd.equals(Optional.of(change))
-                        ? new StateRecord(last, earlyStartMillis, Optional.empty(), holds, timesDisabled)
+                        ? new StateRecord(last, earlyStartMillis, Optional.empty(), holds, timesDisabled, constraints)
                         : this;
             case SCHEDULED_END ->
                 change.atMillis() < validity().endMillis()
-                        ? new StateRecord(last, earlyStartMillis, Optional.of(change), holds, timesDisabled)
+                        ? new StateRecord(
+                                last, earlyStartMillis, Optional.of(change), holds, timesDisabled, constraints)
                         : this;
         };
     }
@@ -66,10 +79,19 @@ public record StateRecord(
                 Stream.of(KeyHold.values())
                         .filter(it -> it == hold ? isPlaced : holds.contains(it))
                         .toList(),
-                timesDisabled + (hold == KeyHold.OPERATOR && isPlaced ? 1 : 0));
+                timesDisabled + (hold == KeyHold.OPERATOR && isPlaced ? 1 : 0),
+                constraints);
     }
 
     StateRecord withoutHolds() {
-        return new StateRecord(last, earlyStartMillis, scheduledEnd, List.of(), timesDisabled);
+        return new StateRecord(last, earlyStartMillis, scheduledEnd, List.of(), timesDisabled, constraints);
+    }
+
+    StateRecord with(Constraints changed) {
+        return new StateRecord(last, earlyStartMillis, scheduledEnd, holds, timesDisabled, changed);
+    }
+
+    public boolean isSuspendedByOperator() {
+        return last.filter(StateChange::isSuspensionByOperator).isPresent();
     }
 }

@@ -136,12 +136,22 @@ public enum AttributeType {
     VENDOR_KEY_UID(141, Kind.BYTES),
     /** Vendor-defined: see {@link KeyIdentity#permanentNameOf}. */
     VENDOR_PERMANENT_NAME(142, Kind.BYTES),
-    /** Vendor-defined: the text of the key's {@link KeyTags}. */
+    /** Vendor-defined: the key's {@link KeyTags}. */
     VENDOR_TAGS(150, Kind.BYTES),
     /** Vendor-defined: a name in UTF-8 by which grants select the object. It never changes. */
     VENDOR_OWNER(151, Kind.BYTES),
     /** Vendor-defined: the object's {@link ObjectMetadata}. */
     VENDOR_METADATA(152, Kind.BYTES),
+    /** Vendor-defined: what a key is for, as free text in UTF-8. */
+    VENDOR_DESCRIPTION(153, Kind.BYTES),
+    /** Vendor-defined: the format of a secret, as free text in UTF-8. */
+    VENDOR_CONTENT_TYPE(154, Kind.BYTES),
+    /** Vendor-defined: the number of the {@link Placeholder} that a data object without a value is. */
+    VENDOR_PLACEHOLDER(155, Kind.NUMBER),
+    /** Vendor-defined: what a {@link Placeholder} stands for, in UTF-8. */
+    VENDOR_SUBJECT(156, Kind.BYTES),
+    /** Vendor-defined: a digest that recognises the value of a key when it is imported again. */
+    VENDOR_IMPORT_CHECK(157, Kind.BYTES),
 
     /** Vendor-defined: the number of the key's {@link KeyDerivation}, if it has one. */
     VENDOR_DERIVATION(180, Kind.NUMBER),
@@ -221,5 +231,13 @@ public enum AttributeType {
                     VENDOR_HMAC_KEY -> true;
             default -> false;
         };
+    }
+
+    /** Whether the value is text that only describes a key. It has no effect, so no grant can select by it. */
+    public boolean isDescriptive() {
+        return this == VENDOR_TAGS
+                || this == VENDOR_METADATA
+                || this == VENDOR_DESCRIPTION
+                || this == VENDOR_CONTENT_TYPE;
     }
 }

@@ -4,6 +4,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.ParameterSet;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -59,6 +60,13 @@ public final class Attributes {
 
     public Optional<Octets> bytes(AttributeType type) {
         return values.get(type) instanceof AttributeValue.Bytes(Octets value) ? Optional.of(value) : Optional.empty();
+    }
+
+    /** The bytes of an attribute as UTF-8; empty where it is absent. */
+    public String text(AttributeType type) {
+        return bytes(type)
+                .map(it -> new String(it.toByteArray(), StandardCharsets.UTF_8))
+                .orElse("");
     }
 
     public Optional<Long> number(AttributeType type) {
@@ -158,6 +166,11 @@ public final class Attributes {
 
         public Builder put(AttributeType type, Octets value) {
             return put(type, AttributeValue.of(value));
+        }
+
+        /** Puts a text in UTF-8. An empty one removes the attribute. */
+        public Builder putText(AttributeType type, String text) {
+            return text.isEmpty() ? remove(type) : put(type, Octets.wrap(text.getBytes(StandardCharsets.UTF_8)));
         }
 
         public Builder put(ObjectClass value) {

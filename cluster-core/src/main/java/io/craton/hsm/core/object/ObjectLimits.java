@@ -17,5 +17,8 @@ public final class ObjectLimits {
     /** The framing overhead counted for each attribute in a nested template. */
     public static final int NESTED_ATTRIBUTE_BYTES = 16;
 
+    /** Of a description or a content type. A list of keys carries them. */
+    public static final int MAX_DESCRIPTION_BYTES = 1_024;
+
     private ObjectLimits() {}
 }

@@ -5,6 +5,7 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Reason;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The result of a command: a refusal, an earlier result, or the events to apply. */
 public sealed interface Decision<E> {
@@ -42,5 +43,12 @@ public sealed interface Decision<E> {
 
     static <E> Decision<E> unchanged() {
         return new Accepted<>(List.of(), Result.NOTHING);
+    }
+
+    /** This decision with further events, if it is accepted and changes something. */
+    default Decision<E> followedBy(Stream<E> more) {
+        return this instanceof Accepted<E>(List<E> events, Result result) && !events.isEmpty()
+                ? new Accepted<>(Stream.concat(events.stream(), more).toList(), result)
+                : this;
     }
 }

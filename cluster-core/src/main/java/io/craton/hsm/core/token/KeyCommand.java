@@ -49,6 +49,8 @@ public sealed interface KeyCommand {
                             KeyChange.Destroy _,
                             KeyChange.Purge _,
                             KeyChange.Rename _,
+                            KeyChange.Edit _,
+                            KeyChange.RepeatEdit _,
                             KeyChange.RepeatState _ -> false;
                 };
         };

@@ -89,6 +89,8 @@ final class KeyDecisions {
                 access.refusal(version(), Right.LIFECYCLE).orElseGet(() -> setState(it));
             case KeyChange.RepeatState it -> new KeyStateDecisions(keys).repeat(key, it.change());
             case KeyChange.SetHold it -> setHold(it);
+            case KeyChange.Edit it -> new EditDecisions(keys, clock.millis()).edit(access, key, it);
+            case KeyChange.RepeatEdit it -> new EditDecisions(keys, clock.millis()).repeat(key, it.edit());
             case KeyChange.SetLimits it ->
                 access.refusal(version(), Right.LIFECYCLE).orElseGet(() -> setLimits(it));
             case KeyChange.AllocateUses it -> allocate(it);
@@ -103,25 +105,21 @@ final class KeyDecisions {
             case KeyChange.RemoveSchedule _ -> rotation().unschedule(key);
             case KeyChange.ScheduleDeletion it ->
                 access.refusal(allVersions(), Right.LIFECYCLE, Right.DESTROY)
-                        .or(this::protection)
+                        .or(() -> protection(allVersions()))
                         .orElseGet(() -> scheduleDeletion(it));
             case KeyChange.CancelDeletion _ ->
                 access.refusal(allVersions(), Right.LIFECYCLE).orElseGet(this::cancelDeletion);
             case KeyChange.Destroy it ->
-                protection()
-                        .orElseGet(() -> destroy(
-                                it.allVersions() ? allVersions() : version(),
-                                keys.loss(
-                                        key,
-                                        it.allVersions(),
-                                        access.by().user().isOperator())));
-            case KeyChange.Purge _ -> protection().orElseGet(this::purge);
+                destroy(
+                        it.allVersions() ? allVersions() : version(),
+                        keys.loss(key, it.allVersions(), access.by().user().isOperator()));
+            case KeyChange.Purge _ -> purge();
             case KeyChange.DestroyIfDue _ -> destroyIfDue();
         };
     }
 
-    private Optional<Decision<TokenEvent>> protection() {
-        return keys.protection(key, access.by().user()).map(Decision::<TokenEvent>refused);
+    private Optional<Decision<TokenEvent>> protection(List<ObjectHandle> mains) {
+        return keys.protection(mains, access.by().user()).map(Decision::<TokenEvent>refused);
     }
 
     private Optional<Decision<TokenEvent>> forOperators() {
@@ -151,15 +149,25 @@ final class KeyDecisions {
         if (!it.isForPart() && keys.part(key).filter(part -> !part.isKey()).isPresent()) {
             return Decision.refused(Fault.KEY_HANDLE_INVALID);
         }
+        if (!mayChangeState(key)) {
+            return Decision.refused(KeyRefusal.SUSPENDED_BY_OPERATOR);
+        }
         return new KeyStateDecisions(keys)
                 .change(
                         key,
                         new StateChange(it.to(), it.reason(), now()),
                         it.liftsMillis(),
                         other -> access.permits(Right.LIFECYCLE, keys.mainOf(other))
+                                && mayChangeState(other)
                                 && (!it.isForPart()
                                         || other.equals(key)
                                         || (it.to() != KeyState.ACTIVE && !isPublic(key) && !isPublic(other))));
+    }
+
+    /** Any other state permits something that a suspension does not, so only an operator ends an operator's suspension. */
+    private boolean mayChangeState(ObjectHandle object) {
+        return access.by().user().isOperator()
+                || !keys.state().lifecycles().states().of(object).isSuspendedByOperator();
     }
 
     /** False for a private or secret key, also if it is locked or destroyed. */
@@ -170,6 +178,10 @@ final class KeyDecisions {
     private Decision<TokenEvent> setHold(KeyChange.SetHold it) {
         if (it.hold() == KeyHold.DELETION) {
             return Decision.refused(Fault.ARGUMENTS_BAD);
+        }
+        if (!it.isPlaced() && isHeldAgainstRequester()) {
+            return access.refusal(version(), Right.LIFECYCLE)
+                    .orElseGet(() -> Decision.refused(KeyRefusal.DISABLED_BY_OPERATOR));
         }
         if (it.hold() == KeyHold.ARCHIVE) {
             return access.refusal(version(), Right.LIFECYCLE)
@@ -187,6 +199,17 @@ final class KeyDecisions {
                                 mains,
                                 holds.flatMap(hold -> new KeyStateDecisions(keys).hold(mains, hold, it.isPlaced())))
                         : Decision.refused(KeyRefusal.NOT_A_KEY));
+    }
+
+    /** An application that lifted its own hold would believe that the key works again. */
+    private boolean isHeldAgainstRequester() {
+        return !access.by().user().isOperator()
+                && keys.state()
+                        .lifecycles()
+                        .states()
+                        .of(keys.mainOf(key))
+                        .holds()
+                        .contains(KeyHold.OPERATOR);
     }
 
     /** An operator can disable an object that the token cannot read without the PIN. */
@@ -282,6 +305,7 @@ final class KeyDecisions {
     private Decision<TokenEvent> destroy(List<ObjectHandle> mains, Optional<KeyRefusal> obstacle) {
         List<ObjectHandle> objects = partsOf(mains);
         return access.refusal(mains, Right.DESTROY)
+                .or(() -> protection(mains))
                 .or(() -> obstacle.map(Decision::<TokenEvent>refused))
                 .orElseGet(() -> areDestroyable(objects)
                         ? Decision.accepted(new TokenEvent.PartsDestroyed(objects), new Result.Objects(objects))

@@ -38,8 +38,10 @@ final class KeyStateDecisions {
         }
         Optional<Attributes> attributes =
                 state.object(key).filter(object -> !object.isPrivate()).flatMap(keys.reader()::read);
-        return Optional.of(
-                new KeyStatus(state.object(key).isPresent(), states().of(key), validity(states(), key, attributes)));
+        return Optional.of(new KeyStatus(
+                state.object(key).isPresent(),
+                states().of(key),
+                validity(states(), key, attributes).with(keys.constraintsOf(key))));
     }
 
     /**

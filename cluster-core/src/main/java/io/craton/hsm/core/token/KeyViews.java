@@ -22,6 +22,7 @@ import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.limit.LimitLedger;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.limit.LimitedKey;
@@ -30,7 +31,6 @@ import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.usage.KeyTotals;
@@ -200,7 +200,8 @@ public final class KeyViews {
             return Optional.empty();
         }
         Part main = parts.getFirst();
-        KeyValidity validity = KeyValidity.of(keys.effective(main));
+        VersionConstraints constraints = keys.constraintsOf(main.handle());
+        KeyValidity validity = KeyValidity.of(keys.effective(main)).with(constraints);
         Optional<UseCount> used = parts.stream()
                 .flatMap(part -> state.usage().of(part.handle()).totals().used().stream())
                 .reduce(UseCount::plus);
@@ -216,7 +217,9 @@ public final class KeyViews {
                 new KeyStatus(
                         true,
                         state.lifecycles().states().of(main.handle()),
-                        validity.isDisabled() ? keys.validityWithoutHolds(main.handle()) : validity),
+                        validity.isDisabled()
+                                ? keys.validityWithoutHolds(main.handle()).with(constraints)
+                                : validity),
                 new KeyTotals(state.usage().of(main.handle()).totals().created(), used),
                 duplicates.copied().containsKey(main.handle()),
                 isInBackup(main, duplicates.backedUpTo()),
@@ -279,11 +282,6 @@ public final class KeyViews {
                 shown.put(type, value);
             }
         });
-        all.bytes(AttributeType.VENDOR_TAGS)
-                .filter(it -> it.length() > longest)
-                .ifPresent(_ -> shown.put(
-                        AttributeType.VENDOR_TAGS,
-                        Octets.wrap(KeyTags.settings(KeyTags.of(all)).getBytes(StandardCharsets.UTF_8))));
         // Few PKCS#11 applications set the dates of a certificate.
         all.bytes(AttributeType.VALUE)
                 .filter(_ -> all.objectClass().equals(Optional.of(ObjectClass.CERTIFICATE)))
@@ -391,7 +389,10 @@ public final class KeyViews {
         return new SearchPage.Hit(
                 key,
                 keys.effective(object).toBuilder().remove(AttributeType.VALUE).build(),
-                new KeyStatus(true, state.lifecycles().states().of(handle), keys.validityWithoutHolds(handle)),
+                new KeyStatus(
+                        true,
+                        state.lifecycles().states().of(handle),
+                        keys.validityWithoutHolds(handle).with(keys.constraintsOf(handle))),
                 state.usage()
                         .of(handle)
                         .totals()

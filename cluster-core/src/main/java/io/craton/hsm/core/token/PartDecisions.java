@@ -6,8 +6,11 @@ import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.Key.Part;
+import io.craton.hsm.core.key.KeyCreation;
+import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.PartRecord;
+import io.craton.hsm.core.lifecycle.Constraints;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
@@ -49,10 +52,23 @@ final class PartDecisions {
             TokenKeys keys, TokenCommand.CreateObjects creation, TokenEvent.ObjectsCreated event, Result result) {
         PartDecisions parts = new PartDecisions(keys, creation, keys.read(event.objects()));
         parts.relate();
-        return (creation.creation().isPresent() ? parts.takenName() : Optional.<Decision<TokenEvent>>empty())
+        Decision<TokenEvent> accepted = new Decision.Accepted<>(
+                Stream.concat(Stream.of(event), parts.event().stream()).toList(), result);
+        return creation.creation()
+                .flatMap(_ -> parts.takenName())
                 .or(() -> parts.claimedName().map(Decision::<TokenEvent>refused))
-                .orElseGet(() -> new Decision.Accepted<>(
-                        Stream.concat(Stream.of(event), parts.event().stream()).toList(), result));
+                .orElseGet(() -> parts.constrained(creation.creation().orElse(KeyCreation.DEFAULT), accepted));
+    }
+
+    private Decision<TokenEvent> constrained(KeyCreation key, Decision<TokenEvent> accepted) {
+        if (key.edits().isEmpty()) {
+            return accepted;
+        }
+        Constraints constraints = new EditDecisions(keys, creation.by().atMillis())
+                .ofNewVersion(Constraints.NONE, created.getFirst(), key.firstVersion(), key.edits());
+        return KeyEdits.problem(constraints)
+                .map(Decision::<TokenEvent>refused)
+                .orElseGet(() -> accepted.followedBy(EditDecisions.recording(created, constraints)));
     }
 
     /** Whether a public key or certificate is that of a key. One that states no public key belongs by its ID. */

@@ -8,6 +8,8 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.Key.Part;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.PartRecord;
 import io.craton.hsm.core.key.Rotation;
@@ -18,6 +20,7 @@ import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.key.VersionTerms;
+import io.craton.hsm.core.lifecycle.Constraints;
 import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -33,6 +36,7 @@ import io.craton.hsm.core.usage.UserAndTime;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -83,7 +87,8 @@ final class RotationDecisions {
         if (current.isEmpty()) {
             return Optional.of(Decision.refused(KeyRefusal.NOT_CURRENT));
         }
-        if (!terms.map(it -> isPeriod(it.overlapMillis())).orElse(isGenerated)) {
+        if (!terms.map(it -> isPeriod(it.overlapMillis()) && areOfOneVersion(it.edits()))
+                .orElse(isGenerated)) {
             return Optional.of(Decision.refused(Fault.ARGUMENTS_BAD));
         }
         return access.refusal(List.of(current.get().key()), Right.LIFECYCLE)
@@ -99,6 +104,10 @@ final class RotationDecisions {
                 .filter(main -> KeyIdentity.hasFixedValue(main.attributes())
                         && !access.by().user().isOperator())
                 .map(_ -> KeyRefusal.FIXED_VALUE);
+    }
+
+    private static boolean areOfOneVersion(List<KeyEdit> edits) {
+        return edits.size() <= KeyEdit.MAX_AT_ONCE && edits.stream().noneMatch(KeyEdit.OfKey.class::isInstance);
     }
 
     private static boolean isPeriod(long millis) {
@@ -122,6 +131,9 @@ final class RotationDecisions {
                 : main.is(ObjectClass.PRIVATE_KEY) || main.is(ObjectClass.SECRET_KEY) || main.is(ObjectClass.DATA);
         if (!version.hasValidNumber() || !hasSuccessors) {
             return Optional.of(KeyRefusal.NOT_ROTATABLE);
+        }
+        if (isGenerated && constraintsOf(version).ofKey().isImportOnly()) {
+            return Optional.of(KeyRefusal.IMPORT_ONLY);
         }
         // Java gives only the certificate a label.
         int length = member.parts().stream()
@@ -161,6 +173,10 @@ final class RotationDecisions {
         return Rotation.isLabelTaken(member, number, label -> keys.having(AttributeType.LABEL, label));
     }
 
+    private Constraints constraintsOf(VersionRecord version) {
+        return state.lifecycles().states().of(version.key()).constraints();
+    }
+
     private KeyState stateOf(VersionRecord version) {
         return keys.stateOf(version.key(), clock.millis());
     }
@@ -173,7 +189,7 @@ final class RotationDecisions {
                 .flatMap(it -> it.attributes().number(AttributeType.VENDOR_START_TIME))
                 .filter(start -> start == validity.startMillis())
                 .isPresent();
-        return present == KeyState.SUSPENDED
+        return validity.recorded() == KeyState.SUSPENDED
                 || (present == KeyState.PRE_ACTIVE && (!successorWaits || validity.recorded() != KeyState.ACTIVE));
     }
 
@@ -198,7 +214,7 @@ final class RotationDecisions {
             }
             return (it.plan().isPresent() ? outdated(it.key(), it.plan().get()) : unfit(current, parts))
                     .map(Decision::<TokenEvent>refused)
-                    .orElseGet(() -> added(current, named(current, parts).identifiedAs(current), created, it));
+                    .orElseGet(() -> constrained(current, named(current, parts).identifiedAs(current), created, it));
         });
     }
 
@@ -238,6 +254,28 @@ final class RotationDecisions {
                                                 .orElseGet(current.parts().getFirst()::label))
                                 .build()))
                         .toList());
+    }
+
+    /** Adds the version with the texts and the constraints that it inherits, and with its own edits. */
+    private Decision<TokenEvent> constrained(
+            Member current, Member successor, List<StoredObject> created, KeyCommand.AddVersion command) {
+        List<KeyEdit> edits = command.terms().map(VersionTerms::edits).orElse(List.of());
+        List<Part> parts = new ArrayList<>(successor.parts());
+        Attributes inherited = KeyEdits.describedLike(
+                current.parts().getFirst().attributes(), parts.getFirst().attributes());
+        Part main = parts.getFirst().with(KeyEdits.applied(edits, inherited));
+        parts.set(0, main);
+        Constraints constraints = new EditDecisions(keys, clock.millis())
+                .ofNewVersion(
+                        constraintsOf(current.version()),
+                        main,
+                        successor.version().number(),
+                        edits);
+        return KeyEdits.problem(constraints)
+                .or(() -> EditDecisions.sizeProblem(main.attributes()))
+                .map(Decision::<TokenEvent>refused)
+                .orElseGet(() -> added(current, new Member(successor.version(), List.copyOf(parts)), created, command)
+                        .followedBy(EditDecisions.recording(parts, constraints)));
     }
 
     private Decision<TokenEvent> added(
@@ -287,6 +325,7 @@ final class RotationDecisions {
         return access.refusal(gone, Right.DESTROY)
                 .or(() -> keys.loss(main.handle(), true, access.by().user().isOperator())
                         .map(Decision::<TokenEvent>refused))
+                .or(() -> keys.protection(gone, access.by().user()).map(Decision::<TokenEvent>refused))
                 .orElseGet(() -> main.is(ObjectClass.DATA) && isDestroyable
                         ? written(step, created, Stream.of(new TokenEvent.PartsDestroyed(gone)))
                         : Decision.refused(KeyRefusal.NOT_DESTROYABLE));

@@ -12,6 +12,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.PartRecord;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.VersionRecord;
+import io.craton.hsm.core.lifecycle.Constraints;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.limit.LimitEvent;
@@ -206,6 +207,28 @@ public sealed interface TokenEvent {
     record HoldChanged(List<ObjectHandle> objects, KeyHold hold, boolean isPlaced) implements KeyEvent {
         @Override
         public List<ObjectHandle> revoked() {
+            return objects;
+        }
+    }
+
+    /**
+     * Keys or data objects got other constraints.
+     *
+     * @param revokes false if the objects are new
+     */
+    record ConstraintsChanged(List<Entry> entries, boolean revokes) implements KeyEvent {
+        public record Entry(ObjectHandle object, Constraints constraints) {}
+
+        @Override
+        public List<ObjectHandle> revoked() {
+            return revokes ? entries.stream().map(Entry::object).toList() : List.of();
+        }
+    }
+
+    /** Existing objects got other attributes. */
+    record AttributesChanged(List<StoredObject> objects) implements KeyEvent {
+        @Override
+        public List<StoredObject> written() {
             return objects;
         }
     }

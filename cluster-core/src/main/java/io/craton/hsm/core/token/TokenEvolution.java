@@ -195,6 +195,8 @@ final class TokenEvolution {
             case TokenEvent.KeyStatesChanged it -> KeyStateDecisions.evolve(state, it);
             case TokenEvent.HoldChanged it ->
                 state.withLifecycles(keys.with(keys.states().with(it.objects(), it.hold(), it.isPlaced())));
+            case TokenEvent.ConstraintsChanged it -> EditDecisions.evolve(state, it);
+            case TokenEvent.AttributesChanged it -> state.withObjects(it.objects());
             case TokenEvent.LimitsChanged it -> LimitDecisions.evolve(state, it.change());
             case TokenEvent.DeletionScheduled it ->
                 state.withLifecycles(keys.with(keys.versions().withDeletion(it.series(), it.deletion())));

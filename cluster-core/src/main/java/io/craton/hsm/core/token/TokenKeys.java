@@ -13,6 +13,7 @@ import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyIdentity;
@@ -206,10 +207,11 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
                         part.handle(), state.lifecycles().limits().shown(part.handle(), part.attributes()));
     }
 
-    /** Why this user may not destroy the key of an object, whatever the grants. */
-    Optional<KeyRefusal> protection(ObjectHandle object, KeyUser from) {
-        return Optional.of(KeyRefusal.DISABLED_BY_OPERATOR)
-                .filter(_ -> !from.isOperator() && state.lifecycles().isDisabledByOperator(object));
+    /** Why this user may not destroy one of these objects, whatever the grants. */
+    Optional<KeyRefusal> protection(List<ObjectHandle> objects, KeyUser from) {
+        return objects.stream()
+                .flatMap(object -> state.lifecycles().protection(object, from.isOperator()).stream())
+                .findFirst();
     }
 
     Optional<ScheduledDeletion> deletionOf(ObjectHandle object) {
@@ -261,7 +263,9 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
     Optional<KeyRefusal> obstacle(ObjectHandle object, ScheduledDeletion deletion, long epoch) {
         return deletion.inEpoch(epoch).isHeld()
                 ? Optional.of(KeyRefusal.DELETION_HELD)
-                : protection(object, deletion.by().user());
+                : protection(
+                        seriesOf(object).stream().map(VersionRecord::key).toList(),
+                        deletion.by().user());
     }
 
     KeyValidity validityWithoutHolds(ObjectHandle key) {
@@ -270,7 +274,15 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
                 .validityWithoutHolds(key, part(key).map(Part::attributes).orElse(Attributes.NONE));
     }
 
-    /** Ignores the dates of a key that is not readable. */
+    /** The constraints of an object, with those of its originals if it is readable. */
+    VersionConstraints constraintsOf(ObjectHandle object) {
+        return state.lifecycles()
+                .states()
+                .constraintsWithOriginals(
+                        object, part(object).map(Part::attributes).orElse(Attributes.NONE));
+    }
+
+    /** Ignores the constraints, and the dates of a key that is not readable. */
     KeyState stateOf(ObjectHandle key, long nowMillis) {
         return KeyValidity.of(effective(part(key).orElseGet(() -> new Part(key, Attributes.NONE))))
                 .stateAt(nowMillis);
@@ -281,10 +293,10 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
      * that has stored both still finds its key after a rotation.
      */
     public boolean matches(ObjectHandle object, Attributes attributes, Attributes wanted) {
-        // A match would confirm a guess of a disabled secret.
+        // A match would confirm a guess of a secret that may not be readable.
         if (wanted.has(AttributeType.VALUE)
                 && attributes.objectClass().equals(Optional.of(ObjectClass.DATA))
-                && !state.lifecycles().states().of(object).holds().isEmpty()) {
+                && !state.lifecycles().states().of(object).validity().alwaysRevealsValue()) {
             return false;
         }
         return ObjectRules.isFoundBy(attributes, wanted)

@@ -8,6 +8,7 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.ResidencyName;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.token.TokenCommand.PinUse;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import java.nio.charset.StandardCharsets;
@@ -413,8 +414,10 @@ public final class TokenMachine {
         if (current.isEmpty()) {
             return Decision.refused(Fault.OBJECT_HANDLE_INVALID);
         }
-        if (state.lifecycles().isDisabledByOperator(it.object().handle())) {
-            return Decision.refused(Fault.ACTION_PROHIBITED);
+        Optional<KeyRefusal> stop =
+                state.lifecycles().stopByOperator(it.object().handle());
+        if (stop.isPresent()) {
+            return Decision.refused(stop.get());
         }
         boolean isPrivate = current.get().isPrivate() || it.object().isPrivate();
         Optional<Fault> fault = mayWrite(state, it.application(), it.session(), isPrivate);
@@ -436,8 +439,9 @@ public final class TokenMachine {
         if (current.isEmpty()) {
             return Decision.refused(Fault.OBJECT_HANDLE_INVALID);
         }
-        if (state.lifecycles().isDisabledByOperator(it.object())) {
-            return Decision.refused(Fault.ACTION_PROHIBITED);
+        Optional<KeyRefusal> protection = state.lifecycles().protection(it.object(), it.isByOperator());
+        if (protection.isPresent()) {
+            return Decision.refused(protection.get());
         }
         Optional<Fault> fault =
                 mayWrite(state, it.application(), it.session(), current.get().isPrivate());

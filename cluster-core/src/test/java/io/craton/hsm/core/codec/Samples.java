@@ -19,14 +19,18 @@ import io.craton.hsm.core.key.PartRecord;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.VersionRecord;
+import io.craton.hsm.core.lifecycle.Constraints;
+import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.LimitEvent;
 import io.craton.hsm.core.limit.LimitedKey;
 import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.session.ReceiptState;
 import io.craton.hsm.core.session.SessionEvent;
@@ -170,7 +174,22 @@ final class Samples {
             new TokenEvent.PartsDestroyed(List.of(OBJECT.handle(), ObjectHandle.ofToken(6))),
             new TokenEvent.DeletionScheduled(OBJECT.handle(), Optional.of(new ScheduledDeletion(3_000, BY, 2, true))),
             new TokenEvent.DeletionScheduled(OBJECT.handle(), Optional.empty()),
-            new TokenEvent.HoldChanged(List.of(OBJECT.handle()), KeyHold.MINIMUM_VERSION, true),
+            new TokenEvent.HoldChanged(List.of(OBJECT.handle()), KeyHold.ARCHIVE, true),
+            new TokenEvent.ConstraintsChanged(
+                    List.of(new TokenEvent.ConstraintsChanged.Entry(
+                            OBJECT.handle(),
+                            new Constraints(
+                                    new KeyConstraints(2, 3, true, true, true, 4, true, 5),
+                                    new VersionConstraints(
+                                            6,
+                                            7,
+                                            8,
+                                            9,
+                                            true,
+                                            List.of(Operation.SIGN, Operation.DERIVE),
+                                            VersionConstraints.Minimum.BELOW_ENCRYPTION)))),
+                    true),
+            new TokenEvent.AttributesChanged(List.of(OBJECT)),
             new TokenEvent.KeyRequestDone(CAUSE, List.of(OBJECT.handle())));
 
     static final TokenState TOKEN_STATE = TokenState.withoutObjects(

@@ -44,10 +44,8 @@ class KeySpecTest {
     void theTokenAcceptsTheTemplatesOfEveryTypeAndPurpose() {
         for (KeySpec spec : KeySpec.common()) {
             for (KeyPurpose purpose : spec.family().purposes()) {
-                KeyProperties properties = KeyProperties.DEFAULT
-                        .withPurposes(Set.of(purpose))
-                        .with(KeyProperty.VALID_FROM, "2030-01-01")
-                        .with(KeyProperty.VALID_UNTIL, "2030-01-01");
+                KeyProperties properties =
+                        KeyProperties.DEFAULT.withPurposes(Set.of(purpose)).withDates("2030-01-01", "2030-01-01");
                 Successor templates = spec.type().isSecret()
                         ? new Successor(
                                 spec.mechanism(),
@@ -86,8 +84,7 @@ class KeySpecTest {
 
         assertThatThrownBy(() -> KeySpec.named("ec").template("k", wraps, ObjectClass.PRIVATE_KEY))
                 .hasMessageContaining("sign, derive");
-        assertThatThrownBy(() ->
-                        wraps.with(KeyProperty.VALID_FROM, "2030-01-02").with(KeyProperty.VALID_UNTIL, "2030-01-01"))
+        assertThatThrownBy(() -> wraps.withDates("2030-01-02", "2030-01-01"))
                 .hasMessageContaining("must not be before");
     }
 }

@@ -93,6 +93,8 @@ record TokenHistory(TokenState state, PMap<Object, Long> epochs) {
                     TokenEvent.EncryptionsReserved _,
                     TokenEvent.KeyStatesChanged _,
                     TokenEvent.HoldChanged _,
+                    TokenEvent.ConstraintsChanged _,
+                    TokenEvent.AttributesChanged _,
                     TokenEvent.Restoring _,
                     TokenEvent.LimitsChanged _,
                     TokenEvent.Duplicated _,

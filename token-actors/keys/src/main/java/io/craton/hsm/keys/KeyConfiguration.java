@@ -8,16 +8,16 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.key.KeyProperties;
-import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.Staging;
-import io.craton.hsm.core.lifecycle.KeyHold;
-import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
@@ -31,12 +31,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
- * The life of a key that applications manage through its {@link KeySettings}: previous versions stay active until a
- * minimum version passes them. They are then suspended, and disabled if they must not decrypt either. The token enforces
- * both for PKCS#11 too, and both can be undone.
+ * The life of a key that applications manage by its name: previous versions stay active until a minimum version of its
+ * {@link KeyConstraints} passes them.
  *
  * <p>A method can make several changes. If its outcome is unknown, calling it again completes them. Methods block, and
  * throw a {@link Refusal}. Not thread-safe.
@@ -51,9 +49,6 @@ public record KeyConfiguration(KeyService keys) {
 
     private static final Duration MAX_PERIOD = Duration.ofMillis(RotationSchedule.MAX_MILLIS);
 
-    /** Tells these suspensions from those of operators, which a lower minimum must not end. */
-    private static final String BELOW_MINIMUM = "Below the minimum version of the key";
-
     /** The interval of the key's schedule; zero if it has none. */
     public static Duration periodOf(Key key) {
         return Duration.ofMillis(
@@ -63,21 +58,6 @@ public record KeyConfiguration(KeyService keys) {
     /** How long a replaced version stays active: as long as possible, unless an operator has scheduled less. */
     static Duration overlapOf(Key key) {
         return key.schedule().map(it -> Duration.ofMillis(it.overlapMillis())).orElse(MAX_PERIOD);
-    }
-
-    /** Whether the version would be active if it were not below a minimum version. */
-    public boolean isRetired(Key.Version version) {
-        return isSuspendedByMinimum(version)
-                && (version.state() == KeyState.SUSPENDED || version.holds().equals(List.of(KeyHold.MINIMUM_VERSION)));
-    }
-
-    private boolean isSuspendedByMinimum(Key.Version version) {
-        return version.stateIfEnabled(keys.time().millis()) == KeyState.SUSPENDED
-                && version.status()
-                        .record()
-                        .last()
-                        .filter(it -> it.reason().equals(BELOW_MINIMUM))
-                        .isPresent();
     }
 
     /** The whole key with this name. Secrets, certificates and the labels of single versions do not count. */
@@ -93,7 +73,7 @@ public record KeyConfiguration(KeyService keys) {
      */
     public Key generate(String name, KeySpec spec, KeyProperties properties, Duration period) {
         try {
-            return create(name, spec, KeySettings.DEFAULT, period, () -> keys.generate(name, spec, properties));
+            return create(name, spec, properties, period, () -> keys.generate(name, spec, properties));
         } catch (Refusal refusal) {
             Key key = (refusal.kind() == ProblemKind.NAME_TAKEN ? lookUp(name) : Optional.<Key>empty())
                     .orElseThrow(() -> refusal);
@@ -103,7 +83,7 @@ public record KeyConfiguration(KeyService keys) {
             // An earlier attempt may have ended before it set the schedule.
             return key.schedule().isEmpty()
                             && key.current().number() == 1
-                            && KeySettings.of(key).isRotationAllowed()
+                            && !key.constraints().isImportOnly()
                     ? schedule(key, period)
                     : key;
         }
@@ -136,9 +116,9 @@ public record KeyConfiguration(KeyService keys) {
     }
 
     /** Creates a key with a schedule, or nothing if the caller may not schedule it. */
-    Key create(String name, KeySpec spec, KeySettings settings, Duration period, Supplier<Key> creation) {
+    Key create(String name, KeySpec spec, KeyProperties properties, Duration period, Supplier<Key> creation) {
         NameRules.check(name);
-        checkPeriod(period, settings);
+        checkPeriod(period, KeyEdits.applied(properties.edits(), KeyConstraints.NONE));
         if (!period.isZero()) {
             requireLifecycle(name, spec, "rotate a key on a schedule");
         }
@@ -180,72 +160,28 @@ public record KeyConfiguration(KeyService keys) {
         }
     }
 
-    static void checkPeriod(Duration period, KeySettings settings) {
+    /** The token checks this again. This check only keeps a request with two changes from being done in part. */
+    static void checkPeriod(Duration period, KeyConstraints constraints) {
         if (!period.isZero()
                 && (period.compareTo(RotationSchedule.MIN_INTERVAL) < 0 || period.compareTo(MAX_PERIOD) > 0)) {
             throw Refusal.malformed("The rotation period must be between one hour and ten years, or 0 for none.");
         }
-        if (!period.isZero()) {
-            requireRotation(settings);
-        }
-    }
-
-    private static void requireRotation(KeySettings settings) {
-        if (!settings.isRotationAllowed()) {
-            throw Refusal.conflict("This imported key does not allow generated versions. Import the next version.");
+        if (!period.isZero() && constraints.isImportOnly()) {
+            throw TokenAccess.refusal(KeyRefusal.IMPORT_ONLY);
         }
     }
 
     /**
-     * Changes the settings, which needs the rights to create and destroy the key. Minimum versions and the schedule need
-     * the right lifecycle.
+     * Edits a key, and then changes its schedule.
      *
      * @param period zero for no schedule
      */
-    public Key change(Key key, KeySettings settings, Duration period) {
-        settings.check(key.current().number());
-        checkPeriod(period.equals(periodOf(key)) ? Duration.ZERO : period, settings);
-        if (settings.minDecryptionVersion() < KeySettings.of(key).minDecryptionVersion()
-                && !keys.token().permits(Right.LIFECYCLE, key.main().attributes())) {
-            throw TokenRefusals.notGranted(Fault.ACTION_PROHIBITED, "lower a minimum version", Right.LIFECYCLE.text());
+    public Key change(Key key, List<KeyEdit> edits, Duration period) {
+        if (period.equals(periodOf(key))) {
+            return keys.edit(key, edits);
         }
-        boolean differs = !settings.equals(KeySettings.of(key));
-        String tags = settings.addedTo(KeyProperty.TAGS.of(key));
-        // The step that the token will refuse comes first, so that the refusal is recorded and changes nothing.
-        boolean tagsFirst = !Stream.of(Right.CREATE, Right.DESTROY)
-                .allMatch(right -> keys.token().permits(right, key.main().attributes()));
-        if (differs && (tagsFirst || !key.main().attributes().flag(AttributeType.MODIFIABLE))) {
-            setTags(key, tags);
-        }
-        retire(schedule(key, period), settings);
-        if (differs) {
-            setTags(key, tags);
-        }
-        return keys.find(new KeySelector.WithHandle(key.current().handle()));
-    }
-
-    private void setTags(Key key, String tags) {
-        if (!key.main().attributes().flag(AttributeType.MODIFIABLE)) {
-            throw Refusal.conflict("The key is not modifiable (CKA_MODIFIABLE), so its settings cannot change.");
-        }
-        keys.properties().set(key, KeyProperty.TAGS, tags);
-    }
-
-    /** Suspends and disables the versions below the minimums, and undoes that for the others. */
-    void retire(Key key, KeySettings settings) {
-        for (Key.Version version : key.versions()) {
-            boolean isBelow = version.number() < settings.oldestActive();
-            if (isBelow && version.stateIfEnabled(keys.time().millis()) == KeyState.ACTIVE) {
-                keys.states().set(key.selecting(version), KeyState.SUSPENDED, BELOW_MINIMUM);
-            }
-            boolean isExcluded = version.number() < settings.minDecryptionVersion();
-            if (isExcluded != version.holds().contains(KeyHold.MINIMUM_VERSION)) {
-                keys.states().setHold(key.selecting(version), KeyHold.MINIMUM_VERSION, isExcluded);
-            }
-            if (!isBelow && isSuspendedByMinimum(version)) {
-                keys.states().set(key.selecting(version), KeyState.ACTIVE, "The minimum version was lowered");
-            }
-        }
+        checkPeriod(period, key.constraints());
+        return schedule(keys.edit(key, edits), period);
     }
 
     /** The first rotation is due one period after the current version was created. */
@@ -269,15 +205,19 @@ public record KeyConfiguration(KeyService keys) {
 
     /** Generates the next version, and makes it current. */
     public Key rotate(Key key) {
-        requireRotation(KeySettings.of(key));
-        return keys.rotate(key.selecting(key.current()), RotationSchedule.LONGEST_OVERLAP);
+        return rotate(key, List.of());
+    }
+
+    /** @param edits of the new version */
+    public Key rotate(Key key, List<KeyEdit> edits) {
+        return keys.rotate(key.selecting(key.current()), overlapOf(key), Staging.REFUSE, edits);
     }
 
     /**
      * As {@link #rotate}, with a value that the caller gives and closes. Two versions with one public key would share
      * their changes of state, so repeating the import of a key pair adds none.
      */
-    public Key addVersion(Key key, SuppliedKey material) {
+    public Key addVersion(Key key, SuppliedKey material, List<KeyEdit> edits) {
         requireImported(key);
         Attributes checked =
                 material.check(keys.token(), it -> KeyProperties.DEFAULT.attributes(key.name(), it, material.type()));
@@ -286,14 +226,14 @@ public record KeyConfiguration(KeyService keys) {
                 .filter(it -> it.info().equals(publicKey))
                 .findFirst();
         if (same.isEmpty()) {
-            return keys.addVersion(key.selecting(key.current()), material, overlapOf(key), Staging.REFUSE);
+            return keys.addVersion(key.selecting(key.current()), material, overlapOf(key), Staging.REFUSE, edits);
         }
         if (same.get().version() != key.versions().getLast().number()) {
             throw Refusal.conflict(
                     "The key already has this value, as version " + same.get().version() + ".");
         }
         NewObjects.requireUsable(key.versions().getLast().main().attributes(), checked);
-        return key;
+        return keys.editVersion(key.selecting(key.versions().getLast()), edits);
     }
 
     /** The users of a generated key rely on nobody knowing its value, so only an operator may add a known one. */
@@ -305,8 +245,8 @@ public record KeyConfiguration(KeyService keys) {
 
     /** Destroys the versions before {@code oldest}, which must all be below both minimum versions. */
     public Key trim(Key key, int oldest) {
-        KeySettings settings = KeySettings.of(key);
-        if (settings.minEncryptionVersion() == 0 || oldest > settings.minDecryptionVersion()) {
+        if (key.constraints().minEncryptionVersion() == 0
+                || oldest > key.constraints().minDecryptionVersion()) {
             throw Refusal.conflict("Set the minimum encryption and decryption versions to " + oldest
                     + " or more before you destroy the older versions.");
         }
@@ -320,13 +260,5 @@ public record KeyConfiguration(KeyService keys) {
                 .filter(version -> version.number() < oldest)
                 .forEach(version -> keys.destroy(key.selecting(version), false));
         return keys.find(new KeySelector.WithHandle(key.current().handle()));
-    }
-
-    /** Destroys all versions, if the settings allow it. */
-    public void delete(Key key) {
-        if (!KeySettings.of(key).isDeletionAllowed()) {
-            throw Refusal.conflict("Deletion is not allowed for this key. Allow it in the key's configuration first.");
-        }
-        keys.destroy(key, true);
     }
 }

@@ -13,7 +13,6 @@ import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
@@ -121,7 +120,7 @@ public final class KeyEstablishment {
                 operations.inUse(name, operations.version(name, version), Operation.UNWRAP, Purpose.WRAPPING);
         List<ObjectHandle> created = key.create(
                 target.name(),
-                KeyCreation.DEFAULT,
+                target.properties().creation(),
                 wrapping(key),
                 (session, use) -> target.unwrapped(session, use, Octets.copyOf(wrapped), ""));
         return keys.find(new KeySelector.WithHandle(created.getFirst()));
@@ -214,7 +213,7 @@ public final class KeyEstablishment {
             VersionInUse key = operations.inUse(name, version, Operation.DERIVE, Purpose.DERIVATION);
             return key.create(
                     target.name(),
-                    KeyCreation.DEFAULT,
+                    target.properties().creation(),
                     deriving(key, how),
                     (session, use) -> new HsmRequest.DeriveKey(session, use, Template.of(wanted)));
         });

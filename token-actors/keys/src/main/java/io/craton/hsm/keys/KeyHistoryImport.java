@@ -3,12 +3,16 @@ package io.craton.hsm.keys;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.VersionLedger;
+import io.craton.hsm.core.lifecycle.KeyConstraints;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import java.time.Duration;
@@ -20,11 +24,10 @@ import java.util.stream.IntStream;
  * stays readable. Each version is one change. If the token already has the first versions, the import adds the rest, so it
  * can be repeated after a failure, and after the key was rotated at its source.
  *
- * @param properties without tags
+ * @param properties with the constraints of the key
  * @param period of the rotation schedule; zero for none
  */
-public record KeyHistoryImport(
-        String name, KeySpec spec, KeyProperties properties, KeySettings settings, Duration period) {
+public record KeyHistoryImport(String name, KeySpec spec, KeyProperties properties, Duration period) {
     /** A version is the same if it has the same public key or check value, and is protected in the same way. */
     private static final List<AttributeType> IDENTITY = List.of(
             AttributeType.KEY_TYPE,
@@ -47,12 +50,11 @@ public record KeyHistoryImport(
         if (versions.size() > 1 || !period.isZero()) {
             configuration.requireLifecycle(name, spec, "add versions or a schedule to a key");
         }
-        KeyProperties all = settings.addedTo(properties);
-        List<Attributes> facts =
-                versions.stream().map(it -> checked(keys, it, all)).toList();
+
+        List<Attributes> facts = versions.stream().map(it -> checked(keys, it)).toList();
         Key key = keys.lookUp(KeySelector.name(name))
                 .map(found -> resumed(keys, found, first, facts))
-                .orElseGet(() -> keys.importKey(name, versions.getFirst(), all, first));
+                .orElseGet(() -> keys.importKey(name, versions.getFirst(), properties, first));
         for (SuppliedKey next : versions.subList(key.versions().size(), versions.size())) {
             Key added = keys.addVersion(key, next, KeyConfiguration.overlapOf(key), Staging.NEVER);
             key = added.selecting(added.version(key.current().number() + 1).orElseThrow());
@@ -60,8 +62,11 @@ public record KeyHistoryImport(
                 throw Refusal.conflict("The key was rotated during the import. Delete it, and import it again.");
             }
         }
-        configuration.retire(period.isZero() ? key : configuration.schedule(key, period), settings);
-        return key;
+        return period.isZero() ? key : configuration.schedule(key, period);
+    }
+
+    private KeyConstraints constraints() {
+        return KeyEdits.applied(properties.edits(), KeyConstraints.NONE);
     }
 
     private void check(int first, int count) {
@@ -73,14 +78,16 @@ public record KeyHistoryImport(
             throw Refusal.malformed("The version numbers of the key are out of range.");
         }
         NameRules.check(name);
-        settings.check(first + count - 1);
-        KeyConfiguration.checkPeriod(period, settings);
+        if (constraints().minimumFor(first + count - 1) != VersionConstraints.Minimum.MET) {
+            throw TokenAccess.refusal(KeyRefusal.INVALID_MINIMUM);
+        }
+        KeyConfiguration.checkPeriod(period, constraints());
     }
 
-    private Attributes checked(KeyService keys, SuppliedKey version, KeyProperties all) {
+    private Attributes checked(KeyService keys, SuppliedKey version) {
         Attributes facts;
         try {
-            facts = version.check(keys.token(), it -> all.attributes(name, it, version.type()));
+            facts = version.check(keys.token(), it -> properties.attributes(name, it, version.type()));
         } catch (Refusal refusal) {
             throw NewObjects.reason(refusal)
                     .map(reason -> Refusal.malformed("A version of the key cannot be imported: " + reason + "."))
@@ -98,7 +105,7 @@ public record KeyHistoryImport(
                 && present.getLast().stage() == Key.Stage.CURRENT
                 // A check value can be forged, which must not get a known version into a generated key.
                 && present.stream().noneMatch(it -> it.main().isGenerated())
-                && KeySettings.of(found).equals(settings)
+                && found.constraints().equals(constraints())
                 && IntStream.range(0, present.size())
                         .allMatch(i -> present.get(i).number() == first + i
                                 && isSame(keys.object(present.get(i).handle()), facts.get(i)));

@@ -140,13 +140,14 @@ public final class KeyOperations {
      * ones. The caller cannot tell which has verified, so suspended and compromised previous versions do not.
      */
     public static List<Integer> candidates(Key key, Operation operation) {
-        int oldest = KeySettings.of(key).minDecryptionVersion();
+
         Stream<Key.Version> previous = key.versions().reversed().stream()
                 .filter(it -> it.stage() == Key.Stage.PREVIOUS
-                        && it.number() != key.current().number()
-                        && it.number() >= oldest)
+                        && it.number() != key.current().number())
                 .filter(it -> operation == Operation.VERIFY
-                        ? it.state() == KeyState.ACTIVE || it.state() == KeyState.DEACTIVATED
+                        ? it.state() == KeyState.ACTIVE
+                                || it.state() == KeyState.RESTRICTED
+                                || it.state() == KeyState.DEACTIVATED
                         : it.state().permits(operation));
         return Stream.concat(Stream.of(key.current()), previous)
                 .limit(MAX_CANDIDATES)
@@ -304,7 +305,7 @@ public final class KeyOperations {
     /** A rotation without an overlap can deactivate the version after the lookup. Its successor then does the work. */
     <T> T withChosen(String name, Function<Key.Version, T> work) {
         if (chosenVersion != CURRENT) {
-            KeySettings.of(key(name)).checkProtects(chosenVersion);
+
             return work.apply(version(name, chosenVersion));
         }
         Key.Version seen = current(name);
@@ -325,8 +326,6 @@ public final class KeyOperations {
             throw Refusal.conflict(KeyWords.capitalized(keys.inWords(key))
                     + " is not a current version. Give the name of the key without a version.");
         }
-        // An import that has stopped halfway leaves a current version below the minimum.
-        KeySettings.of(key).checkProtects(key.selectedVersion().number());
         return key.selectedVersion();
     }
 
@@ -335,7 +334,10 @@ public final class KeyOperations {
             return current(name);
         }
         Key key = key(name);
-        KeySettings.of(key).checkReads(number);
+        // A trimmed version is reported like the others below the minimum.
+        if (key.version(number).isEmpty() && number < key.constraints().minDecryptionVersion()) {
+            throw VersionInUse.tooOld(number, "decryption", key.constraints().minDecryptionVersion());
+        }
         return keys.version(key, number);
     }
 

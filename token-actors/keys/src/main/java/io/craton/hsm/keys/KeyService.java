@@ -17,6 +17,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyCreation;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyPurpose;
@@ -203,12 +204,12 @@ public final class KeyService {
         ObjectHandle key = spec.type().isSecret()
                 ? token.create(
                         name,
-                        KeyCreation.DEFAULT,
+                        properties.creation(),
                         session -> new HsmRequest.GenerateKey(
                                 session, spec.mechanism(), part.apply(ObjectClass.SECRET_KEY)))
                 : token.create(
                                 name,
-                                KeyCreation.DEFAULT,
+                                properties.creation(),
                                 session -> new HsmRequest.GenerateKeyPair(
                                         session,
                                         spec.mechanism(),
@@ -232,7 +233,7 @@ public final class KeyService {
         List<Template> parts = material.parts(token, it -> properties.attributes(name, it, material.type()));
         List<ObjectHandle> created = token.create(
                 name,
-                new KeyCreation(version),
+                new KeyCreation(version, properties.edits()),
                 session -> new HsmRequest.CreateObjects(session, new NewObjects(token).copies(parts)));
         return find(new KeySelector.WithHandle(created.getFirst()));
     }
@@ -248,9 +249,14 @@ public final class KeyService {
 
     /** Generates the version after the selected one, which must be current. */
     public Key rotate(Key key, Duration overlap, Staging staging) {
+        return rotate(key, overlap, staging, List.of());
+    }
+
+    /** @param edits of the new version */
+    Key rotate(Key key, Duration overlap, Staging staging, List<KeyEdit> edits) {
         VersionTerms terms = terms(key, overlap, staging);
         return after(token.inSession(session -> new KeyRequest.Rotate(
-                session, key.selected(), terms.ifVersion(), terms.overlapMillis(), terms.staging())));
+                session, key.selected(), terms.ifVersion(), terms.overlapMillis(), terms.staging(), edits)));
     }
 
     /**
@@ -281,6 +287,10 @@ public final class KeyService {
      * generated one.
      */
     public Key addVersion(Key key, SuppliedKey material, Duration overlap, Staging staging) {
+        return addVersion(key, material, overlap, staging, List.of());
+    }
+
+    Key addVersion(Key key, SuppliedKey material, Duration overlap, Staging staging, List<KeyEdit> edits) {
         Key.Version seen = key.selectedVersion();
         if (!seen.main().attributes().keyType().equals(Optional.of(material.type()))) {
             throw TokenAccess.refusal(KeyRefusal.OTHER_KIND);
@@ -295,7 +305,8 @@ public final class KeyService {
                 terms.ifVersion(),
                 terms.overlapMillis(),
                 terms.staging(),
-                new NewObjects(token).copies(parts))));
+                new NewObjects(token).copies(parts),
+                edits)));
     }
 
     Successor successor(Key.Version seen) {
@@ -388,12 +399,12 @@ public final class KeyService {
      * @throws Refusal NOT_ALLOWED to enable what an operator has disabled
      */
     public Key setEnabled(Key key, boolean isEnabled) {
-        return states().setEnabled(key, KeyHold.APPLICATION, isEnabled);
+        return states().setHold(key, KeyHold.APPLICATION, !isEnabled);
     }
 
     /** As {@link #setEnabled}, for the selected version. */
     public Key setVersionEnabled(Key key, boolean isEnabled) {
-        return states().setEnabled(key, KeyHold.VERSION, isEnabled);
+        return states().setHold(key, KeyHold.VERSION, !isEnabled);
     }
 
     public Key cancelDeletion(Key key) {
@@ -458,8 +469,14 @@ public final class KeyService {
         return new KeyLimitChanges(token);
     }
 
-    public KeyPropertyChanges properties() {
-        return new KeyPropertyChanges(token);
+    /** Applies all edits or none. Texts change for the whole key, and the constraints of a version for the selected one. */
+    public Key edit(Key key, List<KeyEdit> edits) {
+        return edits.isEmpty() ? key : after(change(key.selected(), new KeyChange.Edit(edits, false)));
+    }
+
+    /** As {@link #edit}, for protocols in which each version has texts of its own. */
+    public Key editVersion(Key key, List<KeyEdit> edits) {
+        return edits.isEmpty() ? key : after(change(key.selected(), new KeyChange.Edit(edits, true)));
     }
 
     public VersionedSecrets secrets() {

@@ -7,7 +7,6 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
-import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
@@ -82,13 +81,6 @@ public final class KeyStateChanges {
                 token.ask(new KeyRequest.Change(token.scope(), key.selected(), new KeyChange.SetHold(hold, isPlaced))));
     }
 
-    Key setEnabled(Key key, KeyHold hold, boolean isEnabled) {
-        if (isEnabled && key.current().holds().contains(KeyHold.OPERATOR)) {
-            throw new Refusal(ProblemKind.NOT_ALLOWED, KeyRefusal.DISABLED_BY_OPERATOR.text());
-        }
-        return setHold(key, hold, !isEnabled);
-    }
-
     private static Refusal explained(Refusal refusal, KeyState to) {
         if (refusal.is(Fault.OBJECT_HANDLE_INVALID)) {
             return Refusal.of(Fault.OBJECT_HANDLE_INVALID, "There is no such key.");
@@ -101,7 +93,7 @@ public final class KeyStateChanges {
         }
         if (refusal.is(Fault.ACTION_PROHIBITED)) {
             String from = Stream.of(KeyState.values())
-                    .filter(state -> state != KeyState.DISABLED && state.mayBecome(to))
+                    .filter(state -> state != KeyState.DISABLED && state != KeyState.RESTRICTED && state.mayBecome(to))
                     .map(KeyState::word)
                     .collect(Collectors.joining(" or "));
             return Refusal.of(

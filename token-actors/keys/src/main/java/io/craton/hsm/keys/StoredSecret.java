@@ -1,11 +1,13 @@
 package io.craton.hsm.keys;
 
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.lifecycle.KeyConstraints;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** A secret with its settings and the marks of its versions, when the token answered. */
+/** A secret with all its versions, when the token answered. */
 public record StoredSecret(Key key) {
     /** Zero if the secret has only settings so far. */
     public int currentVersion() {
@@ -14,8 +16,12 @@ public record StoredSecret(Key key) {
                 : key.current().number();
     }
 
-    public SecretSettings settings() {
-        return SecretSettings.of(key);
+    /** How many of the newest versions a write keeps, if the token has these defaults. */
+    int kept(KeyConstraints defaults) {
+        int chosen = key.constraints().keptVersions() == 0
+                ? defaults.keptVersions()
+                : key.constraints().keptVersions();
+        return chosen == 0 ? KeyEdit.KeptVersions.MAX : chosen;
     }
 
     /**
@@ -23,15 +29,15 @@ public record StoredSecret(Key key) {
      *
      * @param number {@link KeyOperations#CURRENT} for the current one
      */
-    public Optional<SecretVersion> version(int number, SecretSettings defaults) {
+    public Optional<SecretVersion> version(int number, KeyConstraints defaults) {
         int wanted = number == KeyOperations.CURRENT ? currentVersion() : number;
         return versions(defaults).stream().filter(it -> it.number() == wanted).findFirst();
     }
 
     /** Oldest first. The token keeps no record of a destroyed version, so these are the gaps among the kept numbers. */
-    public List<SecretVersion> versions(SecretSettings defaults) {
+    public List<SecretVersion> versions(KeyConstraints defaults) {
         int current = currentVersion();
-        int oldest = Math.max(1, current - settings().under(defaults).kept() + 1);
+        int oldest = Math.max(1, current - kept(defaults) + 1);
         return IntStream.concat(
                         key.versions().stream().mapToInt(Key.Version::number).filter(number -> number < oldest),
                         IntStream.rangeClosed(oldest, current))

@@ -216,6 +216,7 @@ public final class TokenAccess {
             case NAME_TAKEN, ID_TAKEN -> ProblemKind.NAME_TAKEN;
             case DISABLED, DISABLED_BY_OPERATOR -> ProblemKind.KEY_DISABLED;
             case DELETED -> ProblemKind.KEY_DELETED;
+            case INVALID_MINIMUM, INVALID_PERIOD, TOO_MANY_TAGS -> ProblemKind.MALFORMED_REQUEST;
             case NOT_GRANTED -> ProblemKind.NOT_ALLOWED;
             case DEVICE_UNAVAILABLE -> ProblemKind.UNAVAILABLE;
             default -> ProblemKind.CONFLICT;

@@ -11,6 +11,8 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyEdits;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.object.rules.KeyRule;
 import java.util.Optional;
@@ -38,10 +40,23 @@ final class TokenRefusals {
     /** The token does not say which of the two rights is missing for a replacement or a scheduled deletion. */
     static Optional<Refusal> of(HsmRequest<?> request, Outcome.Refused<?> refused) {
         Fault fault = refused.fault();
+        if (request instanceof KeyRequest.Change it
+                && it.change() instanceof KeyChange.SetHold
+                && refused.isRefused(KeyRefusal.DISABLED_BY_OPERATOR)) {
+            return Optional.of(new Refusal(ProblemKind.NOT_ALLOWED, fault, KeyRefusal.DISABLED_BY_OPERATOR.text()));
+        }
         if (request instanceof KeyRequest.AddVersion it
                 && it.staging() == Staging.REPLACE
                 && refused.isRefused(Denial.LIFECYCLE_NOT_GRANTED)) {
             return Optional.of(notGranted(fault, "replace the current version of this secret", "lifecycle,destroy"));
+        }
+        if (request instanceof KeyRequest.Change it
+                && it.change() instanceof KeyChange.Edit edit
+                && (refused.isRefused(Denial.LIFECYCLE_NOT_GRANTED) || refused.isRefused(Denial.CHANGE_NOT_GRANTED))) {
+            return Optional.of(notGranted(
+                    fault,
+                    "change this key or secret",
+                    String.join(",", Right.words(KeyEdits.rightsFor(edit.edits())))));
         }
         return request instanceof KeyRequest.Change it
                         && it.change() instanceof KeyChange.ScheduleDeletion

@@ -20,7 +20,7 @@ import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.NameRules;
-import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.MechanismParameters;
@@ -47,8 +47,9 @@ public final class VersionInUse {
     private final MechanismChoice choice;
     private final Octets context;
     private final SubkeyUse subkey;
+    private final boolean wrapsData;
 
-    /** @throws Refusal if no mechanism fits the key and the choice, or the terms of the version forbid the use */
+    /** @throws Refusal if no mechanism fits the key and the choice */
     VersionInUse(
             KeyService keys,
             String name,
@@ -67,9 +68,13 @@ public final class VersionInUse {
         this.context = context;
         this.subkey = SubkeyUse.of(attributes, purpose, choice, context, this::subject);
         this.scheme = scheme(purpose, subkey.attributes(attributes));
-        details.obstacle(operation, purpose, keys.time()).ifPresent(reason -> {
-            throw Refusal.of(Fault.KEY_FUNCTION_NOT_PERMITTED, subject() + reason);
-        });
+        this.wrapsData = purpose == Scheme.Purpose.DATA_WRAPPING;
+        if (wrapsData && details.wrapsKeys()) {
+            throw Refusal.of(
+                    Fault.KEY_FUNCTION_NOT_PERMITTED,
+                    subject()
+                            + " can wrap keys of the token, so it does not wrap or unwrap data. Use a key whose only usage is encrypt.");
+        }
     }
 
     /** If the key allows no mechanism that fits, the token gets the usual one, and refuses and records the use. */
@@ -90,11 +95,7 @@ public final class VersionInUse {
     public static VersionInUse ofSelected(
             KeyService keys, Key key, Operation operation, Scheme.Purpose purpose, MechanismChoice choice) {
         Key.Version version = key.selectedVersion();
-        if (KeyState.DEACTIVATED.permits(operation)) {
-            KeySettings.of(key).checkReads(version.number());
-        } else {
-            KeySettings.of(key).checkProtects(version.number());
-        }
+
         List<Key.Part> parts = version.parts().stream()
                 .filter(it ->
                         it.handle().equals(version.handle()) || it.handle().equals(key.selected()))
@@ -148,7 +149,8 @@ public final class VersionInUse {
     }
 
     public <R> R ask(MechanismParameters parameters, BiFunction<SessionHandle, OperationSpec, HsmRequest<R>> request) {
-        OperationSpec use = new OperationSpec(scheme.mechanism(), subkey.parameters(parameters, context), part());
+        OperationSpec use = new OperationSpec(
+                scheme.mechanism(), subkey.parameters(parameters, context), part(), Optional.empty(), wrapsData);
         return token.inSession(session -> request.apply(session, use), this::explained);
     }
 
@@ -196,6 +198,10 @@ public final class VersionInUse {
         }
         if (refused.isRefused(KeyRule.KEY_DISABLED)) {
             return TokenAccess.refusal(KeyRefusal.of(version.holds()));
+        }
+        Optional<Refusal> constrained = refused.reason(KeyRule.class).flatMap(this::constrained);
+        if (constrained.isPresent()) {
+            return constrained.get();
         }
         boolean isStopped =
                 call.names().keyState().filter(it -> !it.permits(operation)).isPresent();
@@ -264,6 +270,35 @@ public final class VersionInUse {
                 .map(state -> " is " + state.word() + ", so it cannot " + verb + ".")
                 .orElseGet(() -> " is not permitted to " + verb + " with " + scheme.mechanism()
                         + ". Check its usages and mechanisms.");
+    }
+
+    /** Empty unless the rule is that of a constraint. */
+    private Optional<Refusal> constrained(KeyRule rule) {
+        KeyConstraints ofKey = version.status().record().constraints().ofKey();
+        String verb = !wrapsData ? KeyWords.word(operation) : operation == Operation.ENCRYPT ? "wrap" : "unwrap";
+        if (rule == KeyRule.BELOW_MINIMUM_VERSION) {
+            return Optional.of(
+                    version.number() < ofKey.minDecryptionVersion()
+                            ? tooOld(version.number(), "decryption", ofKey.minDecryptionVersion())
+                            : tooOld(version.number(), "encryption", ofKey.minEncryptionVersion()));
+        }
+        if (rule == KeyRule.KEY_OUTSIDE_PERIOD) {
+            return Optional.of(Refusal.of(
+                    rule.fault(), subject() + " has expired or is not valid yet, so it cannot " + verb + "."));
+        }
+        return rule == KeyRule.OPERATION_NOT_PERMITTED
+                ? Optional.of(Refusal.of(
+                        rule.fault(),
+                        subject() + " may not " + verb + ": its permitted operations (key_ops) exclude that."))
+                : Optional.empty();
+    }
+
+    /** Clients of Vault search for these words. */
+    static Refusal tooOld(int version, String use, int minimum) {
+        return Refusal.of(
+                Fault.KEY_FUNCTION_NOT_PERMITTED,
+                "Version " + version + " of the key is disallowed by policy (too old): the minimum " + use
+                        + " version is " + minimum + ".");
     }
 
     /** The same for every cause, so that it tells an attacker nothing. */

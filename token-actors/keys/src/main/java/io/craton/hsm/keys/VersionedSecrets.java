@@ -13,32 +13,33 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyCreation;
-import io.craton.hsm.core.key.KeyProperty;
+import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.ObjectRules;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
 /**
  * Secrets such as passwords, which applications store and read back. A secret is a {@link Key} whose versions are private
  * data objects, so it is found, listed and destroyed like any key, and PKCS#11 applications can read it. Reading needs
- * the right to export. Settings and marks are tags, so changing them needs the rights to create and destroy.
+ * the right to export.
  */
 public final class VersionedSecrets {
     /** In Base64, it fits into one request of every protocol. */
@@ -81,7 +82,7 @@ public final class VersionedSecrets {
     public static boolean isSecret(Key key) {
         return key.main().is(ObjectClass.DATA)
                 && key.current().stage() == Key.Stage.CURRENT
-                && !Placeholder.isAny(key.current());
+                && !Placeholder.standsForKey(key.main().attributes());
     }
 
     /**
@@ -110,36 +111,55 @@ public final class VersionedSecrets {
     public Key create(String name, Octets value) {
         NameRules.check(name);
         checkSize(value.length());
-        return create(name, value, "");
-    }
-
-    Key create(String name, Octets value, String tags) {
-        return find(token.create(
-                name,
-                KeyCreation.DEFAULT,
-                session -> new HsmRequest.CreateObject(session, template(name, value, tags))));
+        return create(name, value(value), List.of());
     }
 
     /**
-     * Stores the next version, and selects it. It inherits the settings, which do not apply to this method.
+     * Stores an object that stands for a key.
+     *
+     * @throws Refusal NAME_TAKEN if a key, secret or placeholder has the name
+     */
+    public Key createPlaceholder(String name, Attributes placeholder, List<KeyEdit> edits) {
+        NameRules.check(name);
+        return create(name, placeholder, edits);
+    }
+
+    /** Needs the rights to create and destroy the placeholder. */
+    public void setSubject(Key placeholder, String subject) {
+        Attributes change = Attributes.builder()
+                .putText(AttributeType.VENDOR_SUBJECT, subject)
+                .build();
+        token.inSession(session -> new HsmRequest.SetAttributes(session, placeholder.selected(), Template.of(change)));
+    }
+
+    private Key create(String name, Attributes content, List<KeyEdit> edits) {
+        Template first = template(name, KeyEdits.applied(edits, content));
+        return find(token.create(
+                name, KeyCreation.DEFAULT.with(edits), session -> new HsmRequest.CreateObject(session, first)));
+    }
+
+    /**
+     * Stores the next version, and selects it. It destroys no older version.
      *
      * @throws Refusal CONFLICT unless the selected version of {@code secret} is still current
      */
     public Key addVersion(Key secret, Octets value) {
         checkSize(value.length());
-        return add(secret, value, Map.of());
+        return add(secret, value(value), List.of());
     }
 
-    private Key add(Key secret, Octets value, Map<String, String> marks) {
-        return add(secret, value, SecretSettings.of(secret).withMarks(marks));
-    }
-
-    private Key add(Key secret, Octets value, String tags) {
+    private Key add(Key secret, Attributes content, List<KeyEdit> edits) {
         Key.Version seen = requireSecret(secret.selectedVersion());
-        boolean replaces = SecretVersion.of(seen).isNotWritten() || value.isEmpty();
-        Template next = template(secret.name(), value, tags);
+        boolean replaces = SecretVersion.of(seen).isNotWritten() || Placeholder.DESTROYED_SECRET.marks(content);
+        Template next = template(secret.name(), content);
         KeyChangeResult added = token.inSession(session -> new KeyRequest.AddVersion(
-                session, seen.handle(), seen.number(), 0, replaces ? Staging.REPLACE : Staging.NEVER, List.of(next)));
+                session,
+                seen.handle(),
+                seen.number(),
+                0,
+                replaces ? Staging.REPLACE : Staging.NEVER,
+                List.of(next),
+                edits));
         ObjectHandle handle = added.objects().getFirst();
         return added.key()
                 .flatMap(key -> key.versions().stream()
@@ -156,59 +176,52 @@ public final class VersionedSecrets {
      * @param value makes the value from the present secret; called again if another write came first
      */
     public Written put(String name, OptionalInt ifVersion, Function<Optional<StoredSecret>, Octets> value) {
-        return put(name, ifVersion, value, UnaryOperator.identity());
+        return put(name, ifVersion, value, List.of());
     }
 
     /**
-     * As {@link #put}, for a version with its own tags and a lasting {@link VersionDetails#fingerprint}. Selects it.
+     * As {@link #put}, for a version with its own texts and constraints. Selects it.
      *
-     * @param tags makes their text from the inherited one
      * @param isEnabled if false, a second change disables the version
      */
-    public Key putDescribed(String name, Octets value, UnaryOperator<String> tags, boolean isEnabled) {
+    public Key putDescribed(String name, Octets value, List<KeyEdit> edits, boolean isEnabled) {
         if (!isEnabled
                 && !token.permits(
-                        Right.LIFECYCLE, template(name, Octets.EMPTY, "").attributes())) {
+                        Right.LIFECYCLE, template(name, Attributes.NONE).attributes())) {
             throw TokenRefusals.notGranted(Fault.ACTION_PROHIBITED, "disable a secret", Right.LIFECYCLE.text());
         }
-        String id = KeyTags.RESERVED + VersionDetails.ID_NOTE + "="
-                + NewObjects.randomId().toHex();
-        Key written = put(name, OptionalInt.empty(), _ -> value, it -> KeyTags.changed(tags.apply(it), id, ""))
-                .secret()
-                .key();
+
+        Key written = put(name, OptionalInt.empty(), _ -> value, edits).secret().key();
         return isEnabled ? written : keys.setVersionEnabled(written, false);
     }
 
     private Written put(
-            String name,
-            OptionalInt ifVersion,
-            Function<Optional<StoredSecret>, Octets> value,
-            UnaryOperator<String> tags) {
+            String name, OptionalInt ifVersion, Function<Optional<StoredSecret>, Octets> value, List<KeyEdit> edits) {
         NameRules.check(name);
-        SecretSettings defaults = defaults();
-        Key written = retrying(name, present -> {
-            SecretSettings settings = settingsOf(present).under(defaults);
-            checkVersion(present, settings, ifVersion);
+        KeyConstraints defaults = defaults();
+        List<KeyEdit> all = new ArrayList<>(edits);
+        if (defaults.versionLifetimeMillis() > 0) {
+            all.add(new KeyEdit.SoftDeletionAt(keys.time().millis() + defaults.versionLifetimeMillis()));
+        }
+        StoredSecret written = new StoredSecret(retrying(name, present -> {
+            checkVersion(
+                    present,
+                    defaults.needsCheckAndSet() || constraintsOf(present).needsCheckAndSet(),
+                    ifVersion);
             Octets next = value.apply(present);
             checkSize(next.length());
-            Map<String, String> marks = settings.lifetime().isZero()
-                    ? Map.of()
-                    : Map.of(
-                            SecretVersion.EXPIRES,
-                            millisFromNow(settings.lifetime().toMillis()));
-            String text = tags.apply(settingsOf(present).withMarks(marks));
             return present.isEmpty()
-                    ? create(name, next, text)
-                    : add(present.get().key(), next, text);
-        });
+                    ? create(name, value(next), all)
+                    : add(present.get().key(), value(next), List.copyOf(all));
+        }));
         return new Written(
-                new StoredSecret(written),
-                SecretVersion.of(written.selectedVersion()),
-                trim(written, SecretSettings.of(written).under(defaults).kept()));
+                written,
+                SecretVersion.of(written.key().selectedVersion()),
+                trim(written.key(), written.kept(defaults)));
     }
 
-    private static void checkVersion(Optional<StoredSecret> present, SecretSettings settings, OptionalInt ifVersion) {
-        if (ifVersion.isEmpty() && settings.needsVersion()) {
+    private static void checkVersion(Optional<StoredSecret> present, boolean isRequired, OptionalInt ifVersion) {
+        if (ifVersion.isEmpty() && isRequired) {
             throw Refusal.malformed("A write to this secret must name its current version.")
                     .because(VersionRefusal.VERSION_MISSING);
         }
@@ -252,49 +265,48 @@ public final class VersionedSecrets {
         return secret.map(it -> it.key().current().handle());
     }
 
-    /** @throws Refusal CONFLICT if the version is deleted or destroyed; KEY_DISABLED or KEY_DELETED if it has a hold */
+    /** @throws Refusal CONFLICT if the version has no value or is out of use; KEY_DISABLED or KEY_DELETED if it has a hold */
     public Octets read(Key.Version version) {
-        ObjectHandle handle = requireSecret(version).handle();
-        if (!SecretVersion.of(version).isReadableAt(keys.time().instant())) {
-            throw Refusal.conflict("Version " + version.number() + " of the secret has no value, or is deleted. An"
-                    + " application can bring back a deleted version with \"vault kv undelete\".");
-        }
-        if (!VersionDetails.of(keys, version).terms().coversNow(keys.time())) {
-            throw Refusal.of(
-                    Fault.KEY_FUNCTION_NOT_PERMITTED,
-                    "Version " + version.number() + " of the secret has expired or is not valid yet.");
-        }
-        AttributeAnswer answer = token.auditedValue(handle, AttributeType.VALUE);
-        if (answer instanceof AttributeAnswer.Value(AttributeValue.Bytes(Octets value))) {
+        AttributeAnswer answer = token.auditedValue(requireSecret(version).handle(), AttributeType.VALUE);
+        if (!SecretVersion.of(version).isDestroyed()
+                && answer instanceof AttributeAnswer.Value(AttributeValue.Bytes(Octets value))) {
             return value;
         }
-        if (ObjectRules.isWithheldData(keys.object(handle).attributes())) {
-            throw Refusal.conflict("Version " + version.number()
-                    + " of the secret is sensitive or not extractable, so nobody can read it.");
+        throw unreadable(version);
+    }
+
+    /** Why the token has not revealed the value of a version. */
+    public Refusal unreadable(Key.Version version) {
+        String subject = "Version " + version.number() + " of the secret";
+        if (!SecretVersion.of(version).existsAt(keys.time().instant())) {
+            return Refusal.conflict(
+                    subject
+                            + " has no value, or is deleted. An application can bring back a deleted version with \"vault kv undelete\".");
         }
-        throw version.state() == KeyState.DISABLED
+        if (!version.constraints().isInPeriodAt(keys.time().millis())) {
+            return Refusal.of(Fault.KEY_FUNCTION_NOT_PERMITTED, subject + " has expired or is not valid yet.");
+        }
+        if (ObjectRules.isWithheldData(keys.object(version.handle()).attributes())) {
+            return Refusal.conflict(subject + " is sensitive or not extractable, so nobody can read it.");
+        }
+        return version.state() == KeyState.DISABLED
                 ? TokenAccess.refusal(KeyRefusal.of(version.holds()))
                 : TokenRefusals.notGranted(Fault.ATTRIBUTE_SENSITIVE, "read this secret", Right.EXPORT.text());
     }
 
-    /** Marks versions as deleted, so that {@link #read} refuses them. Unknown numbers are skipped. */
+    /** Marks versions as deleted, so that nobody can read them. Unknown numbers are skipped. */
     public void delete(StoredSecret secret, List<Integer> numbers) {
-        for (Key.Version version : secret.withValues(numbers)) {
-            if (SecretVersion.of(version).isReadableAt(keys.time().instant())) {
-                Map<String, String> tags = allTags(version);
-                tags.put(SecretVersion.DELETED, millisFromNow(0));
-                setTags(version, SecretSettings.text(tags));
-            }
-        }
+        setDeleted(secret, numbers, true);
     }
 
     /** Undoes {@link #delete}, and also a deletion that is still to come. */
     public void undelete(StoredSecret secret, List<Integer> numbers) {
+        setDeleted(secret, numbers, false);
+    }
+
+    private void setDeleted(StoredSecret secret, List<Integer> numbers, boolean isDeleted) {
         for (Key.Version version : secret.withValues(numbers)) {
-            Map<String, String> tags = allTags(version);
-            if (tags.keySet().removeAll(Set.of(SecretVersion.DELETED, SecretVersion.EXPIRES))) {
-                setTags(version, SecretSettings.text(tags));
-            }
+            keys.editVersion(secret.key().selecting(version), List.of(new KeyEdit.SoftDeletion(isDeleted)));
         }
     }
 
@@ -311,7 +323,7 @@ public final class VersionedSecrets {
         for (Key.Version version : secret.withValues(numbers).reversed()) {
             Key selected = secret.key().selecting(version);
             if (version.stage() == Key.Stage.CURRENT) {
-                add(selected, Octets.EMPTY, Map.of(SecretVersion.NO_VALUE, SecretVersion.DESTROYED));
+                add(selected, Placeholder.DESTROYED_SECRET.attributes(""), List.of());
             } else {
                 destroyObject(selected);
             }
@@ -329,57 +341,31 @@ public final class VersionedSecrets {
     }
 
     /** Changes the settings of a secret, and creates it without a value if it does not exist. */
-    public void configure(String name, UnaryOperator<SecretSettings> change) {
+    public void configure(String name, List<KeyEdit> edits) {
         NameRules.check(name);
-        store(name, change);
+        store(name, edits);
     }
 
     /** The settings of all secrets of the token. They do not apply to a caller whose grants hide their object. */
-    public SecretSettings defaults() {
-        return settingsOf(stored(NameRules.SECRET_DEFAULTS));
+    public KeyConstraints defaults() {
+        return constraintsOf(stored(NameRules.SECRET_DEFAULTS));
     }
 
     /** They make other applications destroy versions, so even the first ones need the right to destroy. */
-    public void configureDefaults(UnaryOperator<SecretSettings> change) {
-        store(NameRules.SECRET_DEFAULTS, change);
+    public void configureDefaults(List<KeyEdit> edits) {
+        store(NameRules.SECRET_DEFAULTS, edits);
     }
 
-    private void store(String name, UnaryOperator<SecretSettings> change) {
-        var _ = retrying(name, present -> {
-            SecretSettings settings = change.apply(settingsOf(present));
-            settings.check();
-            if (present.isEmpty()) {
-                return create(
-                        name,
-                        Octets.EMPTY,
-                        settings.withMarks(Map.of(SecretVersion.NO_VALUE, SecretVersion.NOT_WRITTEN)));
-            }
-            Key.Version current = present.get().key().current();
-            if (!settings.equals(present.get().settings())) {
-                setTags(current, settings.withMarks(SecretVersion.of(current).marks()));
-                if (!find(current.handle()).current().handle().equals(current.handle())) {
-                    throw Refusal.conflict("The secret has just got a new version. Try again.");
-                }
-            }
-            return present.get().key();
-        });
+    private void store(String name, List<KeyEdit> edits) {
+        var _ = retrying(
+                name,
+                present -> present.isEmpty()
+                        ? create(name, Placeholder.UNWRITTEN_SECRET.attributes(""), edits)
+                        : keys.edit(present.get().key(), edits));
     }
 
-    private static SecretSettings settingsOf(Optional<StoredSecret> secret) {
-        return secret.map(StoredSecret::settings).orElse(SecretSettings.DEFAULT);
-    }
-
-    /** A key has only the short tags of its previous versions. */
-    private Map<String, String> allTags(Key.Version version) {
-        return KeyTags.parse(KeyTags.of(keys.object(version.handle()).attributes()));
-    }
-
-    private void setTags(Key.Version version, String tags) {
-        keys.properties().set(version.handle(), KeyProperty.TAGS, tags);
-    }
-
-    private String millisFromNow(long millis) {
-        return Long.toString(keys.time().millis() + millis);
+    private static KeyConstraints constraintsOf(Optional<StoredSecret> secret) {
+        return secret.map(it -> it.key().constraints()).orElse(KeyConstraints.NONE);
     }
 
     private Key find(ObjectHandle handle) {
@@ -395,20 +381,23 @@ public final class VersionedSecrets {
 
     /** @throws Refusal if this is the version of a key, a certificate or a placeholder */
     public static Key.Version requireSecret(Key.Version version) {
-        if (!version.main().is(ObjectClass.DATA) || Placeholder.isAny(version)) {
+        if (!version.main().is(ObjectClass.DATA)
+                || Placeholder.standsForKey(version.main().attributes())) {
             throw Refusal.conflict(KeyWords.capitalized(KeyWords.of(version)) + " is not a secret.");
         }
         return version;
     }
 
-    private static Template template(String name, Octets value, String tags) {
-        Attributes.Builder object = Attributes.builder()
+    private static Attributes value(Octets value) {
+        return Attributes.builder().put(AttributeType.VALUE, value).build();
+    }
+
+    private static Template template(String name, Attributes content) {
+        return Template.of(content.toBuilder()
                 .put(ObjectClass.DATA)
                 .put(AttributeType.TOKEN, true)
                 .put(AttributeType.PRIVATE, true)
                 .put(AttributeType.LABEL, KeyWords.utf8(name))
-                .put(AttributeType.VALUE, value);
-        return Template.of(
-                (tags.isEmpty() ? object : object.put(AttributeType.VENDOR_TAGS, KeyWords.utf8(tags))).build());
+                .build());
     }
 }

@@ -8,7 +8,6 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.Staging;
@@ -68,20 +67,18 @@ public record WrappedImport(KeyService keys, Supplier<ObjectHandle> wrappingKey)
      * @param period of the rotation schedule; zero for none
      * @throws Refusal NAME_TAKEN if another key has the name
      */
-    public Key importKey(KeyEstablishment.NewKey target, KeySettings settings, Duration period, Wrapped wrapped) {
-        KeyEstablishment.NewKey key =
-                new KeyEstablishment.NewKey(target.name(), target.spec(), settings.addedTo(target.properties()));
+    public Key importKey(KeyEstablishment.NewKey key, Duration period, Wrapped wrapped) {
         // An HMAC key may have any length.
         String kind =
                 key.spec().type() == KeyType.GENERIC_SECRET ? "" : key.spec().toString();
-        return keys.configuration().create(key.name(), key.spec(), settings, period, () -> {
+        return keys.configuration().create(key.name(), key.spec(), key.properties(), period, () -> {
             OperationSpec use = wrapped.use(wrappingKey.get());
             List<ObjectHandle> created = explained(
                     kind,
                     () -> keys.token()
                             .create(
                                     key.name(),
-                                    KeyCreation.DEFAULT,
+                                    key.properties().creation(),
                                     session -> key.unwrapped(session, use, wrapped.value(), kind)));
             return keys.find(new KeySelector.WithHandle(created.getFirst()));
         });

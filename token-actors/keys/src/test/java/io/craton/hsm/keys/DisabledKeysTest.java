@@ -16,6 +16,7 @@ import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyHold;
@@ -136,9 +137,7 @@ class DisabledKeysTest {
         assertRefused(() -> keys.destroy(key, true), ProblemKind.KEY_DISABLED, "operator");
         assertRefused(() -> keys.softDelete(key, WEEK), ProblemKind.KEY_DISABLED, "operator");
         assertRefused(
-                () -> keys.destroyObjects(List.of(keys.object(key.selected()))),
-                ProblemKind.CONFLICT,
-                "ACTION_PROHIBITED");
+                () -> keys.destroyObjects(List.of(keys.object(key.selected()))), ProblemKind.KEY_DISABLED, "operator");
         assertRefused(
                 () -> change(Principal.NODE, new KeyChange.DestroyIfDue()), ProblemKind.CONFLICT, "ACTION_PROHIBITED");
 
@@ -158,8 +157,8 @@ class DisabledKeysTest {
                 () -> keys.token()
                         .inSession(
                                 session -> new HsmRequest.SetAttributes(session, key.selected(), Template.of(label))),
-                ProblemKind.CONFLICT,
-                "ACTION_PROHIBITED");
+                ProblemKind.KEY_DISABLED,
+                "operator");
     }
 
     private void change(Principal by, KeyChange change) {
@@ -201,7 +200,7 @@ class DisabledKeysTest {
     void keepsAVersionWithLongTagsDeletedWhenItGetsASuccessor() {
         VersionedSecrets secrets = keys.secrets();
         Key first = secrets.create("s", Octets.copyOf(DATA));
-        secrets.configure("s", _ -> new SecretSettings(0, false, Duration.ZERO, Map.of("owner", "x".repeat(200))));
+        secrets.configure("s", List.of(new KeyEdit.SetTags(Map.of("owner", "x".repeat(200)), true)));
         secrets.delete(secrets.lookUp("s").orElseThrow(), List.of(1));
         secrets.addVersion(first, Octets.copyOf(DATA));
 

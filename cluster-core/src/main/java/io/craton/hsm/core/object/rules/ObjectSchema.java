@@ -247,8 +247,14 @@ public final class ObjectSchema {
                 .with(AttributeType.SENSITIVE, optional(TO_TRUE))
                 .with(AttributeType.EXTRACTABLE, optional(TO_FALSE))
                 .with(AttributeType.DERIVE, optional(NEVER))
-                .with(AttributeType.VENDOR_TAGS, optional(FREE))
                 .with(AttributeType.VENDOR_KEY_UID, optional(NEVER))
+                .with(
+                        optional(FREE),
+                        AttributeType.VENDOR_TAGS,
+                        AttributeType.VENDOR_DESCRIPTION,
+                        AttributeType.VENDOR_CONTENT_TYPE,
+                        AttributeType.VENDOR_SUBJECT)
+                .with(optional(NEVER), AttributeType.VENDOR_PLACEHOLDER, AttributeType.VENDOR_IMPORT_CHECK)
                 .with(AttributeType.VENDOR_KEY_VERSION, byToken());
     }
 
@@ -329,7 +335,8 @@ public final class ObjectSchema {
                         AttributeType.VENDOR_DEACTIVATION_TIME)
                 .with(optional(NEVER), AttributeType.VENDOR_KEY_UID, AttributeType.VENDOR_PERMANENT_NAME)
                 .with(AttributeType.VENDOR_KEY_VERSION, byToken())
-                .with(AttributeType.VENDOR_TAGS, optional(FREE))
+                .with(optional(FREE), AttributeType.VENDOR_TAGS, AttributeType.VENDOR_DESCRIPTION)
+                .with(AttributeType.VENDOR_IMPORT_CHECK, optional(NEVER))
                 .with(AttributeType.DERIVE, optional(FREE, NO))
                 .with(AttributeType.ALLOWED_MECHANISMS, optional(NEVER))
                 .with(AttributeType.VENDOR_USAGE_LIMITS, optional(AttributeRule.Change.TIGHTER))

@@ -142,6 +142,9 @@ final class ValueRules {
         if (type == AttributeType.VENDOR_METADATA) {
             return ObjectMetadata.parse(value).isPresent();
         }
+        if (type == AttributeType.VENDOR_DESCRIPTION || type == AttributeType.VENDOR_CONTENT_TYPE) {
+            return value.length() <= ObjectLimits.MAX_DESCRIPTION_BYTES;
+        }
         if (type == AttributeType.VENDOR_TAGS) {
             return KeyTags.isValid(value);
         }

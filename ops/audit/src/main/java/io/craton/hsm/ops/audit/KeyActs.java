@@ -8,10 +8,13 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.LimitChange;
+import io.craton.hsm.core.mechanism.Operation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** How the audit log names the changes of keys. A restore repeats revocations from these records. */
 final class KeyActs {
@@ -21,10 +24,12 @@ final class KeyActs {
         Act act = switch (request) {
             case KeyRequest.Change it -> of(it.change());
             case KeyRequest.Rotate it ->
-                Act.of("RotateKey", detail("overlap_millis", it.overlapMillis()), detail("staging", it.staging()));
+                Act.of("RotateKey", detail("overlap_millis", it.overlapMillis()), detail("staging", it.staging()))
+                        .with(details(it.edits()));
             case KeyRequest.RotateIfDue _ -> Act.of("RotateKey");
             case KeyRequest.AddVersion it ->
-                Act.of("AddKeyVersion", detail("overlap_millis", it.overlapMillis()), detail("staging", it.staging()));
+                Act.of("AddKeyVersion", detail("overlap_millis", it.overlapMillis()), detail("staging", it.staging()))
+                        .with(details(it.edits()));
             case KeyRequest.ReplaceCertificates _ -> Act.of("ReplaceCertificates");
         };
         return act.with(List.of(detail("slot", request.scope().slot().value()), detail("key", request.key())));
@@ -58,9 +63,42 @@ final class KeyActs {
                 Act.of(
                         it.isPlaced() ? "DisableKey" : "EnableKey",
                         detail("hold", it.hold().word()));
+            case KeyChange.Edit it -> Act.of("EditKey").with(details(it.edits()));
+            case KeyChange.RepeatEdit it -> Act.of("RepeatKeyEdit", detailOf(it.edit()));
             case KeyChange.CancelDeletion _ -> Act.of("CancelKeyDeletion");
             case KeyChange.Destroy it -> Act.of("DestroyKey", detail("all_versions", it.allVersions()));
             case KeyChange.DestroyIfDue _, KeyChange.Purge _ -> Act.of("DestroyKey", detail("all_versions", true));
+        };
+    }
+
+    private static List<Detail> details(List<KeyEdit> edits) {
+        return edits.stream().limit(KeyEdit.MAX_AT_ONCE).map(KeyActs::detailOf).toList();
+    }
+
+    /** Free text is not recorded, because an application may have put anything into it. */
+    private static Detail detailOf(KeyEdit edit) {
+        return switch (edit) {
+            case KeyEdit.MinDecryptionVersion it -> detail("min_decryption_version", it.version());
+            case KeyEdit.MinEncryptionVersion it -> detail("min_encryption_version", it.version());
+            case KeyEdit.DeletionProtection it -> detail("deletion_protection", it.isOn());
+            case KeyEdit.ImportOnly it -> detail("import_only", it.isOn());
+            case KeyEdit.PlaintextBackup it -> detail("plaintext_backup", it.isAllowed());
+            case KeyEdit.KeptVersions it -> detail("kept_versions", it.count());
+            case KeyEdit.CheckAndSet it -> detail("check_and_set", it.isRequired());
+            case KeyEdit.VersionLifetime it -> detail("version_lifetime_millis", it.millis());
+            case KeyEdit.NotBefore it -> detail("not_before_millis", it.millis());
+            case KeyEdit.Expires it -> detail("expires_millis", it.millis());
+            case KeyEdit.ProcessStart it -> detail("process_start_millis", it.millis());
+            case KeyEdit.PermittedOperations it ->
+                detail(
+                        "permitted_operations",
+                        it.operations().stream().map(Operation::name).collect(Collectors.joining(" ")));
+            case KeyEdit.SoftDeletion it -> detail("deleted", it.isDeleted());
+            case KeyEdit.SoftDeletionAt it -> detail("deletion_millis", it.millis());
+            case KeyEdit.SetTags it -> detail("tags_set", it.tags().size());
+            case KeyEdit.RemoveTags it -> detail("tags_removed", it.names().size());
+            case KeyEdit.Description _ -> detail("description_changed", true);
+            case KeyEdit.ContentType _ -> detail("content_type_changed", true);
         };
     }
 

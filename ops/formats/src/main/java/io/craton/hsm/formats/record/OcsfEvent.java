@@ -41,6 +41,8 @@ final class OcsfEvent {
             "SetAttributeValue",
             "SetKeyState",
             "DisableKey",
+            "EditKey",
+            "RepeatKeyEdit",
             "EnableKey",
             "RepeatKeyState",
             "SetKeyLimits",

@@ -152,14 +152,11 @@ class ApplyIT {
         converge(
                 keys(
                         "tuned: {type: ec, tags: {a: b}, limits: {sign: {total: 9, per-day: 5}}, rotation: {every: 48h, stage: true}}"));
-        admin.done("key tags tuned --set kms:client=1" + login);
+        admin.done("key tags tuned --set client=1" + login);
 
         converge(keys("tuned: {type: ec, tags: {c: d}, limits: {sign: {total: 7}}, rotation: {every: 3d}}"));
 
-        assertThat(admin.json("key show tuned" + login)
-                        .at("/key/properties/tags")
-                        .asText())
-                .isEqualTo("c=d,kms:client=1");
+        assertThat(admin.json("key show tuned" + login).at("/key/tags")).hasToString("{\"c\":\"d\"}");
         assertThat(admin.json("key limit show tuned" + login).findValuesAsText("max"))
                 .containsExactly("7");
         assertThat(admin.json("key versions tuned" + login)

@@ -77,7 +77,7 @@ final class ConsoleActions {
             entry("/slots/*/keys/*/compromise", AdminOperation.KEY_COMPROMISE),
             entry("/slots/*/keys/*/limits", AdminOperation.KEY_LIMIT_SET),
             entry("/slots/*/keys/*/limits/remove", AdminOperation.KEY_LIMIT_REMOVE),
-            entry("/slots/*/(keys/*|selected-keys)/properties", AdminOperation.KEY_CHANGE_PROPERTY),
+            entry("/slots/*/(keys/*|selected-keys)/tags", AdminOperation.KEY_TAG),
             entry("/slots/*/(keys/*|selected-keys)/schedule-deletion", AdminOperation.KEY_DELETION_SET),
             entry("/slots/*/keys/*/cancel-deletion", AdminOperation.KEY_DELETION_CANCEL),
             entry("/slots/*/keys/*/rotate", AdminOperation.KEY_ROTATE),

@@ -2,7 +2,7 @@ package io.craton.hsm.kms.aws;
 
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.keys.Placeholder;
+import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.keys.transfer.DeferredImport;
 import java.util.List;
 import java.util.Optional;
@@ -44,14 +44,14 @@ final class Aliases {
         String name = name(request.aliasName());
         AwsKey target = call.managed(request.targetKeyId()).notDeleted();
         call.requireFree(name);
-        Placeholder.ALIAS.create(call.keys(), name, target.id(), "");
+        call.keys().secrets().createPlaceholder(name, Placeholder.ALIAS.attributes(target.id()), List.of());
     }
 
     static void update(AwsCall call, Assign request) {
         Key alias = find(call, request.aliasName());
         AwsKey target = call.managed(request.targetKeyId()).notDeleted();
         AwsKey before = Placeholder.ALIAS
-                .subject(alias)
+                .subject(alias.main().attributes())
                 .flatMap(call::object)
                 .flatMap(AwsKey::of)
                 .orElse(target);
@@ -61,7 +61,7 @@ final class Aliases {
             throw Refusal.malformed(
                     "The old and the new key of an alias must have the same usage, and both be symmetric or asymmetric.");
         }
-        Placeholder.ALIAS.setSubject(call.keys(), alias, target.id());
+        call.keys().secrets().setSubject(alias, target.id());
     }
 
     static void delete(AwsCall call, Delete request) {
@@ -85,7 +85,7 @@ final class Aliases {
                 .map(AwsKey::id)
                 .filter(id -> !RANDOM_NAME.matcher(id).find());
         String name = chosen.orElseGet(object::name);
-        return chosen.or(() -> Placeholder.ALIAS.subject(object))
+        return chosen.or(() -> Placeholder.ALIAS.subject(object.main().attributes()))
                 .map(target -> new Entry(
                         AwsCall.ALIAS + name,
                         call.aliasArn(name),
@@ -96,7 +96,7 @@ final class Aliases {
     private static Key find(AwsCall call, String aliasName) {
         String name = name(aliasName);
         Key named = call.object(name).orElseThrow(() -> call.missing(name));
-        if (Placeholder.ALIAS.subject(named).isEmpty()) {
+        if (Placeholder.ALIAS.subject(named.main().attributes()).isEmpty()) {
             throw AwsError.INVALID_STATE.because(
                     "This is the name of a key or secret, so it cannot be reassigned or deleted.");
         }

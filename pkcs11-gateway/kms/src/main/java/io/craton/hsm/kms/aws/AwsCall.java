@@ -8,9 +8,9 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.keys.KeyOperations;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.Placeholder;
 import io.craton.hsm.keys.transfer.DeferredImport;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -71,7 +71,7 @@ final class AwsCall implements AutoCloseable {
         }
         String name = resource.substring(ALIAS.length());
         Key named = object(name).orElseThrow(() -> missing(name));
-        Optional<String> target = Placeholder.ALIAS.subject(named);
+        Optional<String> target = Placeholder.ALIAS.subject(named.main().attributes());
         if (target.isPresent() && named.state() == KeyState.DISABLED) {
             throw AwsError.DISABLED.because("The alias is disabled.");
         }

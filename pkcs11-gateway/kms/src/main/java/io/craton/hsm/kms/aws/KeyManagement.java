@@ -5,9 +5,12 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
-import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.ScheduledDeletion;
+import io.craton.hsm.core.lifecycle.KeyHold;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.keys.KeyOperations;
 import io.craton.hsm.keys.transfer.DeferredImport;
 import io.craton.hsm.kms.aws.AwsAlgorithm.Usage;
@@ -106,9 +109,11 @@ final class KeyManagement {
         }
         Map<String, String> chosen = Tags.asMap(Objects.requireNonNullElse(request.tags(), List.of()));
         String name = name(call, chosen.remove(NAME_TAG));
-        String tags = Tags.text("", chosen, request.description());
+        List<KeyEdit> texts = Tags.checked(() -> List.of(
+                new KeyEdit.SetTags(chosen, false),
+                new KeyEdit.Description(Objects.requireNonNullElse(request.description(), ""))));
         Key key = request.origin() == AwsKey.Origin.EXTERNAL
-                ? new DeferredImport(call.keys(), name).announce(spec.spec, usage.purpose, tags)
+                ? new DeferredImport(call.keys(), name).announce(spec.spec, usage.purpose, texts)
                 : call.keys()
                         .generate(
                                 name,
@@ -116,7 +121,7 @@ final class KeyManagement {
                                 KeyProperties.DEFAULT
                                         .withPurposes(Set.of(usage.purpose))
                                         .bound()
-                                        .with(KeyProperty.TAGS, tags.isEmpty() ? null : tags));
+                                        .with(texts));
         return described(call, new AwsKey(name, key, spec, List.of(usage)));
     }
 
@@ -153,7 +158,7 @@ final class KeyManagement {
                 call.arn(key),
                 AwsKey.createdSeconds(key.key().versions().getFirst()),
                 state.equals("Enabled"),
-                Tags.description(key),
+                key.key().main().attributes().text(AttributeType.VENDOR_DESCRIPTION),
                 state,
                 AwsKey.deletionSeconds(key.key()),
                 key.origin(),
@@ -178,11 +183,12 @@ final class KeyManagement {
 
     static void setEnabled(AwsCall call, AwsMessage.OfKey request, boolean isEnabled) {
         Key key = call.managed(request.keyId()).notDeleted().withMaterial().key();
-        if (isEnabled && key.current().isDisabled()) {
+        boolean hadOwnHold = key.current().holds().contains(KeyHold.APPLICATION);
+        Key changed = call.keys().setEnabled(key, isEnabled);
+        if (isEnabled && !hadOwnHold && changed.state() == KeyState.DISABLED) {
             throw AwsError.INVALID_STATE.because(
                     "The current version was disabled through another interface. Enable it there.");
         }
-        call.keys().setEnabled(key, isEnabled);
     }
 
     static AwsMessage scheduleDeletion(AwsCall call, Delete request) {

@@ -3,7 +3,6 @@ package io.craton.hsm.kms.aws;
 import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.usage.KeyUser;
-import io.craton.hsm.keys.KeySettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -43,7 +42,7 @@ final class Rotations {
 
     private static void schedule(AwsCall call, String keyId, Duration period) {
         Key key = rotatable(call, keyId).key();
-        call.keys().configuration().change(key, KeySettings.of(key), period);
+        call.keys().configuration().change(key, List.of(), period);
     }
 
     static AwsMessage rotate(AwsCall call, AwsMessage.OfKey request) {
@@ -81,7 +80,7 @@ final class Rotations {
     private static AwsKey rotatable(AwsCall call, String keyId) {
         AwsKey key = call.managed(keyId).enabled();
         AwsError.unsupportedIf(key.spec() != AwsKeySpec.SYMMETRIC_DEFAULT, "The rotation of an asymmetric or HMAC key");
-        AwsError.unsupportedIf(!KeySettings.of(key.key()).isRotationAllowed(), "The rotation of an imported key");
+        AwsError.unsupportedIf(key.key().constraints().isImportOnly(), "The rotation of an imported key");
         return key;
     }
 }

@@ -1,20 +1,20 @@
 package io.craton.hsm.kms.aws;
 
+import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.KeyProperty;
-import io.craton.hsm.keys.ApplicationTags;
+import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.keys.FaultText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The operations on the tags and the description of a key. */
 final class Tags {
-    private static final String DESCRIPTION = "description";
 
     record Tag(@Required String tagKey, @Required String tagValue) implements AwsMessage {}
 
@@ -29,35 +29,27 @@ final class Tags {
     private Tags() {}
 
     static void add(AwsCall call, Add request) {
-        change(call, request.keyId(), tags -> tags.putAll(asMap(request.tags())), null);
+        change(call, request.keyId(), () -> new KeyEdit.SetTags(asMap(request.tags()), false));
     }
 
     static void remove(AwsCall call, Remove request) {
-        change(call, request.keyId(), tags -> request.tagKeys().forEach(tags::remove), null);
+        change(call, request.keyId(), () -> new KeyEdit.RemoveTags(request.tagKeys()));
     }
 
     static void setDescription(AwsCall call, SetDescription request) {
-        change(call, request.keyId(), _ -> {}, request.description());
+        change(call, request.keyId(), () -> new KeyEdit.Description(request.description()));
     }
 
-    private static void change(
-            AwsCall call, String keyId, Consumer<Map<String, String>> change, @Nullable String description) {
+    private static void change(AwsCall call, String keyId, Supplier<KeyEdit> edit) {
         Key key = call.managed(keyId).notDeleted().key();
-        Map<String, String> tags = ApplicationTags.of(key.current());
-        change.accept(tags);
-        call.keys().properties().set(key, KeyProperty.TAGS, text(KeyProperty.TAGS.of(key), tags, description));
+        checked(() -> call.keys().edit(key, List.of(edit.get())));
     }
 
     static AwsMessage list(AwsCall call, Page.OfKey request) {
         List<Tag> tags = new ArrayList<>();
-        ApplicationTags.of(call.managed(request.keyId()).key().current())
-                .forEach((name, value) -> tags.add(new Tag(name, value)));
+        call.managed(request.keyId()).key().tags().forEach((name, value) -> tags.add(new Tag(name, value)));
         Page<Tag> page = Page.of(tags, request);
         return new Listed(page.items(), page.next(), page.isTruncated());
-    }
-
-    static String description(AwsKey key) {
-        return ApplicationTags.note(key.key().current(), DESCRIPTION).orElse("");
     }
 
     static Map<String, String> asMap(List<Tag> tags) {
@@ -70,13 +62,14 @@ final class Tags {
         return byName;
     }
 
-    /** @param description null to keep it */
-    static String text(String before, Map<String, String> tags, @Nullable String description) {
+    /** AWS has an error of its own for tags that are malformed or exceed a limit. */
+    static <T> T checked(Supplier<T> step) {
         try {
-            return ApplicationTags.changed(
-                    before, tags, description == null ? Map.of() : Map.of(DESCRIPTION, description));
+            return step.get();
         } catch (Refusal refusal) {
-            throw AwsError.TAG.because(FaultText.of(refusal));
+            boolean isAboutTags =
+                    refusal.kind() == ProblemKind.MALFORMED_REQUEST || refusal.is(KeyRefusal.TOO_MANY_TAGS);
+            throw isAboutTags ? AwsError.TAG.because(FaultText.of(refusal)) : refusal;
         }
     }
 }

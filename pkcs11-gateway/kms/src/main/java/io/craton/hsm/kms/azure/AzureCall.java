@@ -89,7 +89,7 @@ record AzureCall(
     /** False for a version of a secret that KV has deleted or destroyed, or that has only settings. */
     boolean hasValue(VersionDetails details) {
         return kind == ItemKind.KEY
-                || SecretVersion.of(details.version()).isReadableAt(keys.time().instant());
+                || SecretVersion.of(details.version()).existsAt(keys.time().instant());
     }
 
     private static String idOf(VersionDetails details) {

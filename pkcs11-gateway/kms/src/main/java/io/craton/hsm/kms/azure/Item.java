@@ -5,14 +5,14 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.Obstacle;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.lifecycle.KeyValidity;
-import io.craton.hsm.keys.ApplicationTags;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.keys.VersionDetails;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,20 +44,14 @@ record Item(
             long updated,
             long recoverableDays,
             String recoveryLevel) {
-        /** The period is what both the terms and the token allow. */
+        /** The period is what both the constraints and the dates of the state allow. */
         static Shown of(VersionDetails details, Availability now) {
-            VersionDetails.Terms terms = details.terms();
+            VersionConstraints constraints = details.version().constraints();
             KeyValidity validity = details.version().status().validity();
             return new Shown(
                     isEnabled(now),
-                    Stream.of(terms.notBefore(), seconds(validity.startMillis()))
-                            .filter(Objects::nonNull)
-                            .max(Long::compare)
-                            .orElse(null),
-                    Stream.of(terms.expires(), seconds(validity.endMillis()))
-                            .filter(Objects::nonNull)
-                            .min(Long::compare)
-                            .orElse(null),
+                    seconds(Math.max(constraints.notBeforeMillis(), validity.startMillis())),
+                    seconds(Math.min(constraints.expiresMillis(), validity.endMillis())),
                     details.createdSeconds(),
                     details.createdSeconds(),
                     RETENTION.toDays(),
@@ -96,9 +90,11 @@ record Item(
                 isKey && webKey == null ? url : null,
                 isKey ? null : url,
                 null,
-                ApplicationTags.note(details.version(), ItemChange.CONTENT_TYPE).orElse(null),
+                Optional.of(details.attributes().text(AttributeType.VENDOR_CONTENT_TYPE))
+                        .filter(it -> !it.isEmpty())
+                        .orElse(null),
                 Shown.of(details, now),
-                ApplicationTags.of(details.version()),
+                KeyTags.of(details.attributes()),
                 deletion.map(_ -> call.recoveryUrl(key)).orElse(null),
                 deletion.map(it -> seconds(it.by().atMillis())).orElse(null),
                 deletion.map(it -> seconds(it.dueMillis())).orElse(null),

@@ -4,19 +4,20 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.KeyProperty;
-import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.KeyTags;
-import io.craton.hsm.keys.ApplicationTags;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.VersionDetails;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,11 +30,6 @@ record ItemChange(
         @Nullable Map<String, String> tags,
         Set<Operation> operations,
         @Nullable String contentType) {
-    static final String CONTENT_TYPE = "content-type";
-
-    /** Azure's limit. It leaves room for the reserved tags. */
-    static final int MAX_TAGS = 15;
-
     /** Clients send the read-only attributes back with an update. */
     @JsonIgnoreProperties({"created", "updated", "recoverableDays", "recoveryLevel", "hsmPlatform"})
     record Chosen(
@@ -48,83 +44,74 @@ record ItemChange(
         }
     }
 
-    ItemChange {
-        if (tags != null && tags.size() > MAX_TAGS) {
-            throw Refusal.malformed("A version may have at most " + MAX_TAGS + " tags.");
-        }
-    }
-
     boolean disables() {
         return attributes != null && Boolean.FALSE.equals(attributes.enabled());
     }
 
     /**
-     * The text of the tags of a version that inherits no terms.
+     * The edits that set all this.
      *
-     * @param usages what the token will permit
+     * @param usages what the attributes of the key permit
      */
-    String ofNewVersion(String inherited, Set<Operation> usages) {
-        return ApplicationTags.changed(
-                inherited, Objects.requireNonNullElse(tags, Map.of()), notes(VersionDetails.Terms.NONE, usages, 1));
-    }
-
-    private Map<String, String> notes(VersionDetails.Terms before, Set<Operation> usages, int version) {
-        VersionDetails.Terms terms =
-                attributes == null ? before : before.withPeriod(attributes.nbf(), attributes.exp());
+    List<KeyEdit> edits(Set<Operation> usages) {
         if (!usages.containsAll(operations)) {
             throw Refusal.malformed("The field key_ops of this key can have only "
                     + usages.stream().sorted().map(WebKey::word).toList() + ".");
         }
-        if (!operations.isEmpty()) {
-            terms = terms.withForbidden(
-                    usages.stream().filter(it -> !operations.contains(it)).collect(Collectors.toSet()));
-        }
-        Map<String, String> notes = terms.notes(version);
-        if (contentType != null) {
-            notes.put(CONTENT_TYPE, contentType);
-        }
-        return notes;
+        return Stream.<Optional<KeyEdit>>of(
+                        Optional.ofNullable(attributes).map(Chosen::nbf).map(it -> new KeyEdit.NotBefore(millis(it))),
+                        Optional.ofNullable(attributes).map(Chosen::exp).map(it -> new KeyEdit.Expires(millis(it))),
+                        Optional.of(operations)
+                                .filter(it -> !it.isEmpty())
+                                .map(it -> new KeyEdit.PermittedOperations(List.copyOf(it))),
+                        Optional.ofNullable(tags).map(it -> new KeyEdit.SetTags(it, true)),
+                        Optional.ofNullable(contentType).map(KeyEdit.ContentType::new))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
-    /** Refuses what {@link #apply} would refuse for the next version, before that is added. */
-    void checkForSuccessor(KeyService keys, VersionDetails current) {
-        VersionDetails.Terms inherited = VersionDetails.Terms.NONE
-                .withForbidden(current.terms().forbidden())
-                .withLifetime(current.terms().lifetimeDays());
-        newTags(current, inherited).ifPresent(_ -> keys.properties().requireChangeable(current.version()));
+    /** A time that is far out of range must not pass for the absence of one. */
+    private static long millis(long seconds) {
+        return TimeUnit.SECONDS.toMillis(Math.clamp(seconds, -1, KeyEdit.MAX_MILLIS));
     }
 
-    /** Empty if nothing changes, so that the rights to change tags are not needed. */
-    private Optional<String> newTags(VersionDetails details, VersionDetails.Terms terms) {
-        Key.Version version = details.version();
-        String stored = KeyTags.of(details.attributes());
-        Map<String, String> own = ApplicationTags.of(version);
-        String after = ApplicationTags.changed(
-                stored, tags == null ? own : tags, notes(terms, details.usages(), version.number()));
-        return Optional.of(after)
-                .filter(it -> !it.equals(ApplicationTags.changed(stored, own, terms.notes(version.number()))));
+    /** Clients send back what they have read. That needs no right, and must not turn other restrictions into constraints. */
+    private ItemChange withoutRepetitions(KeyService keys, VersionDetails present) {
+        Item.Shown shown = Item.Shown.of(present, keys.availability(present.version()));
+        Chosen given = Objects.requireNonNullElse(attributes, new Chosen(null, null, null, false));
+        return new ItemChange(
+                new Chosen(given.enabled(), unless(shown.nbf(), given.nbf()), unless(shown.exp(), given.exp()), false),
+                unless(KeyTags.of(present.attributes()), tags),
+                operations.equals(WebKey.operationsOf(present)) ? Set.of() : operations,
+                unless(present.attributes().text(AttributeType.VENDOR_CONTENT_TYPE), contentType));
     }
 
-    /** Makes up to two changes, and is safe to repeat. A version is disabled first, and enabled last. */
+    private static <T> @Nullable T unless(@Nullable T present, @Nullable T given) {
+        return Objects.equals(present, given) ? null : given;
+    }
+
+    /** Makes up to two changes, and is safe to repeat. */
     Item apply(AzureCall call, Key key, VersionDetails details) {
-        KeyService keys = call.keys();
-        Key.Version version = details.version();
-        boolean enables = attributes != null && Boolean.TRUE.equals(attributes.enabled());
-        if (enables && !version.holds().stream().allMatch(KeyHold.VERSION::equals)) {
+        Key edited = call.keys()
+                .editVersion(
+                        key.selecting(details.version()),
+                        withoutRepetitions(call.keys(), details).edits(details.usages()));
+        return enabledAsChosen(call, edited);
+    }
+
+    /** Places or lifts Key Vault's own hold on the selected version, and describes that. */
+    Item enabledAsChosen(AzureCall call, Key key) {
+        Boolean enables = attributes == null ? null : attributes.enabled();
+        boolean hasOwnHold = key.selectedVersion().holds().contains(KeyHold.VERSION);
+        Key after = enables != null && enables == hasOwnHold ? call.keys().setVersionEnabled(key, enables) : key;
+        VersionDetails details = call.details(after.selectedVersion());
+        if (Boolean.TRUE.equals(enables)
+                && !hasOwnHold
+                && !Item.isEnabled(call.keys().availability(details.version()))) {
             throw new Refusal(
                     ProblemKind.KEY_DISABLED,
                     "An operator or another interface has disabled this version. Enable it there.");
         }
-        Optional<String> text = newTags(details, details.terms());
-        text.ifPresent(_ -> keys.properties().requireChangeable(version));
-        if (disables() && !version.isDisabled()) {
-            keys.setVersionEnabled(key.selecting(version), false);
-        }
-        text.ifPresent(it -> keys.properties().set(version.handle(), KeyProperty.TAGS, it));
-        if (enables && version.isDisabled()) {
-            keys.setVersionEnabled(key.selecting(version), true);
-        }
-        Key after = keys.find(new KeySelector.WithHandle(version.handle()));
-        return Item.of(call, after, call.details(after.selectedVersion()));
+        return Item.of(call, after, details);
     }
 }

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
-import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.Algorithm;
@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +60,12 @@ final class KeyRoutes {
                 new ItemChange(request.attributes(), request.tags(), WebKey.operations(request.keyOps()), null);
         KeySpec spec = WebKey.spec(request.kty(), request.keySize(), request.crv(), change.operations());
         return call.lookUp()
-                .map(key -> next(call, key, spec, change, call.keys().configuration()::rotate))
+                .map(key -> next(
+                        call,
+                        key,
+                        spec,
+                        change,
+                        edits -> call.keys().configuration().rotate(key, edits)))
                 .orElseGet(() -> first(call, spec, change, it -> call.keys().generate(call.name(), spec, it)));
     }
 
@@ -78,7 +82,7 @@ final class KeyRoutes {
                             key,
                             given.spec(),
                             change,
-                            it -> keys.configuration().addVersion(it, material)))
+                            edits -> keys.configuration().addVersion(key, material, edits)))
                     .orElseGet(
                             () -> first(call, given.spec(), change, it -> keys.importKey(call.name(), material, it)));
         }
@@ -95,22 +99,23 @@ final class KeyRoutes {
         Set<Operation> usages = possible.stream()
                 .filter(it -> purposes.isEmpty() || purposes.contains(purposeOf(it)))
                 .collect(Collectors.toSet());
-        String tags = change.ofNewVersion("", usages);
+        List<KeyEdit> edits = change.edits(usages);
         if (change.disables()) {
             call.keys().configuration().requireLifecycle(call.name(), spec, "disable a key");
         }
         Key key = creation.apply(KeyProperties.DEFAULT
                 .withPurposes(purposes)
                 .bound(Algorithm.AES_KW, Algorithm.AES_KWP)
-                .with(KeyProperty.TAGS, tags.isEmpty() ? null : tags));
-        return ItemRoutes.current(call, change.disables() ? call.keys().setVersionEnabled(key, false) : key);
+                .with(edits));
+        return change.enabledAsChosen(call, key);
     }
 
     private static KeyPurpose purposeOf(Operation operation) {
         return WebKey.SIGNING.contains(operation) ? KeyPurpose.SIGN : KeyPurpose.ENCRYPT;
     }
 
-    private static Item next(AzureCall call, Key key, KeySpec spec, ItemChange change, UnaryOperator<Key> addition) {
+    private static Item next(
+            AzureCall call, Key key, KeySpec spec, ItemChange change, Function<List<KeyEdit>, Key> addition) {
         if (key.isSoftDeleted()) {
             throw new Refusal(ProblemKind.KEY_DELETED, "A deleted key has this name. Recover or purge it first.");
         }
@@ -119,9 +124,8 @@ final class KeyRoutes {
             throw Refusal.conflict(
                     "A key of the type " + present + " has this name. A new version must have the same type and size.");
         }
-        change.checkForSuccessor(call.keys(), call.details(key.current()));
-        Key after = addition.apply(key);
-        return change.apply(call, after, call.details(after.versions().getLast()));
+        Key after = addition.apply(change.edits(call.details(key.current()).usages()));
+        return change.enabledAsChosen(call, after.selecting(after.versions().getLast()));
     }
 
     /** The SDKs would encrypt and verify with the public key of a disabled version by themselves. */

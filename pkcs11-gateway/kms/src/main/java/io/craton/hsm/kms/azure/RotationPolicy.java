@@ -3,13 +3,9 @@ package io.craton.hsm.kms.azure;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.KeyProperty;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.RotationSchedule;
-import io.craton.hsm.keys.ApplicationTags;
 import io.craton.hsm.keys.KeyConfiguration;
-import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeySettings;
-import io.craton.hsm.keys.VersionDetails;
 import java.time.Duration;
 import java.time.Period;
 import java.util.List;
@@ -40,13 +36,13 @@ record RotationPolicy(
     static RotationPolicy get(AzureCall call) {
         Key key = call.live();
         Duration every = KeyConfiguration.periodOf(key);
-        int lifetime = call.details(key.current()).terms().lifetimeDays();
+        Duration lifetime = Duration.ofMillis(key.constraints().versionLifetimeMillis());
         return new RotationPolicy(
                 call.url(key) + "/rotationpolicy",
                 every.isZero()
                         ? List.of()
                         : List.of(new LifetimeAction(new Trigger(text(every), null), new Action(ROTATE))),
-                new Lifetime(lifetime == 0 ? null : text(Duration.ofDays(lifetime))));
+                new Lifetime(lifetime.isZero() ? null : text(lifetime)));
     }
 
     /** Makes up to two changes, and is safe to repeat. */
@@ -54,22 +50,13 @@ record RotationPolicy(
         RotationPolicy policy = call.body(RotationPolicy.class);
         int lifetime = policy.attributes == null ? 0 : days("expiryTime", policy.attributes.expiryTime());
         Duration every = Duration.ofDays(policy.intervalDays(lifetime));
-        KeyService keys = call.keys();
-        Key key = call.live();
-        Key.Version current = key.current();
-        VersionDetails.Terms terms = call.details(current).terms();
-        String tags = ApplicationTags.changed(
-                KeyProperty.TAGS.of(key),
-                ApplicationTags.of(current),
-                terms.withLifetime(lifetime).notes(current.number()));
-        boolean changesTags = lifetime != terms.lifetimeDays();
-        if (changesTags) {
-            keys.properties().requireChangeable(current);
-        }
-        keys.configuration().change(key, KeySettings.of(key), every);
-        if (changesTags) {
-            keys.properties().set(key, KeyProperty.TAGS, tags);
-        }
+        call.keys()
+                .configuration()
+                .change(
+                        call.live(),
+                        List.of(new KeyEdit.VersionLifetime(
+                                Duration.ofDays(lifetime).toMillis())),
+                        every);
         return get(call);
     }
 

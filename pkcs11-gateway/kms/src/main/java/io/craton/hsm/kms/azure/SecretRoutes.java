@@ -9,6 +9,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -39,13 +40,17 @@ final class SecretRoutes {
         if (!StandardCharsets.UTF_8.newEncoder().canEncode(value)) {
             throw Refusal.malformed("The field value must be valid Unicode.");
         }
-        ItemChange change = new ItemChange(request.attributes(), request.tags(), Set.of(), request.contentType());
+        ItemChange change = new ItemChange(
+                request.attributes(),
+                Objects.requireNonNullElse(request.tags(), Map.of()),
+                Set.of(),
+                request.contentType());
         Key secret = call.keys()
                 .secrets()
                 .putDescribed(
                         call.name(),
                         Octets.wrap(value.getBytes(StandardCharsets.UTF_8)),
-                        inherited -> change.ofNewVersion(inherited, Set.of()),
+                        change.edits(Set.of()),
                         !change.disables());
         return Item.of(call, secret, call.details(secret.selectedVersion())).withValue(value);
     }

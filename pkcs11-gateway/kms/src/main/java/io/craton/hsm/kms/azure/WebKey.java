@@ -52,12 +52,11 @@ record WebKey(
         Map<String, String> members = details.version().main().is(ObjectClass.SECRET_KEY)
                 ? Map.of()
                 : call.keys().publicKey(key, details.version().number()).jwk().orElse(Map.of());
-        Set<Operation> operations = details.usages();
-        operations.removeAll(details.terms().forbidden());
+
         return new WebKey(
                 call.url(key, details),
                 type,
-                operations.stream().map(WebKey::word).toList(),
+                operationsOf(details).stream().map(WebKey::word).toList(),
                 members.get("n"),
                 members.get("e"),
                 curveOf(details.version()).orElse(null),
@@ -111,9 +110,16 @@ record WebKey(
                 });
     }
 
+    /** What both the attributes and the constraints of a version permit. */
+    static Set<Operation> operationsOf(VersionDetails details) {
+        Set<Operation> operations = details.usages();
+        operations.retainAll(details.version().constraints().permitted());
+        return operations;
+    }
+
     /** What a new key of this type can do. */
     static Set<Operation> operationsOf(KeySpec spec) {
-        return VersionDetails.Terms.OPERATIONS.stream()
+        return VersionDetails.OPERATIONS.stream()
                 .filter(it -> spec.type() == KeyType.RSA || SIGNING.contains(it) != (spec.type() == KeyType.AES))
                 .collect(Collectors.toSet());
     }
@@ -126,7 +132,7 @@ record WebKey(
     }
 
     private static Operation operation(String word) {
-        return VersionDetails.Terms.OPERATIONS.stream()
+        return VersionDetails.OPERATIONS.stream()
                 .filter(it -> word(it).equals(word))
                 .findFirst()
                 .orElseThrow(() -> Refusal.malformed(

@@ -6,7 +6,6 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
-import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.limit.LimitedOperation;
@@ -17,7 +16,9 @@ import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.kms.rpc.v1.KeyOptions;
 import io.craton.hsm.kms.rpc.v1.KeyVersion;
 import io.craton.hsm.kms.rpc.v1.Purpose;
+import io.craton.hsm.kms.rpc.v1.Tag;
 import java.time.LocalDate;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +45,12 @@ final class KeyMessages {
                 .addAllUsages(current.usages())
                 .setWrappable(current.main().isExtractable())
                 .setReadable(key.main().isReadable())
-                .setTags(KeyProperty.TAGS.of(key));
+                .addAllTags(key.tags().entrySet().stream()
+                        .map(it -> Tag.newBuilder()
+                                .setName(it.getKey())
+                                .setValue(it.getValue())
+                                .build())
+                        .toList());
     }
 
     private static io.craton.hsm.kms.rpc.v1.Availability of(Availability now) {
@@ -88,15 +94,20 @@ final class KeyMessages {
                         .collect(Collectors.toSet()))
                 .bound()
                 .withExposure(options.getWrappable() ? KeyProperties.Exposure.WRAPPED : KeyProperties.Exposure.NONE)
-                .with(KeyProperty.TAGS, given(options.getTags()))
-                .with(KeyProperty.VALID_FROM, given(options.getValidFrom()))
-                .with(KeyProperty.VALID_UNTIL, given(options.getValidUntil()));
+                .withTags(tags(options))
+                .withDates(given(options.getValidFrom()), given(options.getValidUntil()));
         if (!options.getValidUntil().isEmpty()
                 && LocalDate.parse(options.getValidUntil())
                         .isBefore(call.keys().time().today())) {
             throw Refusal.malformed("The field valid_until must not be in the past.");
         }
         return properties;
+    }
+
+    private static Map<String, String> tags(KeyOptions options) {
+        return options.getTagsList().stream().collect(Collectors.toMap(Tag::getName, Tag::getValue, (_, _) -> {
+            throw Refusal.malformed("A tag must not be given twice.");
+        }));
     }
 
     private static @Nullable String given(String text) {

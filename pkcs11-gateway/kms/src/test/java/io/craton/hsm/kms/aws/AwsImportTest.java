@@ -21,6 +21,7 @@ import java.io.ByteArrayOutputStream;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.util.List;
 import java.util.function.Function;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
@@ -101,7 +102,7 @@ class AwsImportTest {
         Reply parameters = announce(client, "k", "'KeySpec':'HMAC_256','KeyUsage':'GENERATE_VERIFY_MAC',", OAEP);
         importValue(parameters, VALUE).ok();
         DeferredImport steps = new DeferredImport(fixture.keys(), "k");
-        steps.announce(AwsKeySpec.HMAC_256.spec, KeyPurpose.SIGN, "");
+        steps.announce(AwsKeySpec.HMAC_256.spec, KeyPurpose.SIGN, List.of());
         Mac mac = Mac.getInstance("HmacSHA256");
         mac.init(new SecretKeySpec(VALUE, "HmacSHA256"));
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.keys.KeyConfiguration;
 import io.craton.hsm.keys.VersionedSecrets;
 import io.craton.hsm.kms.KmsFixture;
@@ -184,8 +185,9 @@ class AwsKeysTest {
         client.call("TagResource", tag, key, "env", "prod").ok();
         client.call("UntagResource", "'KeyId':'%s','TagKeys':['old','kms:description']", key)
                 .ok();
-        client.call("TagResource", tag, key, "kms:alias-of", "x").fails("Tag");
-        client.call("TagResource", tag, key, "long", "x".repeat(257)).fails("Tag");
+        client.call("TagResource", tag, key, "", "x").fails("Tag");
+        client.call("TagResource", tag, key, "long", "x".repeat(KeyTags.MAX_BYTES - 10))
+                .fails("Tag");
 
         client.on(key, "RotateKeyOnDemand").ok();
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
-import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.keys.KeyConfiguration;
@@ -158,15 +157,6 @@ class AzureKeysTest {
     }
 
     @Test
-    void stopsAKeyWhoseTermsAreMalformed() {
-        String key = client.create("a", EC);
-        fixture.keys().properties().set(stored("a"), KeyProperty.TAGS, "kms:terms=soon");
-
-        sign(key).isError(403, "KeyOperationForbidden");
-        assertThat(client.list("/keys")).containsExactly("a");
-    }
-
-    @Test
     void turnsARotationPolicyIntoAScheduleAndALifetime() {
         client.create("a", EC);
         String policy =
@@ -200,8 +190,7 @@ class AzureKeysTest {
                 .isError(403, "lifecycle");
         creator.send("PUT /secrets/b", "{'value':'x','attributes':{'enabled':false}}")
                 .isError(403, "lifecycle");
-        rotator.send("POST /keys/a/create", "{'kty':'EC','attributes':{'exp':4000000000}}")
-                .isError(403, "destroy");
+        creator.send("PATCH /keys/a", "{'attributes':{'exp':4000000001}}").isError(403, "lifecycle");
         rotator.send("PATCH /keys/a", "{'tags':{},'attributes':{'enabled':false}}")
                 .isError(403, "destroy");
 
@@ -250,8 +239,8 @@ class AzureKeysTest {
                         "key_ops",
                         "'crv':'Ed25519'",
                         "crv",
-                        "'tags':{'kms:terms':''}",
-                        "kms:",
+                        "'tags':{'':''}",
+                        "needs a name",
                         "'attributes':{'nbf':2,'exp':1}",
                         "expire")
                 .forEach((member, name) -> client.send("POST /keys/a/create", "{" + EC + "," + member + "}")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.key.NameRules;
+import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.keys.VersionedSecrets;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.azure.AzureClient.Reply;
@@ -68,8 +69,8 @@ class AzureSecretsTest {
         IntFunction<String> tags = count -> IntStream.range(0, count)
                 .mapToObj(it -> "'t" + it + "':''")
                 .collect(Collectors.joining(",", "{'value':'x','tags':{", "}}"));
-        client.send("PUT /secrets/a", tags.apply(ItemChange.MAX_TAGS)).id();
-        client.send("PUT /secrets/a", tags.apply(ItemChange.MAX_TAGS + 1)).isError(400, "tags");
+        client.send("PUT /secrets/a", tags.apply(KeyTags.MAX_TAGS)).id();
+        client.send("PUT /secrets/a", tags.apply(KeyTags.MAX_TAGS + 1)).isError(400, "tags");
         client.send("PUT /secrets/a", "{'value':'%s'}", "x".repeat(VersionedSecrets.MAX_BYTES))
                 .id();
         client.send("PUT /secrets/a", "{'value':'%sx'}", "x".repeat(VersionedSecrets.MAX_BYTES))

@@ -74,13 +74,14 @@ class NativeMethodsTest {
 
     @Test
     void describesAKeyWithItsOptions() {
-        Result created =
-                call("CreateKey", "'type':'aes-128','options':{'purposes':['SIGN'],'wrappable':true,'tags':'a=b'}");
+        Result created = call(
+                "CreateKey",
+                "'type':'aes-128','options':{'purposes':['SIGN'],'wrappable':true,'tags':[{'name':'a','value':'b, c'}]}");
 
         assertThat(call("GetKey", "").at("")).isEqualTo(created.at(""));
-        assertThat(List.of("name", "type", "usages/0", "wrappable", "tags", "versions/0/stage", "state"))
+        assertThat(List.of("name", "type", "usages/0", "wrappable", "tags/0/value", "versions/0/stage", "state"))
                 .map(created::text)
-                .containsExactly(name, "aes-128", "sign", "true", "a=b", "current", "active");
+                .containsExactly(name, "aes-128", "sign", "true", "b, c", "current", "active");
         assertThat(call("Encrypt", "").problem()).isEqualTo("conflict");
     }
 

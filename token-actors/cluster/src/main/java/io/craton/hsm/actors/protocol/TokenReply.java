@@ -22,6 +22,7 @@ import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.secret.SealedMaterial;
@@ -91,6 +92,7 @@ public sealed interface TokenReply extends ClusterMessage {
             boolean granted,
             Octets uid,
             Attributes attributes,
+            VersionConstraints constraints,
             Optional<SealedMaterial> material,
             List<ObjectHandle> holders,
             Optional<Role> login,

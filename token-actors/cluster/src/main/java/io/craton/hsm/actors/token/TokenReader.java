@@ -348,6 +348,7 @@ final class TokenReader {
                 granted,
                 object.get().uid(),
                 state.lifecycles().states().overlay(handle, attributes),
+                state.lifecycles().states().of(handle).constraints().ofVersion(),
                 withMaterial.test(attributes) ? vault.materialForLease(object.get(), state) : Optional.empty(),
                 vault.keys(state).holdersOf(handle),
                 state.login(application),

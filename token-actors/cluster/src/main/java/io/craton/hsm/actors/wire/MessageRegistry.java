@@ -52,6 +52,7 @@ import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyDependencies;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
@@ -66,12 +67,15 @@ import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.key.VersionTerms;
 import io.craton.hsm.core.lease.Invalidation;
 import io.craton.hsm.core.lease.SearchGrant;
+import io.craton.hsm.core.lifecycle.Constraints;
+import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.lifecycle.StateRecord;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.KeyName;
@@ -439,6 +443,34 @@ public final class MessageRegistry {
             new Entry(810, TokenReply.LedgerRead.class),
             new Entry(811, TokenReply.InDevice.class));
 
+    /** 1100 to 1139: the constraints and texts of keys. */
+    private static final List<Entry> EDITS = List.of(
+            new Entry(1100, KeyChange.Edit.class),
+            new Entry(1101, KeyChange.RepeatEdit.class),
+            new Entry(1102, Constraints.class),
+            new Entry(1103, KeyConstraints.class),
+            new Entry(1104, VersionConstraints.class),
+            new Entry(1105, VersionConstraints.Minimum.class),
+            new Entry(1106, KeyEdit.MinDecryptionVersion.class),
+            new Entry(1107, KeyEdit.MinEncryptionVersion.class),
+            new Entry(1108, KeyEdit.DeletionProtection.class),
+            new Entry(1109, KeyEdit.ImportOnly.class),
+            new Entry(1110, KeyEdit.PlaintextBackup.class),
+            new Entry(1111, KeyEdit.KeptVersions.class),
+            new Entry(1112, KeyEdit.CheckAndSet.class),
+            new Entry(1113, KeyEdit.VersionLifetime.class),
+            new Entry(1114, KeyEdit.NotBefore.class),
+            new Entry(1115, KeyEdit.Expires.class),
+            new Entry(1116, KeyEdit.ProcessStart.class),
+            new Entry(1117, KeyEdit.PermittedOperations.class),
+            new Entry(1118, KeyEdit.SoftDeletion.class),
+            new Entry(1119, KeyEdit.SoftDeletionAt.class),
+            new Entry(1120, KeyEdit.SetTags.class),
+            new Entry(1121, KeyEdit.SetTags.Tag.class),
+            new Entry(1122, KeyEdit.RemoveTags.class),
+            new Entry(1123, KeyEdit.Description.class),
+            new Entry(1124, KeyEdit.ContentType.class));
+
     /** 940 to 949: login secrets. */
     private static final List<Entry> LOGIN_SECRETS = List.of(
             new Entry(940, LoginSecretService.Keep.class),
@@ -463,6 +495,7 @@ public final class MessageRegistry {
                     KEY_STATES,
                     LIMITS,
                     KEYS,
+                    EDITS,
                     BACKUPS,
                     DEVICE_KEYS,
                     UNATTENDED,

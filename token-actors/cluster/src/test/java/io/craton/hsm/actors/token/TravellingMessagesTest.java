@@ -36,6 +36,7 @@ import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.key.KeyDependencies;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
@@ -50,12 +51,14 @@ import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.key.VersionTerms;
 import io.craton.hsm.core.lease.Invalidation;
 import io.craton.hsm.core.lease.SearchGrant;
+import io.craton.hsm.core.lifecycle.Constraints;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.lifecycle.StateRecord;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.KeyName;
@@ -66,6 +69,7 @@ import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.limit.UseBlock;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
@@ -94,6 +98,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -135,7 +140,13 @@ class TravellingMessagesTest {
             BY.user(), List.of("slot=5 label=web allow=use"), Optional.of(new Requester.InSession(SESSION, CAUSE)));
     private static final KeyStatus STATUS = new KeyStatus(
             true,
-            new StateRecord(Optional.of(SUSPENSION), Optional.of(5L), Optional.empty(), List.of(KeyHold.VERSION), 2),
+            new StateRecord(
+                    Optional.of(SUSPENSION),
+                    Optional.of(5L),
+                    Optional.empty(),
+                    List.of(KeyHold.VERSION),
+                    2,
+                    Constraints.NONE),
             KeyValidity.UNRESTRICTED);
     private static final Key KEY = new Key(
             OBJECT,
@@ -205,6 +216,27 @@ class TravellingMessagesTest {
                 new KeyChange.RemoveSchedule(),
                 new KeyChange.ScheduleDeletion(5, false),
                 new KeyChange.CancelDeletion(),
+                new KeyChange.RepeatEdit(new KeyEdit.MinDecryptionVersion(2)),
+                new KeyChange.Edit(
+                        List.of(
+                                new KeyEdit.MinEncryptionVersion(2),
+                                new KeyEdit.DeletionProtection(true),
+                                new KeyEdit.ImportOnly(true),
+                                new KeyEdit.PlaintextBackup(true),
+                                new KeyEdit.KeptVersions(3),
+                                new KeyEdit.CheckAndSet(true),
+                                new KeyEdit.VersionLifetime(4),
+                                new KeyEdit.NotBefore(5),
+                                new KeyEdit.Expires(6),
+                                new KeyEdit.ProcessStart(7),
+                                new KeyEdit.PermittedOperations(List.of(Operation.SIGN)),
+                                new KeyEdit.SoftDeletion(true),
+                                new KeyEdit.SoftDeletionAt(8),
+                                new KeyEdit.SetTags(Map.of("a", "b"), true),
+                                new KeyEdit.RemoveTags(List.of("c")),
+                                new KeyEdit.Description("d"),
+                                new KeyEdit.ContentType("e")),
+                        true),
                 new KeyChange.SetHold(KeyHold.OPERATOR, true),
                 new KeyChange.Destroy(false),
                 new KeyChange.AllocateUses(LimitedOperation.PROTECT_BYTES, 16),
@@ -421,6 +453,7 @@ class TravellingMessagesTest {
                         true,
                         BLOB,
                         ATTRIBUTES,
+                        VersionConstraints.NONE.with(VersionConstraints.Minimum.BELOW_ENCRYPTION),
                         Optional.of(new SealedMaterial(BLOB)),
                         List.of(OBJECT),
                         Optional.empty(),
@@ -435,7 +468,16 @@ class TravellingMessagesTest {
                 new TokenReply.LookedUp(
                         new SearchPage(List.of(), OBJECT, true),
                         new TokenReply.LeasedObject(
-                                OBJECT, false, BLOB, ATTRIBUTES, Optional.empty(), List.of(), Optional.empty(), 4, 21)),
+                                OBJECT,
+                                false,
+                                BLOB,
+                                ATTRIBUTES,
+                                VersionConstraints.NONE,
+                                Optional.empty(),
+                                List.of(),
+                                Optional.empty(),
+                                4,
+                                21)),
                 new TokenReply.Statistics(List.of(new KeyStatistics(
                         OBJECT,
                         new KeyTotals(Optional.of(BY), Optional.of(USES)),

@@ -15,7 +15,6 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.tls.PemText;
-import io.craton.hsm.keys.KeyConfiguration;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.file.Pkcs8;
@@ -46,7 +45,7 @@ public final class ReadableKey implements AutoCloseable {
     }
 
     /**
-     * Reads a version that is active, or only {@linkplain KeyConfiguration#isRetired below a minimum version}. Blocks.
+     * Reads a version that is active, or would be without its constraints, if the token reveals it. Blocks.
      *
      * @throws Refusal if the key or the caller's grants do not allow it
      */
@@ -83,7 +82,13 @@ public final class ReadableKey implements AutoCloseable {
         if (!main.holdsKeyMaterial()) {
             throw refused("the token has only its public key");
         }
-        check(keys, main, keys.configuration().isRetired(version) ? version.state() : KeyState.ACTIVE);
+        check(
+                keys,
+                main,
+                version.status().validity().unconstrainedStateAt(keys.time().millis()) == KeyState.ACTIVE
+                                && version.holds().isEmpty()
+                        ? version.state()
+                        : KeyState.ACTIVE);
         return new ReadableKey(template(keys, main, wanted));
     }
 

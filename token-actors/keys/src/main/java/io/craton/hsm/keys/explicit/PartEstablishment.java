@@ -12,7 +12,6 @@ import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.limit.LimitedOperation;
@@ -112,7 +111,7 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
         return keys.find(new KeySelector.WithHandle(inUse(Operation.UNWRAP, cipher.mechanism())
                 .create(
                         target.name(),
-                        KeyCreation.DEFAULT,
+                        target.properties().creation(),
                         cipher.parameters(),
                         (session, use) -> new HsmRequest.UnwrapKey(session, use, wrapped, Template.of(wanted)))));
     }
@@ -133,7 +132,7 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
         return keys.find(new KeySelector.WithHandle(inUse(Operation.DERIVE, how.choice())
                 .create(
                         target.name(),
-                        KeyCreation.DEFAULT,
+                        target.properties().creation(),
                         how.parameters(),
                         (session, use) -> new HsmRequest.DeriveKey(session, use, Template.of(wanted)))));
     }

@@ -24,11 +24,11 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.NewObjects;
-import io.craton.hsm.keys.Placeholder;
 import io.craton.hsm.keys.SecretVersion;
 import io.craton.hsm.keys.SuppliedKey;
 import io.craton.hsm.keys.TokenAccess;
@@ -107,8 +107,8 @@ public record ManagedObjects(KeyService keys) {
         String name = it.key().name();
         if (it.objectClass() == ObjectClass.DATA) {
             return !NameRules.isSetting(name)
-                    && !Placeholder.isAny(it.version())
-                    && SecretVersion.of(it.version()).isReadableAt(keys.time().instant());
+                    && !Placeholder.standsForKey(it.attributes())
+                    && SecretVersion.of(it.version()).existsAt(keys.time().instant());
         }
         // Every application can read the certificates of issuers, but they are not its own.
         return it.objectClass() == ObjectClass.CERTIFICATE
@@ -192,8 +192,9 @@ public record ManagedObjects(KeyService keys) {
                 .orElseGet(() -> properties.ofPart(part));
         Template whole =
                 Template.of(value.attributes().toBuilder().putAll(chosen).build(), value.keyMaterial());
-        return keys.find(new KeySelector.WithHandle(
-                new NewObjects(token()).createKey(label, List.of(whole)).getFirst()));
+        return keys.find(new KeySelector.WithHandle(new NewObjects(token())
+                .createKey(label, properties.creation(), List.of(whole))
+                .getFirst()));
     }
 
     /**
@@ -218,7 +219,7 @@ public record ManagedObjects(KeyService keys) {
             return bytes.toByteArray();
         }
         requireNotWithheld(object);
-        throw new Refusal(ProblemKind.NOT_ALLOWED, "The application needs the right export on the object.");
+        throw keys.secrets().unreadable(object.version());
     }
 
     /** Explains a refusal to read a value, if the object's own attributes are the reason. */
@@ -247,6 +248,17 @@ public record ManagedObjects(KeyService keys) {
         if (recorded == KeyState.SUSPENDED) {
             throw Refusal.of(
                     Fault.KEY_FUNCTION_NOT_PERMITTED, "The key is suspended. An operator can activate it again.");
+        }
+    }
+
+    /** The token checks this again. This check only keeps a request with several changes from being done in part. */
+    public void requireChangeable(ManagedObject object) {
+        if (!object.attributes().flag(AttributeType.MODIFIABLE)) {
+            throw TokenAccess.refusal(KeyRefusal.NOT_MODIFIABLE);
+        }
+        if (!isChangeable(object)) {
+            throw new Refusal(
+                    ProblemKind.NOT_ALLOWED, "The application needs the rights create and destroy on the object.");
         }
     }
 

@@ -1,12 +1,14 @@
 package io.craton.hsm.keys.transfer;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.key.KeyProperties;
-import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
@@ -14,23 +16,21 @@ import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyTags;
-import io.craton.hsm.keys.ApplicationTags;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.keys.KeyEstablishment;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.KeySettings;
 import io.craton.hsm.keys.NewObjects;
-import io.craton.hsm.keys.Placeholder;
 import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.WrappedImport;
 import io.craton.hsm.keys.exchange.SessionKeys;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -47,18 +47,13 @@ public record DeferredImport(KeyService keys, String name) {
     private static final String SUFFIX = ".import";
     private static final Duration WRAPPING_KEY_LIFETIME = Duration.ofDays(1);
 
-    /** The note that recognises the value again. It guards against mistakes: a check value can be forged. */
-    private static final String CHECK = "import-check";
-
-    private static final KeySettings SETTINGS = new KeySettings(1, 0, false, false);
-
     /** What a placeholder says about its key. */
     public record Announced(String name, KeySpec spec, Set<KeyPurpose> purposes) {
         /** Empty for other objects, and if the placeholder was damaged through PKCS#11. */
         public static Optional<Announced> of(Key object) {
             try {
                 return Placeholder.IMPORT
-                        .subject(object)
+                        .subject(object.main().attributes())
                         .map(it -> it.split(" ", -1))
                         .filter(words -> words.length == 2 && object.name().endsWith(SUFFIX))
                         .map(words -> new Announced(
@@ -71,10 +66,20 @@ public record DeferredImport(KeyService keys, String name) {
         }
     }
 
-    /** @param tags as {@link KeyTags} has them */
-    public Key announce(KeySpec spec, KeyPurpose purpose, String tags) {
+    /** @param texts the tags and the description of the key */
+    public Key announce(KeySpec spec, KeyPurpose purpose, List<KeyEdit> texts) {
+        return announce(spec, purpose, KeyEdits.applied(texts, Attributes.NONE));
+    }
+
+    /** @param like has the texts of the key, and the check of its value if that was imported before */
+    private Key announce(KeySpec spec, KeyPurpose purpose, Attributes like) {
         NameRules.check(name);
-        return Placeholder.IMPORT.create(keys, name + SUFFIX, spec.name() + " " + purpose.word(), tags);
+        Attributes.Builder placeholder =
+                KeyEdits.describedLike(like, Placeholder.IMPORT.attributes(spec.name() + " " + purpose.word()))
+                        .toBuilder();
+        like.bytes(AttributeType.VENDOR_IMPORT_CHECK)
+                .ifPresent(it -> placeholder.put(AttributeType.VENDOR_IMPORT_CHECK, it));
+        return keys.secrets().createPlaceholder(name + SUFFIX, placeholder.build(), List.of());
     }
 
     /** It counts only while no key has the name. */
@@ -88,7 +93,7 @@ public record DeferredImport(KeyService keys, String name) {
         return Announced.of(key).isPresent()
                 || (key.versions().getLast().number() == 1
                         && !key.main().isGenerated()
-                        && ApplicationTags.note(key.current(), CHECK).isPresent());
+                        && key.main().attributes().has(AttributeType.VENDOR_IMPORT_CHECK));
     }
 
     /** A key that can only unwrap with the mechanism. It is destroyed a day after the last call. */
@@ -132,27 +137,34 @@ public record DeferredImport(KeyService keys, String name) {
         Attributes facts = WrappedImport.explained(
                 spec.toString(),
                 () -> new SessionKeys(keys).inspect(spec.type(), wrapped.use(wrappingKey.handle()), wrapped.value()));
-        String check = Sha256.hex(
-                facts.bytes(spec.type().isSecret() ? AttributeType.CHECK_VALUE : AttributeType.PUBLIC_KEY_INFO)
+        // It guards against mistakes only, because a check value can be forged.
+        Octets check = Octets.wrap(Sha256.newDigest()
+                .digest(facts.bytes(spec.type().isSecret() ? AttributeType.CHECK_VALUE : AttributeType.PUBLIC_KEY_INFO)
                         .orElseThrow(() -> Refusal.conflict("The token has no check value for keys of this type."))
-                        .toByteArray());
+                        .toByteArray()));
         if (!KeySpec.describe(facts).equals(spec.toString())
-                || !ApplicationTags.note(present.current(), CHECK).orElse(check).equals(check)) {
+                || !present.main()
+                        .attributes()
+                        .bytes(AttributeType.VENDOR_IMPORT_CHECK)
+                        .orElse(check)
+                        .equals(check)) {
             return false;
         }
         NewObjects.requireUsable(present.current().main().attributes(), facts);
         Announced.of(present).ifPresent(announced -> {
             requireNoHold(present, hold -> true);
-            String tags = ApplicationTags.changed(
-                    Placeholder.IMPORT.tagsWith(present, ""),
-                    ApplicationTags.of(present.current()),
-                    Map.of(CHECK, check));
+            Attributes own = KeyEdits.describedLike(
+                    present.main().attributes(),
+                    Attributes.builder()
+                            .put(AttributeType.VENDOR_IMPORT_CHECK, check)
+                            .build());
             KeyProperties properties = KeyProperties.DEFAULT
                     .withPurposes(announced.purposes())
                     .bound()
-                    .with(KeyProperty.TAGS, tags);
+                    .withPart(spec.type().isSecret() ? ObjectClass.SECRET_KEY : ObjectClass.PRIVATE_KEY, own)
+                    .with(List.of(new KeyEdit.ImportOnly(true)));
             new WrappedImport(keys, wrappingKey::handle)
-                    .importKey(new KeyEstablishment.NewKey(name, spec, properties), SETTINGS, Duration.ZERO, wrapped);
+                    .importKey(new KeyEstablishment.NewKey(name, spec, properties), Duration.ZERO, wrapped);
         });
         placeholder().ifPresent(it -> keys.destroy(it, true));
         return true;
@@ -166,11 +178,15 @@ public record DeferredImport(KeyService keys, String name) {
             throw Refusal.conflict("The key is " + state.word()
                     + ", which a second import would undo. Schedule its deletion instead.");
         }
+        if (!key.current().constraints().equals(VersionConstraints.NONE)) {
+            throw Refusal.conflict(
+                    "The key has dates or permitted operations, which a second import would undo. Schedule its deletion instead.");
+        }
         if (!keys.token().permits(Right.DESTROY, key.main().attributes())) {
             throw new Refusal(ProblemKind.NOT_ALLOWED, "The application needs the right destroy on the key.");
         }
         placeholder().ifPresent(it -> keys.destroy(it, true));
-        announce(spec, purpose, KeyProperty.TAGS.of(key));
+        announce(spec, purpose, key.main().attributes());
         keys.destroy(key, true);
     }
 

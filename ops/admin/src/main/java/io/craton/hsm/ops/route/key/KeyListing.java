@@ -4,9 +4,9 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.object.TagNotation;
 import io.craton.hsm.keys.KeyScan;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.KeyWords;
@@ -131,7 +131,7 @@ final class KeyListing {
         oneOf("usage", request.usage(), KeyPurpose.usageWords().stream());
         oneOf("state", request.state(), AvailabilityView.WORDS.stream());
         // This refuses a malformed filter even if the token has no keys.
-        KeyProperty.descriptions().forEach(it -> passes(it, ""));
+        hasTags(Map.of());
         if (request.unusedDays() != null && request.unusedDays() < 1) {
             throw Refusal.malformed("The number of days must be at least 1.");
         }
@@ -161,12 +161,11 @@ final class KeyListing {
                 && (request.usage() == null || key.usages().contains(request.usage()))
                 && (request.state() == null || key.availability().matches(request.state()))
                 && (request.unusedDays() == null || isUnused(key, request.unusedDays()))
-                && KeyProperty.descriptions().stream().allMatch(it -> passes(it, key.text(it)));
+                && hasTags(key.tags());
     }
 
-    private boolean passes(KeyProperty property, String text) {
-        String filter = request.filter(property);
-        return filter == null || property.matches(text, filter);
+    private boolean hasTags(Map<String, String> tags) {
+        return request.tags() == null || TagNotation.matches(tags, request.tags());
     }
 
     private boolean isUnused(KeyEntry key, int days) {

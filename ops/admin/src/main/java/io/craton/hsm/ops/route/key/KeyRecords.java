@@ -4,7 +4,6 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
@@ -58,7 +57,7 @@ final class KeyRecords {
                 facts.validFrom().map(LocalDate::toString).orElse(null),
                 facts.validUntil().map(LocalDate::toString).orElse(null),
                 key.deletion().map(it -> Periods.time(it.dueMillis())).orElse(null),
-                properties(key),
+                key.tags(),
                 version.certificates().size(),
                 facts.certifiedUntil().map(LocalDate::toString).orElse(null),
                 created.map(KeyRecords::time).orElse(null),
@@ -69,13 +68,6 @@ final class KeyRecords {
                 used.map(it -> time(it.last())).orElse(null),
                 used.map(it -> it.last().user().name()).orElse(null),
                 used.map(UseCount::uses).orElse(0L));
-    }
-
-    private static Map<String, String> properties(Key key) {
-        Map<String, String> texts = new TreeMap<>();
-        KeyProperty.descriptions().forEach(it -> texts.put(it.field(), it.of(key)));
-        texts.values().removeIf(String::isEmpty);
-        return texts;
     }
 
     static AvailabilityView availability(KeyService keys, Key.Version version) {

@@ -5,12 +5,13 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
-import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.TagNotation;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.ops.api.Nothing;
@@ -20,7 +21,7 @@ import io.craton.hsm.ops.api.key.GenerateRequest;
 import io.craton.hsm.ops.api.key.Generated;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyChanged;
-import io.craton.hsm.ops.api.key.PropertyChange;
+import io.craton.hsm.ops.api.key.TagChange;
 import io.craton.hsm.ops.route.Periods;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.key.KeyRoutes.Plan;
@@ -31,9 +32,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Generates keys, changes their descriptions, and destroys them. */
+/** Generates keys, changes their tags, and destroys them. */
 final class KeyResource {
     /** Leaves time to notice a mistake; to destroy a key sooner, destroy it at once. */
     private static final Duration MIN_DELAY = Duration.ofHours(1);
@@ -52,7 +55,7 @@ final class KeyResource {
     List<Route<?, ?>> routes() {
         return List.of(
                 routes.planned(KeyApi.GENERATE, KeyResource::generate),
-                routes.planned(KeyApi.CHANGE_PROPERTY, KeyResource::changeProperty),
+                routes.planned(KeyApi.TAG, KeyResource::tag),
                 routes.planned(KeyApi.DESTROY, KeyResource::destroy),
                 routes.planned(KeyApi.SCHEDULE_DELETION, KeyResource::scheduleDeletion),
                 routes.planned(KeyApi.CANCEL_DELETION, KeyResource::cancelDeletion));
@@ -128,33 +131,42 @@ final class KeyResource {
     }
 
     private static KeyProperties properties(GenerateRequest request) {
-        KeyProperties properties = properties(request.id(), request.usage());
-        for (KeyProperty property : KeyProperty.values()) {
-            properties = properties.with(property, request.text(property));
-        }
-        return properties;
+        return properties(request.id(), request.usage())
+                .withDates(request.validFrom(), request.validUntil())
+                .withTags(TagNotation.parse(Objects.requireNonNullElse(request.tags(), "")));
     }
 
-    private static Plan<KeyChanged> changeProperty(KeyCall<PropertyChange> call) {
-        PropertyChange request = call.request();
-        KeyProperty property = KeyProperty.changeable(request.property());
+    private static Plan<KeyChanged> tag(KeyCall<TagChange> call) {
+        TagChange request = call.request();
         boolean isReplaced = KeyCall.isSet(request.replace());
-        if (request.set() == null && request.remove() == null && !isReplaced) {
+        Map<String, String> set = TagNotation.parse(Objects.requireNonNullElse(request.set(), ""));
+        List<String> removed = TagNotation.names(Objects.requireNonNullElse(request.remove(), ""));
+        if (set.isEmpty() && removed.isEmpty() && !isReplaced) {
             throw Refusal.malformed("Say what to set or to remove.");
         }
+        if (removed.stream().anyMatch(set::containsKey)) {
+            throw Refusal.malformed("A tag cannot be both set and removed.");
+        }
+        List<KeyEdit> edits = List.of(new KeyEdit.SetTags(set, isReplaced), new KeyEdit.RemoveTags(removed));
         Key key = call.key();
-        String text = property.changed(
-                isReplaced ? "" : property.of(key),
-                Objects.requireNonNullElse(request.set(), ""),
-                Objects.requireNonNullElse(request.remove(), ""));
-        String result =
-                text.isEmpty() ? "no " + property.field() : "the " + property.field() + " " + Wording.quote(text);
         String name = KeyWords.of(key.current());
         String token = Wording.quote(call.keys().tokenLabel());
-        return new Plan<>(it -> "Give " + name + " in " + it + " " + result, List.of(key.selected(), text), () -> {
-            call.keys().properties().set(key, property, text);
-            return new KeyChanged(KeyWords.capitalized(name) + " in token " + token + " now has " + result + ".");
-        });
+        String change = isReplaced
+                ? "to " + inWords(set)
+                : Stream.of(
+                                set.isEmpty() ? "" : "by setting " + Wording.quote(TagNotation.text(set)),
+                                removed.isEmpty() ? "" : "by removing " + Wording.quote(TagNotation.text(removed)))
+                        .filter(it -> !it.isEmpty())
+                        .collect(Collectors.joining(" and "));
+        return new Plan<>(
+                it -> "Change the tags of " + name + " in " + it + " " + change,
+                key.selected(),
+                () -> new KeyChanged(KeyWords.capitalized(name) + " in token " + token + " now has "
+                        + inWords(call.keys().edit(key, edits).tags()) + "."));
+    }
+
+    private static String inWords(Map<String, String> tags) {
+        return tags.isEmpty() ? "no tags" : "the tags " + Wording.quote(TagNotation.text(tags));
     }
 
     private static Plan<KeyChanged> destroy(KeyCall<Deletion.Destroy> call) {

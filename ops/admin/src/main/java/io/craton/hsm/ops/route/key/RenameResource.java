@@ -6,9 +6,9 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.keys.KeyWords;
-import io.craton.hsm.keys.Placeholder;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyChanged;
 import io.craton.hsm.ops.api.key.RenameRequest;
@@ -36,7 +36,7 @@ final class RenameResource {
         NameRules.check(name);
         Key found = call.key();
         Key key = found.selecting(found.current());
-        if (Placeholder.isAny(key.current())) {
+        if (Placeholder.standsForKey(key.main().attributes())) {
             throw Refusal.conflict(
                     "This is an alias or a key that waits for its import. Manage it through the AWS API.");
         }

@@ -10,6 +10,7 @@ import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.TagNotation;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.route.KeyFixture;
@@ -47,12 +48,12 @@ class KeyTagsTest {
                 .isEqualTo("The key \"web\" in token \"demo\" now has the tags \"env=prod,owner=a=b\".");
         assertThat(tags("web")).isEqualTo("env=prod,owner=a=b");
         done(change(Map.of("replace", true)));
-        assertThat(keys.show("web").at("/key/properties")).isEmpty();
+        assertThat(keys.show("web").at("/key/tags")).isEmpty();
     }
 
     @Test
     void listsTheKeysThatMeetAllConditions() {
-        assertThat(refusal(keys.call(AdminOperation.KEY_LIST, "", Map.of("tags", "a b"))))
+        assertThat(refusal(keys.call(AdminOperation.KEY_LIST, "", Map.of("tags", "a,,b"))))
                 .contains("not the name");
         done(generate("a", "env=prod,team=shop"));
         done(generate("b", "env=production"));
@@ -78,30 +79,36 @@ class KeyTagsTest {
     }
 
     @Test
-    void acceptsTagsUpToEachLimitAndSaysWhichOneIsExceeded() {
-        done(generate("web", numbered(32, "")));
-        assertThat(refusal(change(Map.of("set", "more=1")))).contains("at most 32 tags");
-        done(replace("n".repeat(64) + "=" + "\u00e9".repeat(128)));
-        assertThat(refusal(replace("n".repeat(65) + "=1"))).contains("1 to 64 characters");
-        assertThat(refusal(replace("n=x" + "\u00e9".repeat(128)))).contains("longer than 256 bytes");
-        String full = numbered(8, "x".repeat(252)) + "x";
+    void acceptsTagsUpToEachLimit() {
+        done(generate("web", numbered(64, "")));
+        assertThat(refusal(change(Map.of("set", "more=1")))).contains("64 tags");
+        String full = "n=x" + "\u00e9".repeat(2_046);
         done(replace(full));
-        assertThat(tags("web")).isEqualTo(full).hasSize(2_048);
-        assertThat(refusal(change(Map.of("set", "t0=" + "x".repeat(253))))).contains("at most 2048 bytes");
+        assertThat(tags("web")).isEqualTo(full);
+        assertThat(refusal(replace(full + "x"))).contains("4096 bytes");
+    }
+
+    @Test
+    void takesAnyTextAsATagAndGivesNoNameAMeaning() {
+        String text = "a\\=b c=\\ 1\\,2\\\\\\u000a\\ ,kms:terms=1//1000//0";
+        done(generate("web", text));
+
+        assertThat(keys.show("web").at("/key/tags/a=b c").asText()).isEqualTo(" 1,2\\\n ");
+        assertThat(tags("web")).isEqualTo(text);
+        assertThat(labels("a\\=b c")).containsExactly("web");
+        assertThat(keys.show("web").at("/key/state").asText()).isEqualTo("active");
     }
 
     @Test
     void refusesMalformedTagsFromOperatorsAndApplications() {
         assertThat(refusal(generate("web", "env"))).contains("NAME=VALUE");
         assertThat(refusal(generate("web", "a=1,a=2"))).contains("given twice");
-        assertThat(refusal(generate("web", "a=1\n"))).contains("control characters");
+        assertThat(refusal(generate("web", "a=1\0"))).contains("U+0000");
         ObjectHandle key = new ObjectHandle(Long.parseLong(keys.generate("aes", "web")));
         assertThat(refusal(change(Map.of("set", "a=1", "remove", "a")))).contains("both set and removed");
-        assertThat(refusal(change(Map.of("property", "validUntil", "set", "2999-01-01"))))
-                .contains("changed: tags.");
 
-        assertThat(setAttribute(key, "613dff")).isFalse();
-        assertThat(setAttribute(key, "613d31")).isTrue();
+        assertThat(List.of("6100ff00", "610031", "003100", "6100310061003200")).noneMatch(it -> setAttribute(key, it));
+        assertThat(setAttribute(key, "61003100")).isTrue();
         assertThat(tags("web")).isEqualTo("a=1");
     }
 
@@ -126,13 +133,14 @@ class KeyTagsTest {
     }
 
     private Reply change(Map<String, ?> more) {
-        Map<String, Object> fields = new HashMap<>(Map.of("property", "tags"));
-        fields.putAll(more);
-        return keys.call(AdminOperation.KEY_CHANGE_PROPERTY, "web", fields);
+        return keys.call(AdminOperation.KEY_TAG, "web", new HashMap<String, Object>(more));
     }
 
     private String tags(String key) {
-        return keys.show(key).at("/key/properties/tags").asText();
+        return TagNotation.text(keys.show(key)
+                .at("/key/tags")
+                .propertyStream()
+                .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().asText())));
     }
 
     private List<String> labels(String filter) {

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api.key;
 
-import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
 import org.jspecify.annotations.Nullable;
@@ -29,14 +28,4 @@ public record GenerateRequest(
         @Nullable Boolean extractable,
         @Nullable String validFrom,
         @Nullable String validUntil,
-        @Nullable String tags) {
-
-    /** The text that the request gives for a property. */
-    public @Nullable String text(KeyProperty property) {
-        return switch (property) {
-            case VALID_FROM -> validFrom;
-            case VALID_UNTIL -> validUntil;
-            case TAGS -> tags;
-        };
-    }
-}
+        @Nullable String tags) {}

@@ -18,8 +18,8 @@ public final class KeyApi {
             new Endpoint<>(AdminOperation.KEY_LIST, KeySearch.class, KeyList.class);
     public static final Endpoint<Nothing, KeyDetails> SHOW =
             new Endpoint<>(AdminOperation.KEY_SHOW, Nothing.class, KeyDetails.class);
-    public static final Endpoint<PropertyChange, KeyChanged> CHANGE_PROPERTY =
-            new Endpoint<>(AdminOperation.KEY_CHANGE_PROPERTY, PropertyChange.class, KeyChanged.class);
+    public static final Endpoint<TagChange, KeyChanged> TAG =
+            new Endpoint<>(AdminOperation.KEY_TAG, TagChange.class, KeyChanged.class);
     public static final Endpoint<Deletion.Destroy, KeyChanged> DESTROY =
             new Endpoint<>(AdminOperation.KEY_DESTROY, Deletion.Destroy.class, KeyChanged.class);
     public static final Endpoint<Deletion.Schedule, KeyChanged> SCHEDULE_DELETION =

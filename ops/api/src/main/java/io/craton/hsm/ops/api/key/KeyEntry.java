@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.api.key;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.craton.hsm.core.key.KeyProperty;
+import io.craton.hsm.core.object.TagNotation;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param state the SP 800-57 state, such as {@code pre-active}; empty for an active object that is not a key
  * @param availability whether it can work now, which depends on more than the state
  * @param deletionAt when the key will be destroyed with all its versions
- * @param properties the {@link KeyProperty#descriptions} that the key has, by name; the same in all versions
+ * @param tags those of the current version, by name
  * @param certifiedUntil the day in UTC on which its last certificate expires; in lists, only for the current version
  * @param uses the number of successful operations with any of its objects
  */
@@ -41,7 +41,7 @@ public record KeyEntry(
         @Nullable String validFrom,
         @Nullable String validUntil,
         @Nullable String deletionAt,
-        Map<String, String> properties,
+        Map<String, String> tags,
         int certificates,
         @Nullable String certifiedUntil,
         @Nullable String createdAt,
@@ -54,8 +54,8 @@ public record KeyEntry(
     public static final List<String> KINDS =
             List.of("key-pair", "private-key", "public-key", "secret-key", "certificate", "data");
 
-    /** The text of a description; empty if the key has none. */
-    public String text(KeyProperty property) {
-        return properties.getOrDefault(property.field(), "");
+    /** The tags as people write them; empty if the key has none. */
+    public String tagsInWords() {
+        return TagNotation.text(tags);
     }
 }

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.api.key;
 
-import io.craton.hsm.core.key.KeyProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,12 +30,4 @@ public record KeySearch(
 
     /** The order in which a token stores its keys. */
     public static final String OLDEST_FIRST = "handle";
-
-    /** The filter that the request gives for a property. */
-    public @Nullable String filter(KeyProperty property) {
-        return switch (property) {
-            case VALID_FROM, VALID_UNTIL -> null;
-            case TAGS -> tags;
-        };
-    }
 }

@@ -17,8 +17,6 @@ import io.craton.hsm.ops.api.key.LimitRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,12 +54,7 @@ record DesiredState(
             require(
                     usage == null || possible.containsAll(KeyPurpose.parse(String.join(",", usage))),
                     "the usage of this type must be one or more of: " + KeyPurpose.words(possible));
-            require(
-                    KeyTags.parse(text(tags)).equals(orEmpty(tags)),
-                    "a tag cannot contain a comma, or begin or end with a space");
-            require(
-                    KeyTags.settings(text(tags)).isEmpty(),
-                    "tags that begin with " + KeyTags.RESERVED + " are reserved");
+            KeyTags.check(orEmpty(tags));
             orEmpty(limits).keySet().forEach(LimitRequest::operationNamed);
         }
 
@@ -169,14 +162,6 @@ record DesiredState(
 
     static <V> Map<String, V> orEmpty(@Nullable Map<String, V> map) {
         return map == null ? Map.of() : map;
-    }
-
-    /** In the form of {@link KeyTags}. */
-    static String text(@Nullable Map<String, String> tags) {
-        return new TreeMap<>(orEmpty(tags))
-                .entrySet().stream()
-                        .map(it -> it.getKey() + "=" + it.getValue())
-                        .collect(Collectors.joining(","));
     }
 
     private static void require(boolean condition, String problem) {

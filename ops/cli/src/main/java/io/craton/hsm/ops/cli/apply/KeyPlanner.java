@@ -2,11 +2,10 @@ package io.craton.hsm.ops.cli.apply;
 
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.key.Availability;
-import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
-import io.craton.hsm.core.object.KeyTags;
+import io.craton.hsm.core.object.TagNotation;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.key.GenerateRequest;
@@ -15,8 +14,8 @@ import io.craton.hsm.ops.api.key.KeyEntry;
 import io.craton.hsm.ops.api.key.KeyLimitView;
 import io.craton.hsm.ops.api.key.LimitRemoval;
 import io.craton.hsm.ops.api.key.LimitRequest;
-import io.craton.hsm.ops.api.key.PropertyChange;
 import io.craton.hsm.ops.api.key.Rotations;
+import io.craton.hsm.ops.api.key.TagChange;
 import io.craton.hsm.ops.api.key.VersionList;
 import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.cli.client.AdminClient;
@@ -50,7 +49,7 @@ final class KeyPlanner {
         if (present == null) {
             generate(wanted);
         } else if (matchesFixedProperties(present, wanted)) {
-            tags(KeyTags.parse(present.text(KeyProperty.TAGS)), wanted.tags());
+            tags(present.tags(), wanted.tags());
             String state = present.deletionAt() != null
                     ? "scheduled for deletion"
                     : present.availability().inWords();
@@ -88,7 +87,11 @@ final class KeyPlanner {
         String usage = settings.of("usage", null, wanted.usageText());
         Boolean extractable = settings.of("extractable", null, wanted.extractable());
         String tags = settings.of(
-                "tags", null, DesiredState.orEmpty(wanted.tags()).isEmpty() ? null : DesiredState.text(wanted.tags()));
+                "tags",
+                null,
+                DesiredState.orEmpty(wanted.tags()).isEmpty()
+                        ? null
+                        : TagNotation.text(DesiredState.orEmpty(wanted.tags())));
         var request =
                 new GenerateRequest(wanted.type(), name, null, null, null, usage, null, extractable, null, null, tags);
         subject.add(
@@ -121,18 +124,18 @@ final class KeyPlanner {
     }
 
     private void tags(Map<String, String> all, @Nullable Map<String, String> wanted) {
-        // The reserved tags are settings that clients of the key have made.
+
         Map<String, String> present = new TreeMap<>(all);
-        present.keySet().removeIf(it -> it.startsWith(KeyTags.RESERVED));
+
         if (wanted != null && !wanted.equals(present)) {
             Differences tags = new Differences();
-            String set = tags.of("tags", DesiredState.text(present), DesiredState.text(wanted));
+            String set = tags.of("tags", TagNotation.text(present), TagNotation.text(wanted));
             present.keySet().removeAll(wanted.keySet());
             add(
                     Plan.Action.change,
                     tags.toString(),
-                    KeyApi.CHANGE_PROPERTY,
-                    new PropertyChange(KeyProperty.TAGS.field(), set, String.join(",", present.keySet()), null));
+                    KeyApi.TAG,
+                    new TagChange(set, TagNotation.text(present.keySet()), null));
         }
     }
 

@@ -1,9 +1,8 @@
 package io.craton.hsm.ops.cli.key;
 
-import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyChanged;
-import io.craton.hsm.ops.api.key.PropertyChange;
+import io.craton.hsm.ops.api.key.TagChange;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +18,10 @@ import picocli.CommandLine.Option;
             "Example: craton-admin key tags --token payments signing --set env=prod,team=shop --remove owner"
         })
 final class KeyTagsCommand extends SelectedKeyCommand.WithPin {
-    @Option(names = "--set", paramLabel = "LIST", description = "Tags to add or overwrite: NAME=VALUE, with commas.")
+    @Option(
+            names = "--set",
+            paramLabel = "LIST",
+            description = "Tags to add or overwrite: NAME=VALUE, with commas. Write \\, for a comma in a value.")
     private @Nullable String set;
 
     @Option(names = "--remove", paramLabel = "LIST", description = "Names of the tags to remove, with commas.")
@@ -37,7 +39,7 @@ final class KeyTagsCommand extends SelectedKeyCommand.WithPin {
 
     @Override
     int run(SelectedKey key) throws CliException {
-        PropertyChange change = new PropertyChange(KeyProperty.TAGS.field(), set, remove, replace);
-        return report(key.call(KeyApi.CHANGE_PROPERTY, change), KeyChanged::words);
+        TagChange change = new TagChange(set, remove, replace);
+        return report(key.call(KeyApi.TAG, change), KeyChanged::words);
     }
 }

@@ -1,7 +1,6 @@
 package io.craton.hsm.ops.cli.key;
 
 import io.craton.hsm.core.Wording;
-import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.Obstacle;
 import io.craton.hsm.ops.api.inventory.InventoryApi;
 import io.craton.hsm.ops.api.inventory.UsageView;
@@ -14,7 +13,6 @@ import io.craton.hsm.ops.api.key.ObjectView;
 import io.craton.hsm.ops.cli.command.TextTable;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
@@ -27,11 +25,7 @@ final class KeyText {
     private KeyText() {}
 
     static String list(KeyList list) {
-        // A description gets a column only if a key has it.
-        List<KeyProperty> described = KeyProperty.descriptions().stream()
-                .filter(property ->
-                        list.keys().stream().anyMatch(it -> !it.text(property).isEmpty()))
-                .toList();
+        boolean showsTags = list.keys().stream().anyMatch(it -> !it.tags().isEmpty());
         TextTable table = new TextTable(Stream.concat(
                         Stream.of(
                                 "HANDLE",
@@ -44,7 +38,7 @@ final class KeyText {
                                 "LAST USED",
                                 "BY",
                                 "EXTRACTABLE"),
-                        described.stream().map(it -> it.title().toUpperCase(Locale.ROOT)))
+                        Stream.of("TAGS").filter(_ -> showsTags))
                 .toArray(String[]::new));
         for (KeyEntry it : list.keys()) {
             String[] fixed = cells(
@@ -58,8 +52,9 @@ final class KeyText {
                     it.lastUsedAt(),
                     user(it.lastUsedBy()),
                     it.extractable());
-            table.row(Stream.concat(Stream.of(fixed), described.stream().map(it::text))
-                    .toArray(String[]::new));
+            table.row(
+                    Stream.concat(Stream.of(fixed), Stream.of(it.tagsInWords()).filter(_ -> showsTags))
+                            .toArray(String[]::new));
         }
         return table.toString();
     }
@@ -161,8 +156,7 @@ final class KeyText {
                                 ? "no use recorded"
                                 : key.lastUsedAt() + " by " + user(key.lastUsedBy()))
                 .row(cells("Uses", key.uses()));
-        KeyProperty.descriptions()
-                .forEach(it -> table.row(it.title(), key.text(it).isEmpty() ? "none" : key.text(it)));
+        table.row("Tags", key.tags().isEmpty() ? "none" : key.tagsInWords());
         List<String> permitted = details.permittedUsers();
         if (permitted != null) {
             table.row("Permitted users", permitted.isEmpty() ? "no application" : String.join(", ", permitted));

@@ -35,7 +35,6 @@ class StateFileTest {
             tokens: {a: {keys: {k: {type: ec, usage: [encrypt]}}}} | sign, derive
             tokens: {a: {keys: {k: {type: ec, usage: sign}}}} | expected a list
             tokens: {a: {keys: {k: {type: ec, tags: {a: "b,c=d"}}}}} | cannot contain a comma
-            tokens: {a: {keys: {k: {type: ec, tags: {"kms:a": b}}}}} | reserved
             tokens: {a: {keys: {k: {type: ec, limits: {sing: {total: 1}}}}}} | The operation must be one of
             tokens: {a: {keys: {k: {type: ec, rotation: {every: 90m0}}}}} | expected a period
             tokens: {a: {keys: {k: {type: ec, rotation: {every: 59m}}}}} | at least 1h

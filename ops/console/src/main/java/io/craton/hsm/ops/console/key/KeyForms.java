@@ -59,7 +59,7 @@ public final class KeyForms implements Area {
 
     /** The forms that need nothing but their request. */
     private static final List<Change> CHANGES = List.of(
-            Change.of(KEY + "/properties", KeyApi.CHANGE_PROPERTY, KEY, ""),
+            Change.of(KEY + "/tags", KeyApi.TAG, KEY, ""),
             Change.of(KEY + "/schedule-deletion", KeyApi.SCHEDULE_DELETION, KEY, ""),
             Change.of(KEY + "/cancel-deletion", KeyApi.CANCEL_DELETION, KEY, ""),
             Change.of(KEY + "/rename", KeyApi.RENAME, KEY, ""),
@@ -76,7 +76,7 @@ public final class KeyForms implements Area {
             Change.of(KEY + "/compromise", KeyApi.COMPROMISE, KEY, "Key marked as compromised."));
 
     private static final List<BulkChange> BULK_CHANGES = List.of(
-            bulk("properties", KeyApi.CHANGE_PROPERTY, "Change tags", "key tags"),
+            bulk("tags", KeyApi.TAG, "Change tags", "key tags"),
             bulk("suspend", KeyApi.SUSPEND, "Suspend keys", "key suspend"),
             bulk("activate", KeyApi.ACTIVATE, "Activate keys", "key activate"),
             bulk("schedule-deletion", KeyApi.SCHEDULE_DELETION, "Schedule deletions", "key deletion schedule"));

@@ -397,9 +397,9 @@ class KeyPagesTest {
         assertThat(page("/slots/{slot}/keys/{key}", "name:data", Map.of()))
                 .contains("Edit tags", "<dd>env=&lt;b&gt;prod");
 
-        assertThat(post("/slots/{slot}/keys/{key}/properties", "0", "name:data", "property=tags&replace=true&set="))
+        assertThat(post("/slots/{slot}/keys/{key}/tags", "0", "name:data", "replace=true&set="))
                 .isInstanceOf(FormResult.Done.class);
-        assertThat(keys.show("data").at("/key/properties")).isEmpty();
+        assertThat(keys.show("data").at("/key/tags")).isEmpty();
     }
 
     @Test

@@ -110,7 +110,12 @@ public record PendingRevocations(
                         .orElseThrow(() -> new IllegalArgumentException("a line is not an audit record")))
                 .sorted(Comparator.comparing(AuditRecord::time))
                 .forEachOrdered(record -> {
-                    Revocation.madeBy(record).forEach(revocation -> pending.put(revocation, record.time()));
+                    for (Revocation revocation : Revocation.madeBy(record)) {
+                        if (record.succeeded() && revocation instanceof Revocation.OfConstraint it) {
+                            pending.keySet().removeIf(it::setsSameAs);
+                        }
+                        pending.put(revocation, record.time());
+                    }
                     if (record.succeeded()) {
                         Revocation.liftedBy(record, record.time().isBefore(backup))
                                 .forEach(pending::remove);
@@ -168,6 +173,8 @@ public record PendingRevocations(
         switch (revocation) {
             case Revocation.OfKey it -> repeat(it, atMillis, deadlineNanos);
             case Revocation.OfHold it -> disable(it, deadlineNanos);
+            case Revocation.OfConstraint it ->
+                change(it.slot(), it.main(), new KeyChange.RepeatEdit(it.edit()), deadlineNanos);
             case Revocation.OfAllVersions it -> suspend(it, atMillis);
             case Revocation.OfApplication(String name, boolean isDeleted) ->
                 change(isDeleted ? new ApplicationCommand.Delete(name) : new ApplicationCommand.Revoke(name));
@@ -209,13 +216,18 @@ public record PendingRevocations(
 
     /** A deletion is not scheduled again, because getting the key back may be the reason for the restore. */
     private void disable(Revocation.OfHold it, long deadlineNanos) throws UnavailableException {
+        KeyHold hold = it.hold() == KeyHold.DELETION ? KeyHold.APPLICATION : it.hold();
+        change(it.slot(), it.main(), new KeyChange.SetHold(hold, true), deadlineNanos);
+    }
+
+    /** Does nothing if the backup lacks the token or the key. */
+    private void change(int slot, ObjectHandle key, KeyChange change, long deadlineNanos) throws UnavailableException {
         Call call = Call.withoutSession(Principal.NODE, deadlineNanos);
-        KeyChange change = new KeyChange.SetHold(it.hold() == KeyHold.DELETION ? KeyHold.APPLICATION : it.hold(), true);
-        if (hsm.ask(call, new KeyRequest.Change(KeyScope.of(new SlotId(it.slot())), it.main(), change))
+        if (hsm.ask(call, new KeyRequest.Change(KeyScope.of(new SlotId(slot)), key, change))
                         instanceof Outcome.Refused<KeyChangeResult>(Fault fault, Optional<Reason> reason)
                 && fault != Fault.SLOT_ID_INVALID
                 && !(reason.orElse(null) instanceof KeyRefusal)) {
-            throw new UnavailableException("slot " + it.slot() + " returned " + fault);
+            throw new UnavailableException("slot " + slot + " returned " + fault);
         }
     }
 

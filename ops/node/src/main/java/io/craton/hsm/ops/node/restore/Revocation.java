@@ -7,9 +7,12 @@ import io.craton.hsm.auth.certificate.CertificateRevocation;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.formats.record.AuditRecord;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,6 +26,16 @@ sealed interface Revocation {
 
     /** @param main the version, or the oldest one for a hold on the whole key */
     record OfHold(int slot, ObjectHandle main, KeyHold hold) implements Revocation {}
+
+    /** @param main the version, or the oldest one for a constraint of the whole key */
+    record OfConstraint(int slot, ObjectHandle main, KeyEdit edit) implements Revocation {
+        boolean setsSameAs(Revocation earlier) {
+            return earlier instanceof OfConstraint other
+                    && other.slot == slot
+                    && other.main.equals(main)
+                    && other.edit.getClass() == edit.getClass();
+        }
+    }
 
     record OfApplication(String name, boolean isDeleted) implements Revocation {}
 
@@ -71,6 +84,9 @@ sealed interface Revocation {
         if (record.operation().equals("ScheduleKeyDeletion")
                 && details.path("disables").asBoolean()) {
             return holds(record, Stream.of(KeyHold.DELETION));
+        }
+        if (record.operation().equals("EditKey")) {
+            return constraints(record);
         }
         Optional<KeyState> stopped = newState(record).filter(state -> state != KeyState.ACTIVE);
         if (stopped.isPresent()) {
@@ -157,6 +173,36 @@ sealed interface Revocation {
                         .<Revocation>map(part -> new OfAllVersions(record.slot(), part))
                         .toList()
                 : keys(record, "objects", KeyState.SUSPENDED);
+    }
+
+    /** Includes the edits that lift a constraint. They replace earlier ones, and the token then ignores them. */
+    private static List<Revocation> constraints(AuditRecord record) {
+        List<Revocation> all = new ArrayList<>();
+        record.details()
+                .forEachEntry((name, value) -> edit(name, value)
+                        .ifPresent(edit -> objects(record, edit instanceof KeyEdit.OfKey ? "objects" : "key")
+                                .limit(1)
+                                .forEach(main -> all.add(new OfConstraint(record.slot(), main, edit)))));
+        return all;
+    }
+
+    private static Optional<KeyEdit> edit(String detail, JsonNode value) {
+        List<String> words = List.of(value.asText().split(" "));
+        return Optional.ofNullable(
+                switch (detail) {
+                    case "min_decryption_version" -> new KeyEdit.MinDecryptionVersion(value.asInt());
+                    case "min_encryption_version" -> new KeyEdit.MinEncryptionVersion(value.asInt());
+                    case "deletion_protection" -> new KeyEdit.DeletionProtection(value.asBoolean());
+                    case "not_before_millis" -> new KeyEdit.NotBefore(value.asLong());
+                    case "expires_millis" -> new KeyEdit.Expires(value.asLong());
+                    case "process_start_millis" -> new KeyEdit.ProcessStart(value.asLong());
+                    case "deleted" -> new KeyEdit.SoftDeletion(value.asBoolean());
+                    case "permitted_operations" ->
+                        new KeyEdit.PermittedOperations(Stream.of(Operation.values())
+                                .filter(it -> words.contains(it.name()))
+                                .toList());
+                    default -> null;
+                });
     }
 
     private static Optional<KeyHold> hold(AuditRecord record) {

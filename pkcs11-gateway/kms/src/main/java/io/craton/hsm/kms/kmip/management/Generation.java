@@ -7,6 +7,7 @@ import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.managed.ManagedObject;
+import io.craton.hsm.keys.managed.ManagedObjects;
 import io.craton.hsm.kms.kmip.AttributeName;
 import io.craton.hsm.kms.kmip.KmipAttributes;
 import io.craton.hsm.kms.kmip.KmipCall;
@@ -196,7 +197,7 @@ public final class Generation {
             }
         }
         if (!changes.isEmpty()) {
-            call.keys().properties().requireChangeable(old.stored().version());
+            new ManagedObjects(call.keys()).requireChangeable(old.stored());
             old.checkAddition(changes);
         }
         return changes;

@@ -138,9 +138,11 @@ public final class KmipObject {
 
     /** KMIP has no state that ends again. A suspended key stays Active, so that no client discards it. */
     public State state() {
-        return switch (stored.status().validity().stateAt(call.keys().time().millis())) {
+        return switch (stored.status()
+                .validity()
+                .unconstrainedStateAt(call.keys().time().millis())) {
             case PRE_ACTIVE -> State.PRE_ACTIVE;
-            case ACTIVE, SUSPENDED, DISABLED -> State.ACTIVE;
+            case ACTIVE, RESTRICTED, SUSPENDED, DISABLED -> State.ACTIVE;
             case DEACTIVATED -> State.DEACTIVATED;
             case COMPROMISED -> State.COMPROMISED;
             case DESTROYED -> State.DESTROYED;

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.keys.KeyOperations;
-import io.craton.hsm.keys.SecretSettings;
 import io.craton.hsm.keys.SecretVersion;
 import io.craton.hsm.keys.StoredSecret;
 import io.craton.hsm.keys.VersionedSecrets;
@@ -73,7 +73,7 @@ public final class KvData {
 
     /** The settings of the token matter only for a version that has no object. */
     private static Optional<SecretVersion> version(VaultCall call, StoredSecret secret, int number) {
-        return secret.version(number, SecretSettings.DEFAULT)
+        return secret.version(number, KeyConstraints.NONE)
                 .flatMap(it -> it.object().isPresent()
                         ? Optional.of(it)
                         : secret.version(number, call.keys().secrets().defaults()));
@@ -81,7 +81,7 @@ public final class KvData {
 
     private static Optional<ObjectNode> value(VaultCall call, SecretVersion version) {
         return version.object()
-                .filter(_ -> version.isReadableAt(call.keys().time().instant()))
+                .filter(_ -> version.existsAt(call.keys().time().instant()))
                 .map(it -> SecretData.decode(call.keys().secrets().read(it)));
     }
 
@@ -97,7 +97,7 @@ public final class KvData {
         if (current == null) {
             return Reply.notFound();
         }
-        if (!current.isReadableAt(call.keys().time().instant())) {
+        if (!current.existsAt(call.keys().time().instant())) {
             call.parameters().ignore("options");
             return Reply.of(404, KvMetadata.of(secret.get(), current));
         }
@@ -111,7 +111,7 @@ public final class KvData {
     }
 
     private static Optional<SecretVersion> current(Optional<StoredSecret> secret) {
-        return secret.flatMap(it -> it.version(KeyOperations.CURRENT, SecretSettings.DEFAULT));
+        return secret.flatMap(it -> it.version(KeyOperations.CURRENT, KeyConstraints.NONE));
     }
 
     private static ObjectNode data(Parameters parameters) {

@@ -4,8 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.usage.UserAndTime;
-import io.craton.hsm.keys.SecretSettings;
 import io.craton.hsm.keys.SecretVersion;
 import io.craton.hsm.keys.StoredSecret;
 import io.craton.hsm.kms.ListedNames;
@@ -16,10 +17,12 @@ import io.craton.hsm.kms.vault.VaultCall;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The paths of KV version 2 that list, describe, configure and remove whole secrets. */
@@ -59,7 +62,7 @@ public final class KvMetadata {
         List<SecretVersion> versions = secret.versions(call.keys().secrets().defaults());
         List<Key.Version> objects = secret.key().versions();
         int oldest = versions.isEmpty() ? 1 : versions.getFirst().number();
-        ObjectNode data = describe(secret.settings())
+        ObjectNode data = describe(secret.key().constraints())
                 .put("current_version", secret.currentVersion())
                 .put("oldest_version", oldest == 1 ? 0 : oldest)
                 .put("created_time", time(objects.getFirst().totals().created()))
@@ -107,15 +110,15 @@ public final class KvMetadata {
 
     private static @Nullable ObjectNode tags(StoredSecret secret) {
         ObjectNode tags = Reply.object();
-        secret.settings().tags().forEach(tags::put);
+        secret.key().tags().forEach(tags::put);
         return tags.isEmpty() ? null : tags;
     }
 
-    private static ObjectNode describe(SecretSettings settings) {
+    private static ObjectNode describe(KeyConstraints settings) {
         return Reply.object()
-                .put("max_versions", settings.maxVersions())
-                .put("cas_required", settings.needsVersion())
-                .put("delete_version_after", goNotation(settings.lifetime()));
+                .put("max_versions", settings.keptVersions())
+                .put("cas_required", settings.needsCheckAndSet())
+                .put("delete_version_after", goNotation(Duration.ofMillis(settings.versionLifetimeMillis())));
     }
 
     private static String goNotation(Duration duration) {
@@ -133,36 +136,42 @@ public final class KvMetadata {
     private static Reply configure(VaultCall call, boolean isPatch) {
         Parameters given = call.parameters();
         given.refuse("metadata_cas", "Only writes of data have check-and-set.");
-        call.keys().secrets().configure(KvData.path(call), old -> {
-            Map<String, String> tags = given.json("custom_metadata")
-                    .map(it -> changed(isPatch ? old.tags() : Map.of(), it))
-                    .orElse(old.tags());
-            return changed(old, given, tags);
-        });
+        List<KeyEdit> edits = settings(given);
+        given.json("custom_metadata").ifPresent(it -> edits.addAll(tags(it, isPatch)));
+        call.keys().secrets().configure(KvData.path(call), List.copyOf(edits));
         return Reply.noContent();
     }
 
     private static Reply configureDefaults(VaultCall call) {
         call.parameters().refuse("metadata_cas_required", "Only writes of data have check-and-set.");
-        call.keys().secrets().configureDefaults(old -> changed(old, call.parameters(), Map.of()));
+        call.keys().secrets().configureDefaults(List.copyOf(settings(call.parameters())));
         return Reply.noContent();
     }
 
-    private static SecretSettings changed(SecretSettings old, Parameters given, Map<String, String> tags) {
-        return new SecretSettings(
-                given.number("max_versions", old.maxVersions()),
-                given.flag("cas_required").orElse(old.needsVersion()),
-                given.duration("delete_version_after").orElse(old.lifetime()),
-                tags);
+    /** A new list. */
+    private static List<KeyEdit> settings(Parameters given) {
+        List<KeyEdit> edits = new ArrayList<>();
+        given.number("max_versions").ifPresent(it -> edits.add(new KeyEdit.KeptVersions(it)));
+        given.flag("cas_required").ifPresent(it -> edits.add(new KeyEdit.CheckAndSet(it)));
+        given.duration("delete_version_after")
+                .ifPresent(it -> edits.add(new KeyEdit.VersionLifetime(TimeUnit.MILLISECONDS.convert(it))));
+        return edits;
     }
 
-    private static Map<String, String> changed(Map<String, String> old, JsonNode given) {
+    private static List<KeyEdit> tags(JsonNode given, boolean isPatch) {
         if (!given.isObject() || given.valueStream().anyMatch(JsonNode::isContainerNode)) {
             throw Refusal.malformed("The parameter \"custom_metadata\" must be an object whose values are text.");
         }
-        Map<String, String> tags = new TreeMap<>(old);
-        given.forEachEntry((name, value) -> tags.compute(name, (_, _) -> value.isNull() ? null : value.asText()));
-        return tags;
+        Map<String, String> set = new TreeMap<>();
+        List<String> removed = new ArrayList<>();
+        given.forEachEntry((name, value) -> {
+            if (value.isNull()) {
+                removed.add(name);
+            } else {
+                set.put(name, value.asText());
+            }
+        });
+        return List.of(new KeyEdit.SetTags(set, !isPatch), new KeyEdit.RemoveTags(removed));
     }
 
     private static Reply remove(VaultCall call) {

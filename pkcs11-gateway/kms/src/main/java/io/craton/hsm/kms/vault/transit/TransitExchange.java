@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.keys.KeyConfiguration;
-import io.craton.hsm.keys.KeySettings;
+import io.craton.hsm.keys.KeyEstablishment;
 import io.craton.hsm.keys.PublishedKey;
 import io.craton.hsm.keys.WrappedImport;
 import io.craton.hsm.keys.exchange.ReadableKey;
@@ -20,6 +22,7 @@ import io.craton.hsm.kms.vault.VaultCall;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 
@@ -46,11 +49,15 @@ final class TransitExchange {
     private static Reply importKey(VaultCall call) {
         Parameters request = call.parameters();
         request.refuse("exportable", "Everyone who has seen the wrapped key could then import and read it.");
-        KeySettings settings = new KeySettings(1, 0, false, request.isSet("allow_rotation"));
+        KeyEstablishment.NewKey key = TransitKeys.newKey(call);
+        KeyProperties properties =
+                key.properties().with(List.of(new KeyEdit.ImportOnly(!request.isSet("allow_rotation"))));
         new WrappingKey(call.keys())
                 .imports()
                 .importKey(
-                        TransitKeys.newKey(call), settings, TransitKeys.period(call, Duration.ZERO), wrapped(request));
+                        new KeyEstablishment.NewKey(key.name(), key.spec(), properties),
+                        TransitKeys.period(call, Duration.ZERO),
+                        wrapped(request));
         return Reply.noContent();
     }
 

@@ -5,6 +5,7 @@ import static io.craton.hsm.core.key.KeyPurpose.SIGN;
 
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
@@ -101,8 +102,9 @@ record TransitKeyType(String word, int number, KeySpec spec, Set<KeyPurpose> pur
         return new TransitKeyType(word, number, spec.family().spec(size), purposes);
     }
 
+    /** As in Vault, a new key cannot be deleted until its configuration allows that. */
     KeyProperties properties() {
-        return KeyProperties.DEFAULT.withPurposes(purposes).bound();
+        return KeyProperties.DEFAULT.withPurposes(purposes).bound().with(List.of(new KeyEdit.DeletionProtection(true)));
     }
 
     boolean isCipher() {

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.keys.KeyConfiguration;
-import io.craton.hsm.keys.KeySettings;
 import io.craton.hsm.keys.PublishedKey;
 import io.craton.hsm.kms.vault.Reply;
 import io.craton.hsm.kms.vault.VaultCall;
@@ -22,7 +22,7 @@ final class TransitKeyView {
 
     static Reply of(VaultCall call, Key key) {
         Key.Part main = key.main();
-        KeySettings settings = KeySettings.of(key);
+        KeyConstraints settings = key.constraints();
         int oldest = key.versions().getFirst().number();
         boolean isSecret = type(key).isSecret();
         boolean encrypts = main.decrypts() || main.encrypts();
@@ -33,9 +33,9 @@ final class TransitKeyView {
                 .put("min_available_version", oldest == 1 ? 0 : oldest)
                 .put("min_decryption_version", Math.max(oldest, settings.minDecryptionVersion()))
                 .put("min_encryption_version", settings.minEncryptionVersion())
-                .put("deletion_allowed", settings.isDeletionAllowed())
+                .put("deletion_allowed", !settings.isDeletionProtected())
                 .put("exportable", isExportable(key))
-                .put("allow_plaintext_backup", settings.isBackupAllowed())
+                .put("allow_plaintext_backup", settings.allowsPlaintextBackup())
                 .put("auto_rotate_period", KeyConfiguration.periodOf(key).toSeconds())
                 .put("imported_key", !main.isGenerated())
                 .put("supports_encryption", encrypts)
@@ -43,7 +43,7 @@ final class TransitKeyView {
                 .put("supports_signing", !isSecret && main.signs())
                 .put("supports_derivation", KeyDerivation.CONTEXT.suits(type(key)) && (encrypts || !isSecret));
         if (!main.isGenerated()) {
-            data.put("imported_key_allow_rotation", settings.isRotationAllowed());
+            data.put("imported_key_allow_rotation", !settings.isImportOnly());
         }
         addDerivation(data, KeyDerivation.of(main.attributes()));
         if (type(key) == KeyType.ML_DSA || type(key) == KeyType.SLH_DSA) {
@@ -101,7 +101,7 @@ final class TransitKeyView {
 
     /** From the minimum decryption version to the latest one. */
     static List<Key.Version> usableVersions(Key key) {
-        int first = KeySettings.of(key).minDecryptionVersion();
+        int first = key.constraints().minDecryptionVersion();
         return key.versions().stream()
                 .filter(it -> it.number() >= first && it.stage() != Key.Stage.STAGED)
                 .toList();

@@ -4,11 +4,11 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.keys.KeyConfiguration;
 import io.craton.hsm.keys.KeyEstablishment.NewKey;
-import io.craton.hsm.keys.KeySettings;
 import io.craton.hsm.keys.transfer.WrappingKey;
 import io.craton.hsm.kms.ListedNames;
 import io.craton.hsm.kms.vault.Parameters;
@@ -16,6 +16,8 @@ import io.craton.hsm.kms.vault.Reply;
 import io.craton.hsm.kms.vault.Routes;
 import io.craton.hsm.kms.vault.VaultCall;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The routes of Transit that manage keys. */
 public final class TransitKeys {
@@ -92,11 +94,11 @@ public final class TransitKeys {
         if (derivation != KeyDerivation.NONE && type.spec().type().isSecret() && !type.isCipher()) {
             throw Refusal.malformed("Keys of the type " + type.word() + " cannot be derived.");
         }
-        KeySettings settings = KeySettings.DEFAULT.withBackup(allowsBackup(request, request.isSet("exportable")));
+        KeyEdit backup = new KeyEdit.PlaintextBackup(allowsBackup(request, request.isSet("exportable")));
         return new NewKey(
                 call.name(),
                 type.spec(),
-                settings.addedTo(exposed(type.properties(), request).withDerivation(derivation)));
+                exposed(type.properties(), request).withDerivation(derivation).with(List.of(backup)));
     }
 
     private static boolean allowsBackup(Parameters request, boolean isExportable) {
@@ -143,7 +145,7 @@ public final class TransitKeys {
     }
 
     private static Reply delete(VaultCall call) {
-        call.keys().configuration().delete(find(call));
+        call.keys().destroy(find(call), true);
         return Reply.noContent();
     }
 
@@ -156,16 +158,17 @@ public final class TransitKeys {
                 .isPresent()) {
             throw Refusal.malformed("The option \"exportable\" cannot change after the key was created.");
         }
-        KeySettings before = KeySettings.of(key);
-        int minDecryption = request.number("min_decryption_version", before.minDecryptionVersion());
-        KeySettings settings = new KeySettings(
-                minDecryption == 0 ? key.versions().getFirst().number() : minDecryption,
-                request.number("min_encryption_version", before.minEncryptionVersion()),
-                request.flag("deletion_allowed").orElse(before.isDeletionAllowed()),
-                before.isRotationAllowed(),
-                allowsBackup(request, TransitKeyView.isExportable(key)) || before.isBackupAllowed());
+        List<KeyEdit> edits = new ArrayList<>();
+        int oldest = key.versions().getFirst().number();
+        request.number("min_decryption_version")
+                .ifPresent(it -> edits.add(new KeyEdit.MinDecryptionVersion(it == 0 ? oldest : it)));
+        request.number("min_encryption_version").ifPresent(it -> edits.add(new KeyEdit.MinEncryptionVersion(it)));
+        request.flag("deletion_allowed").ifPresent(it -> edits.add(new KeyEdit.DeletionProtection(!it)));
+        if (allowsBackup(request, TransitKeyView.isExportable(key))) {
+            edits.add(new KeyEdit.PlaintextBackup(true));
+        }
         Duration period = period(call, KeyConfiguration.periodOf(key));
-        return TransitKeyView.of(call, call.keys().configuration().change(key, settings, period));
+        return TransitKeyView.of(call, call.keys().configuration().change(key, List.copyOf(edits), period));
     }
 
     private static Reply rotate(VaultCall call) {

@@ -2,13 +2,13 @@ package io.craton.hsm.kms.vault.transit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.keys.KeyHistoryImport;
-import io.craton.hsm.keys.KeySettings;
 import io.craton.hsm.keys.SuppliedKey;
 import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.vault.Parameters;
@@ -81,12 +81,13 @@ final class VaultBackup {
     private void restoreAs(VaultCall call, String name) {
         KeyProperties properties =
                 TransitKeys.exposed(type.properties(), call.parameters()).withDerivation(derivation);
-        KeySettings settings = new KeySettings(
-                Math.max(1, policy.number("min_decryption_version", 1)),
-                policy.number("min_encryption_version", 0),
-                policy.isSet("deletion_allowed"),
-                !policy.isSet("Imported") || policy.isSet("AllowImportedKeyRotation"),
-                call.parameters().isSet("exportable") && policy.isSet("allow_plaintext_backup"));
+        List<KeyEdit> settings = List.of(
+                new KeyEdit.MinDecryptionVersion(Math.max(1, policy.number("min_decryption_version", 1))),
+                new KeyEdit.MinEncryptionVersion(policy.number("min_encryption_version", 0)),
+                new KeyEdit.DeletionProtection(!policy.isSet("deletion_allowed")),
+                new KeyEdit.ImportOnly(policy.isSet("Imported") && !policy.isSet("AllowImportedKeyRotation")),
+                new KeyEdit.PlaintextBackup(
+                        call.parameters().isSet("exportable") && policy.isSet("allow_plaintext_backup")));
         Duration period = Duration.ofNanos(
                 policy.json("auto_rotate_period").map(JsonNode::asLong).orElse(0L));
         int first = Math.max(1, policy.number("min_available_version", 0));
@@ -100,7 +101,8 @@ final class VaultBackup {
             for (int i = 0; i < count; i++) {
                 versions.add(version(entry(first + i), call.keys().token().secrets()));
             }
-            new KeyHistoryImport(name, type.spec(), properties, settings, period).run(call.keys(), first, versions);
+            new KeyHistoryImport(name, type.spec(), properties.with(settings), period)
+                    .run(call.keys(), first, versions);
         } finally {
             versions.forEach(SuppliedKey::close);
         }

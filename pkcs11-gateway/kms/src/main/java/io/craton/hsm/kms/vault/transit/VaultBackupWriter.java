@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.keys.KeyConfiguration;
-import io.craton.hsm.keys.KeySettings;
 import io.craton.hsm.keys.exchange.ReadableKey;
 import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsRequest;
@@ -30,7 +30,7 @@ record VaultBackupWriter(VaultCall call, Key key, TransitKeyType type) {
         TransitKeyType type = TransitKeyType.of(key)
                 .filter(it -> it.number() >= 0)
                 .orElseThrow(() -> Refusal.malformed("Backups do not support this type of key. Use \"export\"."));
-        if (!TransitKeyView.isExportable(key) || !KeySettings.of(key).isBackupAllowed()) {
+        if (!TransitKeyView.isExportable(key) || !key.constraints().allowsPlaintextBackup()) {
             throw Refusal.conflict(
                     "A backup needs a key with \"exportable\" and \"allow_plaintext_backup\". An operator"
                             + " backs up other keys with \"craton-admin token backup\".");
@@ -67,7 +67,7 @@ record VaultBackupWriter(VaultCall call, Key key, TransitKeyType type) {
     }
 
     private ObjectNode policy(int oldest) {
-        KeySettings settings = KeySettings.of(key);
+        KeyConstraints settings = key.constraints();
         boolean isDerived = derivation() != KeyDerivation.NONE;
         boolean isConvergent = derivation() == KeyDerivation.CONVERGENT;
         int minEncryption = settings.minEncryptionVersion();
@@ -81,7 +81,7 @@ record VaultBackupWriter(VaultCall call, Key key, TransitKeyType type) {
                 .put("convergent_version", isConvergent ? -1 : 0)
                 .put("exportable", true)
                 .put("allow_plaintext_backup", true)
-                .put("deletion_allowed", settings.isDeletionAllowed())
+                .put("deletion_allowed", !settings.isDeletionProtected())
                 .put("latest_version", key.current().number())
                 .put("archive_version", key.current().number())
                 .put("min_available_version", oldest == 1 ? 0 : oldest)
@@ -89,7 +89,7 @@ record VaultBackupWriter(VaultCall call, Key key, TransitKeyType type) {
                 .put("min_decryption_version", Math.max(oldest, settings.minDecryptionVersion()))
                 .put("min_encryption_version", minEncryption == 0 ? 0 : Math.max(oldest, minEncryption))
                 .put("auto_rotate_period", KeyConfiguration.periodOf(key).toNanos())
-                .put("Imported", !settings.isRotationAllowed());
+                .put("Imported", settings.isImportOnly());
     }
 
     private ObjectNode entry(Key.Version version) {

@@ -12,12 +12,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.actors.edge.InMemoryNode;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
-import io.craton.hsm.core.key.KeyProperty;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.object.KeyDerivation;
-import io.craton.hsm.keys.VersionDetails;
 import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.kmip.KmipClient;
@@ -277,10 +276,8 @@ class KmipCryptographyTest {
 
     @Test
     void keepsTheOperationsThatKeyVaultHasForbidden() {
-        var notes = VersionDetails.Terms.NONE
-                .withForbidden(Set.of(io.craton.hsm.core.mechanism.Operation.DECRYPT))
-                .notes(1);
-        KeyProperties restricted = KeyProperties.DEFAULT.with(KeyProperty.TAGS, "kms:terms=" + notes.get("terms"));
+        KeyProperties restricted = KeyProperties.DEFAULT.with(
+                List.of(new KeyEdit.PermittedOperations(List.of(io.craton.hsm.core.mechanism.Operation.ENCRYPT))));
         Ttlv key = Tag.UNIQUE_IDENTIFIER.of(
                 ManagedObject.uniqueId(FIXTURE.keys().generate("restricted", KeySpec.named("aes"), restricted)));
 

@@ -7,9 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.NameRules;
-import io.craton.hsm.keys.SecretSettings;
+import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.keys.VersionedSecrets;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.vault.VaultClient;
@@ -217,11 +218,11 @@ class KvTest {
     @Test
     @Tag("full")
     void destroysTheOldestVersionOnlyAtTheLimitOfTheToken() {
-        IntStream.range(0, SecretSettings.MAX_KEPT).forEach(_ -> put("s", "{}"));
-        assertThat(storedVersions("s")).hasSize(SecretSettings.MAX_KEPT).startsWith(1);
+        IntStream.range(0, KeyEdit.KeptVersions.MAX).forEach(_ -> put("s", "{}"));
+        assertThat(storedVersions("s")).hasSize(KeyEdit.KeptVersions.MAX).startsWith(1);
         put("s", "{}");
         put("s", "{}");
-        assertThat(storedVersions("s")).hasSize(SecretSettings.MAX_KEPT).startsWith(3);
+        assertThat(storedVersions("s")).hasSize(KeyEdit.KeptVersions.MAX).startsWith(3);
     }
 
     @Test
@@ -264,8 +265,7 @@ class KvTest {
         vault.post("secret/data/s/", "{'data':{}}").error(400);
         vault.post("secret/data/s", "{'data':[]}").error(400);
         vault.post("secret/metadata/s", "{'max_versions':400}").error(400);
-        for (String tags :
-                List.of("{'a':'x,kms:cas-required=true'}", "{'kms:a':'x'}", "{'a=b':'x'}", "{'a':[]}", tags(25))) {
+        for (String tags : List.of("{'':'x'}", "{'a':[]}", tags(KeyTags.MAX_TAGS + 1))) {
             vault.post("secret/metadata/s", "{'custom_metadata':" + tags + "}").error(400);
         }
         assertThat(fixture.keys().list("").keys()).isEmpty();

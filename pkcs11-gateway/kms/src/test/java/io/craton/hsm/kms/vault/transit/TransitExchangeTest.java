@@ -174,6 +174,7 @@ class TransitExchangeTest {
 
         vault.post("transit/keys/k/rotate", "{}").data();
         vault.post("transit/keys/k/rotate", "{}").data();
+        vault.post("transit/keys/k/config", "{'deletion_allowed':true}").data();
         Key key = fixture.keys().find(KeySelector.name("k"));
         fixture.keys().destroy(key.selecting(key.version(2).orElseThrow()), false);
         assertRefused(vault.get("transit/backup/k"), "destroyed version");

@@ -119,7 +119,7 @@ class TransitKeysTest {
         configure("{'min_encryption_version':2}");
         assertRefused(encrypt(1), "minimum encryption version");
         assertThat(decrypt(first).text("plaintext")).isEqualTo(HELLO);
-        assertThat(state(1)).isEqualTo(KeyState.SUSPENDED);
+        assertThat(state(1)).isEqualTo(KeyState.RESTRICTED);
 
         assertThat(configure("{'min_decryption_version':2}").get("keys").has("1"))
                 .isFalse();
@@ -151,13 +151,13 @@ class TransitKeysTest {
         vault.post("transit/keys/k/rotate", "{}").data();
 
         configure("{'min_encryption_version':2}");
-        assertThatThrownBy(encrypt).hasMessageContaining("key-suspended");
+        assertThatThrownBy(encrypt).hasMessageContaining("below-minimum-version");
         assertThatCode(decrypt).doesNotThrowAnyException();
 
         configure("{'min_decryption_version':2}");
         assertDenied(
                 with("use,create,destroy").post("transit/keys/k/config", "{'min_decryption_version':1}"), "lifecycle");
-        assertThatThrownBy(decrypt).hasMessageContaining("key-disabled");
+        assertThatThrownBy(decrypt).hasMessageContaining("below-minimum-version");
 
         configure("{'min_decryption_version':1}");
         assertThatCode(decrypt).doesNotThrowAnyException();
@@ -222,9 +222,8 @@ class TransitKeysTest {
         assertDenied(with("use,create,destroy").post("transit/keys/k/rotate", "{}"), "lifecycle");
         assertDenied(
                 with("use,create,destroy").post("transit/keys/k/config", "{'min_decryption_version':2}"), "lifecycle");
-        assertDenied(
-                with("use,lifecycle").post("transit/keys/k/config", "{'min_decryption_version':2}"), "create,destroy");
-        assertDenied(with("use").post("transit/keys/k/config", "{'deletion_allowed':true}"), "create,destroy");
+
+        assertDenied(with("use").post("transit/keys/k/config", "{'deletion_allowed':true}"), "lifecycle");
         assertDenied(with("use,create").post("transit/config/keys", "{'disable_upsert':true}"), "create,destroy");
 
         assertThat(vault.list("transit/keys").data().get("keys")).hasSize(1);

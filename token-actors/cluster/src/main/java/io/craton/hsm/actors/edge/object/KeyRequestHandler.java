@@ -23,6 +23,8 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
@@ -103,10 +105,13 @@ public final class KeyRequestHandler {
             case KeyRequest.RotateIfDue _ -> principal.equals(Principal.NODE);
             case KeyRequest.Change it ->
                 switch (it.change()) {
-                    case KeyChange.DestroyIfDue _, KeyChange.RepeatState _ -> principal.equals(Principal.NODE);
+                    case KeyChange.DestroyIfDue _, KeyChange.RepeatState _, KeyChange.RepeatEdit _ ->
+                        principal.equals(Principal.NODE);
                     case KeyChange.SetState _, KeyChange.SetLimits _ -> mayAsk;
                     case KeyChange.SetHold change ->
                         change.hold() == KeyHold.OPERATOR ? !(principal instanceof Principal.Application) : mayAsk;
+                    case KeyChange.Edit change ->
+                        change.edits().stream().anyMatch(KeyEdit.OfText.class::isInstance) ? hasSession : mayAsk;
                     case KeyChange _ -> hasSession;
                 };
             case KeyRequest<?> _ -> mayAsk;
@@ -154,7 +159,10 @@ public final class KeyRequestHandler {
                                 .flatMap(_ -> apply(call, it)));
             case KeyRequest.Change it -> apply(call, it);
             case KeyRequest.Rotate it ->
-                rotate(call, it, Optional.of(new VersionTerms(it.ifVersion(), it.overlapMillis(), it.staging())));
+                rotate(
+                        call,
+                        it,
+                        Optional.of(new VersionTerms(it.ifVersion(), it.overlapMillis(), it.staging(), it.edits())));
             case KeyRequest.RotateIfDue it -> rotate(call, it, Optional.empty());
             case KeyRequest.AddVersion it -> addVersion(call, it);
             case KeyRequest.Unwrap it ->
@@ -242,7 +250,13 @@ public final class KeyRequestHandler {
                 call,
                 request,
                 new KeyCommand.Apply(requester(call, request.scope()), request.key(), request.change()),
-                destroys ? Denial.DESTROY_NOT_GRANTED : Denial.LIFECYCLE_NOT_GRANTED);
+                destroys ? Denial.DESTROY_NOT_GRANTED : denialOf(request.change()));
+    }
+
+    private static Denial denialOf(KeyChange change) {
+        boolean needsLifecycle = !(change instanceof KeyChange.Edit it)
+                || KeyEdits.rightsFor(it.edits()).contains(Right.LIFECYCLE);
+        return needsLifecycle ? Denial.LIFECYCLE_NOT_GRANTED : Denial.CHANGE_NOT_GRANTED;
     }
 
     private Outcome<KeyChangeResult> rotate(Call call, KeyRequest.Changing request, Optional<VersionTerms> terms) {
@@ -283,7 +297,8 @@ public final class KeyRequestHandler {
         if (request.templates().isEmpty()) {
             return Outcome.refused(Fault.ARGUMENTS_BAD);
         }
-        VersionTerms terms = new VersionTerms(request.ifVersion(), request.overlapMillis(), request.staging());
+        VersionTerms terms =
+                new VersionTerms(request.ifVersion(), request.overlapMillis(), request.staging(), request.edits());
         return find(call, request)
                 .flatMap(key -> mayFollow(call, request.scope(), key))
                 .map(key -> request.templates().stream()

@@ -316,7 +316,8 @@ public final class ObjectFactory {
                         .flatMap(attributes -> maker.mayCopy(call, session.slot(), resolved.object(), attributes))
                         .flatMap(attributes ->
                                 access.states().mayBecome(call, session.slot(), resolved.object(), attributes))
-                        .flatMap(attributes -> access.states().copied(source, attributes))
+                        .flatMap(attributes ->
+                                access.states().copied(call, session.slot(), source, resolved.object(), attributes))
                         .flatMap(attributes -> sessions.mayBecome(
                                         call, session, resolved.object().attributes(), attributes)
                                 .flatMap(_ -> checked(call, session, attributes)))

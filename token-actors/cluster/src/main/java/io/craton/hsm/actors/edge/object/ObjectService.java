@@ -18,7 +18,6 @@ import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Pace;
@@ -36,6 +35,7 @@ import io.craton.hsm.core.session.SessionCommand;
 import io.craton.hsm.core.session.SessionLimits;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.TokenCommand;
+import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.crypto.custody.KeyCustodian;
 import io.craton.hsm.crypto.custody.KeyMaterial;
 import java.util.ArrayList;
@@ -74,19 +74,32 @@ public final class ObjectService {
         this.custodians = custodians;
     }
 
-    /** The attributes that are not key material. The value of a data object needs the right to export it. */
+    /** The attributes that are not key material. They include the value of a data object only if the caller may read it. */
     public Outcome<Attributes> publicAttributes(Call call, SessionHandle session, ObjectHandle handle) {
-        return facts(call, session, handle)
-                .map(object -> isData(object) && !mayRead(call, session, handle, object)
-                        ? object.toBuilder().remove(AttributeType.VALUE).build()
-                        : object);
+        return access.open(call, session, handle).flatMap(it -> publicAttributes(call, session, handle, it.object()));
     }
 
-    /** Reading is the only use of a data object, so a disabled one cannot be read. */
-    private static boolean mayRead(Call call, SessionHandle session, ObjectHandle handle, Attributes object) {
-        return ObjectResolver.mayExport(call, session.slot(), handle, object)
-                && !ObjectRules.isWithheldData(object)
-                && !(isData(object) && KeyValidity.of(object).isDisabled());
+    private Outcome<Attributes> publicAttributes(
+            Call call, SessionHandle session, ObjectHandle handle, EdgeObject object) {
+        Outcome<Attributes> all = access.states().attributes(call, session.slot(), object);
+        if (!isData(object.attributes())) {
+            return all;
+        }
+        return mayRead(call, session, handle, object, List.of(AttributeType.VALUE))
+                .flatMap(may -> may
+                        ? all
+                        : all.map(
+                                it -> it.toBuilder().remove(AttributeType.VALUE).build()));
+    }
+
+    /** Whether the grants, the state and the constraints allow reading the value. False if it is not among the types. */
+    private Outcome<Boolean> mayRead(
+            Call call, SessionHandle session, ObjectHandle handle, EdgeObject object, List<AttributeType> types) {
+        return types.stream().anyMatch(type -> isContent(object.attributes(), type))
+                        && ObjectResolver.mayExport(call, session.slot(), handle, object.attributes())
+                        && !ObjectRules.isWithheldData(object.attributes())
+                ? access.states().revealsValue(call, session.slot(), object)
+                : Outcome.done(false);
     }
 
     private Outcome<Attributes> facts(Call call, SessionHandle session, ObjectHandle handle) {
@@ -96,20 +109,18 @@ public final class ObjectService {
 
     public Outcome<List<AttributeAnswer>> attributes(
             Call call, SessionHandle session, ObjectHandle handle, List<AttributeType> types) {
-        return access.open(call, session, handle)
-                .map(ObjectResolver.Resolved::object)
-                .flatMap(object -> {
-                    boolean mayExport = mayRead(call, session, handle, object.attributes());
-                    return stateAnswer(call, session, object, types)
-                            .flatMap(state -> counted(call, session, handle, object, types)
-                                    .map(shown -> registry.token(session.slot())
-                                                    .device()
-                                                    .isPresent()
-                                            ? unmarked(shown)
-                                            : shown)
-                                    .flatMap(shown ->
-                                            answers(call, session.slot(), object, shown, types, mayExport, state)));
-                });
+        return access.open(call, session, handle).flatMap(it -> attributes(call, session, handle, it.object(), types));
+    }
+
+    private Outcome<List<AttributeAnswer>> attributes(
+            Call call, SessionHandle session, ObjectHandle handle, EdgeObject object, List<AttributeType> types) {
+        boolean isInDevice = registry.token(session.slot()).device().isPresent();
+        Outcome<Attributes> shown =
+                counted(call, session, handle, object, types).map(it -> isInDevice ? unmarked(it) : it);
+        Outcome<Boolean> mayRead = mayRead(call, session, handle, object, types);
+        return stateAnswer(call, session, object, types)
+                .flatMap(state -> mayRead.flatMap(
+                        may -> shown.flatMap(it -> answers(call, session.slot(), object, it, types, may, state))));
     }
 
     /** To callers, the mark of approved mode promises approved services, which a token in a device never reports. */
@@ -238,10 +249,7 @@ public final class ObjectService {
                     object -> GrantChecks.require(
                                     call, session.slot(), Right.DESTROY, object, Denial.DESTROY_NOT_GRANTED)
                             .flatMap(_ -> ObjectRules.destroyable(object))
-                            .flatMap(_ -> tokenChange(
-                                    call,
-                                    session,
-                                    new TokenCommand.DestroyObject(sessions.cause(call), session, handle))));
+                            .flatMap(_ -> tokenChange(call, session, destruction(call, session, handle))));
         }
         Outcome<Outcome.Unit> allowed = access.open(call, session, handle)
                 .flatMap(resolved -> ObjectRules.destroyable(resolved.object().attributes()));
@@ -259,7 +267,15 @@ public final class ObjectService {
         }
         return handle.isSessionObject()
                 ? inOwner(call, session, handle, new SessionCommand.DestroyObject(sessions.request(call), handle))
-                : tokenChange(call, session, new TokenCommand.DestroyObject(sessions.cause(call), session, handle));
+                : tokenChange(call, session, destruction(call, session, handle));
+    }
+
+    private TokenCommand destruction(Call call, SessionHandle session, ObjectHandle handle) {
+        return new TokenCommand.DestroyObject(
+                sessions.cause(call),
+                session,
+                handle,
+                KeyUser.of(call.principal().caller()).isOperator());
     }
 
     public Outcome<Outcome.Unit> change(Call call, SessionHandle session, ObjectHandle handle, Attributes changes) {

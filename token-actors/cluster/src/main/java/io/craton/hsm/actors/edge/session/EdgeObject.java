@@ -10,6 +10,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
@@ -55,13 +56,14 @@ public final class EdgeObject implements AutoCloseable {
 
     public EdgeObject(
             SlotId slot, Octets uid, Attributes attributes, Optional<SealedMaterial> sealedMaterial, Sealer sealer) {
-        this(slot, uid, attributes, List.of(), sealedMaterial, sealer);
+        this(slot, uid, attributes, VersionConstraints.NONE, List.of(), sealedMaterial, sealer);
     }
 
     public EdgeObject(
             SlotId slot,
             Octets uid,
             Attributes attributes,
+            VersionConstraints constraints,
             List<ObjectHandle> holders,
             Optional<SealedMaterial> sealedMaterial,
             Sealer sealer) {
@@ -72,7 +74,7 @@ public final class EdgeObject implements AutoCloseable {
         this.sealer = sealer;
         this.context = SealContext.of(slot, uid, true);
         this.needsPinPerUse = attributes.flag(AttributeType.ALWAYS_AUTHENTICATE);
-        this.validity = KeyValidity.of(attributes);
+        this.validity = KeyValidity.of(attributes).with(constraints);
         this.originals = KeyCopies.originals(attributes);
         this.isAlwaysActive = validity.equals(KeyValidity.UNRESTRICTED) && originals.isEmpty();
         this.limits = KeyLimits.of(attributes);
@@ -105,7 +107,7 @@ public final class EdgeObject implements AutoCloseable {
         return known;
     }
 
-    /** The dates and the recorded state of this object alone; see {@link KeyStateGate}. */
+    /** The dates, the recorded state and the constraints of this object alone; see {@link KeyStateGate}. */
     KeyValidity validity() {
         return validity;
     }
@@ -115,7 +117,7 @@ public final class EdgeObject implements AutoCloseable {
         return originals;
     }
 
-    /** Whether the object has no dates, no recorded state and no originals. */
+    /** Whether the object has no dates, no recorded state, no constraints and no originals. */
     boolean isAlwaysActive() {
         return isAlwaysActive;
     }

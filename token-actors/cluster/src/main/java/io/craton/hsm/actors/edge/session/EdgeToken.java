@@ -180,12 +180,13 @@ public final class EdgeToken {
         EdgeObject known = objects.get(reply.object());
         if (known != null
                 && known.isAs(reply.uid(), reply.attributes())
+                && known.validity().constraints().equals(reply.constraints())
                 && known.holders().equals(reply.holders())) {
             // The same key under a new lease: running operations continue.
             return;
         }
-        EdgeObject object =
-                new EdgeObject(slot, reply.uid(), reply.attributes(), reply.holders(), reply.material(), transit);
+        EdgeObject object = new EdgeObject(
+                slot, reply.uid(), reply.attributes(), reply.constraints(), reply.holders(), reply.material(), transit);
         objects.put(application.owner(), reply.object(), object);
     }
 

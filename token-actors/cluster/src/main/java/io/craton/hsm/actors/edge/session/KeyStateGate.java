@@ -30,7 +30,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides whether the state of a key allows a use. The recorded state arrives with the leased object, so a change of
+ * Decides whether the state and the constraints of a key allow a use. The recorded state arrives with the leased object, so a change of
  * state is revoked like any other change of the object. The states of the originals of a copy are leased separately.
  * Thread-safe.
  */
@@ -75,7 +75,8 @@ public final class KeyStateGate {
                     call.names().noteState(validity.stateAt(now));
                     UseEffects effects = UseTable.effects(
                             key.attributes(), operation, use.mechanism(), use.parameters(), inputBytes);
-                    return Outcome.enforce(validity.checkUse(key.attributes(), operation, effects, now));
+                    return Outcome.enforce(validity.checkUse(key.attributes(), operation, effects, now)
+                            .or(() -> validity.constraints().checkUse(use.constrainedAs(operation), now)));
                 });
     }
 
@@ -89,15 +90,28 @@ public final class KeyStateGate {
                 .map(_ -> after);
     }
 
-    /** A wrapped key could be unwrapped without its state, so only an active key may leave the token. */
+    /** A wrapped key could be unwrapped without its state and constraints, so it must be active and permit everything. */
     public Outcome<Outcome.Unit> mayLeave(Call call, SlotId slot, EdgeObject key) {
         return withoutLimitedOriginal(call, slot, key, KeyRule.KEY_HAS_USAGE_LIMITS)
-                .flatMap(_ -> state(call, slot, key))
-                .flatMap(state -> {
+                .flatMap(_ -> validity(call, slot, key))
+                .flatMap(validity -> {
+                    KeyState state = validity.stateAt(time.millis());
                     call.names().noteState(state);
                     return Outcome.enforce(
-                            state == KeyState.ACTIVE ? Optional.empty() : Optional.of(KeyRule.WRAPPED_KEY_NOT_ACTIVE));
+                            state != KeyState.ACTIVE
+                                    ? Optional.of(KeyRule.WRAPPED_KEY_NOT_ACTIVE)
+                                    : Optional.of(KeyRule.OPERATION_NOT_PERMITTED)
+                                            .filter(_ -> validity.constraints().narrowsOperations()));
                 });
+    }
+
+    /** Whether the value of a key or data object may be read now, as far as its state and constraints decide that. */
+    public Outcome<Boolean> revealsValue(Call call, SlotId slot, EdgeObject object) {
+        if (object.originals().isEmpty() && object.validity().alwaysRevealsValue()) {
+            return Outcome.done(true);
+        }
+        boolean isSecret = object.attributes().objectClass().equals(Optional.of(ObjectClass.DATA));
+        return validity(call, slot, object).map(validity -> validity.revealsValueAt(time.millis(), isSecret));
     }
 
     /** The uses of a copy would not count against the limits that its original got later. */
@@ -144,11 +158,16 @@ public final class KeyStateGate {
      * The attributes to store for a copy. A copy of a session key inherits the originals of that key. If there are none,
      * a token copy gets an empty list of them, which still shows that it is a copy.
      */
-    public Outcome<Attributes> copied(ObjectHandle source, Attributes copy) {
-        if (KeyValidity.of(copy).isDisabled()) {
-            // The copy of a data object would not follow its original.
-            return Outcome.refused(Fault.ACTION_PROHIBITED);
-        }
+    public Outcome<Attributes> copied(
+            Call call, SlotId slot, ObjectHandle source, EdgeObject original, Attributes copy) {
+        // The copy of a data object does not follow its original, so copying one is reading it.
+        Outcome<Boolean> isAllowed = copy.objectClass().equals(Optional.of(ObjectClass.DATA))
+                ? revealsValue(call, slot, original)
+                : Outcome.done(!original.validity().isDisabled());
+        return isAllowed.flatMap(it -> it ? linked(source, copy) : Outcome.refused(Fault.ACTION_PROHIBITED));
+    }
+
+    private static Outcome<Attributes> linked(ObjectHandle source, Attributes copy) {
         if (source.isSessionObject()
                 && copy.flag(AttributeType.TOKEN)
                 && holdsKeyMaterial(copy)

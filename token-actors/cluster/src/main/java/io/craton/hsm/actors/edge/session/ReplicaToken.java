@@ -119,13 +119,23 @@ public final class ReplicaToken implements AutoCloseable {
     private Optional<EdgeObject> read(ObjectHandle handle) {
         return state.object(handle)
                 .filter(stored -> !stored.isPrivate() && state.identity().isPresent())
-                .map(stored -> new EdgeObject(
-                        state.slot(), stored.uid(), shown(stored), keys.holdersOf(handle), stored.material(), sealer))
+                .map(this::opened)
                 .filter(object -> !object.needsMajority());
     }
 
-    private Attributes shown(StoredObject stored) {
+    private EdgeObject opened(StoredObject stored) {
         Attributes own = AttributesCodec.decode(stored.attributes().toByteArray());
+        return new EdgeObject(
+                state.slot(),
+                stored.uid(),
+                shown(stored, own),
+                state.lifecycles().states().constraintsWithOriginals(stored.handle(), own),
+                keys.holdersOf(stored.handle()),
+                stored.material(),
+                sealer);
+    }
+
+    private Attributes shown(StoredObject stored, Attributes own) {
         Attributes withState = state.lifecycles().states().overlayWithOriginals(stored.handle(), own);
         return state.lifecycles()
                 .limits()

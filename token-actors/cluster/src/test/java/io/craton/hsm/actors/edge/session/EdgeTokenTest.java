@@ -13,6 +13,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.SearchPage;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
@@ -90,6 +91,7 @@ class EdgeTokenTest {
                                 false,
                                 Octets.ofHex("01"),
                                 Attributes.NONE,
+                                VersionConstraints.NONE,
                                 Optional.empty(),
                                 List.of(),
                                 Optional.empty(),

@@ -1,0 +1,163 @@
+package io.craton.hsm.core.key;
+
+import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.lifecycle.KeyConstraints;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.KeyTags;
+import io.craton.hsm.core.object.ObjectLimits;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Sets one constraint or description of a key or secret, and leaves all others as they are. The token's leader applies a list
+ * of edits in one step, so concurrent callers never undo each other. A constructor throws a {@link Refusal} for a value that no
+ * key can have. Times are milliseconds since the epoch.
+ */
+public sealed interface KeyEdit {
+    /** The most edits of one request. */
+    int MAX_AT_ONCE = 32;
+
+    /** The end of the year 9999. */
+    long MAX_MILLIS = 253_402_300_799_999L;
+
+    /** Changes the {@link KeyConstraints}. */
+    sealed interface OfKey extends KeyEdit {}
+
+    /** Changes the {@link VersionConstraints}. */
+    sealed interface OfVersion extends KeyEdit {}
+
+    /** Changes text that has no effect. */
+    sealed interface OfText extends KeyEdit {}
+
+    record MinDecryptionVersion(int version) implements OfKey {}
+
+    /** @param version 0 for no minimum */
+    record MinEncryptionVersion(int version) implements OfKey {}
+
+    record DeletionProtection(boolean isOn) implements OfKey {}
+
+    record ImportOnly(boolean isOn) implements OfKey {}
+
+    record PlaintextBackup(boolean isAllowed) implements OfKey {}
+
+    /** @param count 0 for as many as possible */
+    record KeptVersions(int count) implements OfKey {
+        /** A write adds its version before it destroys the oldest. */
+        public static final int MAX = VersionLedger.MAX_VERSIONS - 1;
+
+        public KeptVersions {
+            if (count < 0 || count > MAX) {
+                throw Refusal.malformed("The number of versions to keep must be between 0 and " + MAX + ".");
+            }
+        }
+    }
+
+    record CheckAndSet(boolean isRequired) implements OfKey {}
+
+    /** @param millis 0 for no end */
+    record VersionLifetime(long millis) implements OfKey {
+        public VersionLifetime {
+            if (millis < 0 || millis > KeyConstraints.MAX_LIFETIME_MILLIS) {
+                throw Refusal.malformed("The lifetime of a version must be at most 100 years.");
+            }
+        }
+    }
+
+    /** @param millis {@link VersionConstraints#ALWAYS} to remove it */
+    record NotBefore(long millis) implements OfVersion {
+        public NotBefore {
+            checkTime(millis, VersionConstraints.ALWAYS);
+        }
+    }
+
+    /** @param millis {@link VersionConstraints#NEVER} to remove it */
+    record Expires(long millis) implements OfVersion {
+        public Expires {
+            checkTime(millis, VersionConstraints.NEVER);
+        }
+    }
+
+    /** @param millis {@link VersionConstraints#ALWAYS} to remove it */
+    record ProcessStart(long millis) implements OfVersion {
+        public ProcessStart {
+            checkTime(millis, VersionConstraints.ALWAYS);
+        }
+    }
+
+    /** @param operations some of {@link VersionConstraints#OPERATIONS}; later versions inherit them */
+    record PermittedOperations(List<Operation> operations) implements OfVersion {
+        public PermittedOperations {
+            operations = VersionConstraints.OPERATIONS.stream()
+                    .filter(operations::contains)
+                    .toList();
+        }
+    }
+
+    /** Marks the version as deleted, or brings it back and cancels a deletion that is still to come. */
+    record SoftDeletion(boolean isDeleted) implements OfVersion {}
+
+    /** Has the version count as deleted from this time on, unless that happens earlier anyway. */
+    record SoftDeletionAt(long millis) implements OfVersion {
+        public SoftDeletionAt {
+            checkTime(millis, VersionConstraints.NEVER);
+        }
+    }
+
+    /**
+     * Adds or overwrites tags.
+     *
+     * @param removesOthers whether the key has no other tags afterwards
+     */
+    record SetTags(List<Tag> tags, boolean removesOthers) implements OfText {
+        public record Tag(String name, String value) {}
+
+        public SetTags(Map<String, String> tags, boolean removesOthers) {
+            KeyTags.check(tags);
+            this(
+                    tags.entrySet().stream()
+                            .map(it -> new Tag(it.getKey(), it.getValue()))
+                            .toList(),
+                    removesOthers);
+        }
+    }
+
+    /** Removing a tag that is not there changes nothing. */
+    record RemoveTags(List<String> names) implements OfText {
+        public RemoveTags {
+            if (names.size() > KeyTags.MAX_TAGS
+                    || names.stream().mapToLong(String::length).sum() > KeyTags.MAX_BYTES) {
+                throw Refusal.malformed(KeyTags.LIMITS);
+            }
+            names = List.copyOf(names);
+        }
+    }
+
+    /** @param text empty to remove it */
+    record Description(String text) implements OfText {
+        public Description {
+            checkLength("description", text);
+        }
+    }
+
+    /** @param text empty to remove it; only a secret has one, and later versions do not inherit it */
+    record ContentType(String text) implements OfText {
+        public ContentType {
+            checkLength("content type", text);
+        }
+    }
+
+    private static void checkTime(long millis, long none) {
+        if (millis != none && (millis < 0 || millis > MAX_MILLIS)) {
+            throw Refusal.malformed("A time must be in the years 1970 to 9999.");
+        }
+    }
+
+    private static void checkLength(String what, String text) {
+        if (text.getBytes(StandardCharsets.UTF_8).length > ObjectLimits.MAX_DESCRIPTION_BYTES) {
+            throw Refusal.malformed(
+                    "A " + what + " must not be longer than " + ObjectLimits.MAX_DESCRIPTION_BYTES + " bytes.");
+        }
+    }
+}
