@@ -1,6 +1,7 @@
 package io.craton.hsm.core.tls;
 
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.audit.ChainCheck;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateEncodingException;
@@ -12,15 +13,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import javax.net.ssl.X509ExtendedTrustManager;
+import javax.security.auth.x500.X500Principal;
 
 /** Trusts individual client certificates in addition to those of the CAs. Thread-safe. */
 public final class EnrolledClients extends ExtendedTrust {
-    /** The issuer to write into such a certificate. Browsers offer only certificates of an issuer that the server names. */
-    public static final String ISSUER = "CN=Craton HSM enrolled operators";
-
-    /** The issuer to write into such a certificate of an application. It marks its subject as unverified. */
-    public static final String APPLICATION_ISSUER = "CN=Craton HSM enrolled applications";
-
     /** Carries {@link #ISSUER} into the handshake, because the JDK takes the names from certificates. Nothing trusts it. */
     private static final X509Certificate ISSUER_NAME = parse("""
             -----BEGIN CERTIFICATE-----
@@ -51,6 +47,15 @@ public final class EnrolledClients extends ExtendedTrust {
             -----END CERTIFICATE-----
             """);
 
+    /**
+     * The issuer to write into such a certificate. Clients offer only certificates of an issuer that the server names,
+     * and Go compares the bytes, so the name must never be encoded again from its text.
+     */
+    public static final X500Principal ISSUER = ISSUER_NAME.getSubjectX500Principal();
+
+    /** The same for the certificate of an application. It marks its subject as unverified. */
+    public static final X500Principal APPLICATION_ISSUER = APPLICATION_ISSUER_NAME.getSubjectX500Principal();
+
     private final TlsUse use;
     private final Predicate<X509Certificate> isEnrolled;
     private final Consumer<X509Certificate> accepted;
@@ -72,7 +77,7 @@ public final class EnrolledClients extends ExtendedTrust {
      */
     public static Optional<String> applicationFingerprint(X509Certificate certificate) {
         try {
-            return certificate.getIssuerX500Principal().getName().equals(APPLICATION_ISSUER)
+            return certificate.getIssuerX500Principal().getName().equals(APPLICATION_ISSUER.getName())
                     ? Optional.of(Sha256.hex(certificate.getEncoded()))
                     : Optional.empty();
         } catch (CertificateEncodingException e) {

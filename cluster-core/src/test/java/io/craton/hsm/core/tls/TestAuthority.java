@@ -104,6 +104,10 @@ public final class TestAuthority {
         return RenewableTls.open(TlsUse.ADMIN, files, UNHEARD);
     }
 
+    public static RenewableTls tls(TlsUse use, TlsFiles files) {
+        return RenewableTls.open(use, files, UNHEARD);
+    }
+
     private static final RenewableTls.Listener UNHEARD = new RenewableTls.Listener() {
         @Override
         public void renewed(TlsUse use, TlsMaterial material) {

@@ -29,14 +29,14 @@ public final class SelfSigned {
     private SelfSigned() {}
 
     /** A client certificate that the cluster can enrol. */
-    public static byte[] certificate(String issuer, X500Principal subject, KeyPair keys, Duration lifetime)
+    public static byte[] certificate(X500Principal issuer, X500Principal subject, KeyPair keys, Duration lifetime)
             throws GeneralSecurityException {
         Instant now = Instant.now();
         // A key may be certified several times.
         MessageDigest unique = Sha256.newDigest();
         unique.update(now.toString().getBytes(StandardCharsets.US_ASCII));
         BigInteger serial = new BigInteger(1, unique.digest(keys.getPublic().getEncoded()), 0, SERIAL_BYTES);
-        return new LocalIssuer(serial, new X500Principal(issuer), now.minus(CLOCK_SKEW), now.plus(lifetime))
+        return new LocalIssuer(serial, issuer, now.minus(CLOCK_SKEW), now.plus(lifetime))
                 .sign(
                         subject,
                         keys.getPublic(),
