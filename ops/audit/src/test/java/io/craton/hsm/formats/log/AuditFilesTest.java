@@ -2,6 +2,7 @@ package io.craton.hsm.formats.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.ops.audit.AuditCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,6 +42,16 @@ class AuditFilesTest {
 
     private Path file(String name) {
         return cluster.directory("n1").resolve(name);
+    }
+
+    @Test
+    void leavesOutTheTemporaryFilesOfARunningNode() throws IOException {
+        List<Path> directory = List.of(cluster.directory("n1"));
+        List<Path> before = AuditFiles.in(directory);
+
+        PrivateFile.replace(
+                file(AuditFiles.CHECKPOINT),
+                _ -> assertThat(AuditFiles.in(directory)).isEqualTo(before));
     }
 
     @Test

@@ -13,6 +13,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 
 /** Writes files that only their owner can access (mode 0600). */
 public final class PrivateFile {
+    private static final String TEMPORARY_SUFFIX = ".new";
+
     private PrivateFile() {}
 
     /** Writes the content of a file. */
@@ -37,7 +39,7 @@ public final class PrivateFile {
         Path written = Files.createTempFile(
                 directory,
                 absolute.getFileName() + "-",
-                ".new",
+                TEMPORARY_SUFFIX,
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         try {
             try (FileChannel channel = FileChannel.open(written, StandardOpenOption.WRITE);
@@ -50,6 +52,11 @@ public final class PrivateFile {
         } finally {
             Files.deleteIfExists(written);
         }
+    }
+
+    /** Whether the file is one that {@link #replace} is writing, or has left behind in a crash. */
+    public static boolean isTemporary(Path file) {
+        return file.toString().endsWith(TEMPORARY_SUFFIX);
     }
 
     /** Syncs a large file as it grows. One sync of gigabytes would delay all other syncs on the disk. */

@@ -1,5 +1,6 @@
 package io.craton.hsm.formats.log;
 
+import io.craton.hsm.formats.file.PrivateFile;
 import io.craton.hsm.formats.record.AuditRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -129,14 +130,19 @@ public final class AuditFiles {
                 all.add(path);
                 continue;
             }
-            all.addAll(entries(path, Files::isRegularFile));
+            all.addAll(entries(path, AuditFiles::isFinished));
             if (SegmentFiles.log(path).isEmpty()) {
                 for (Path node : entries(path, Files::isDirectory)) {
-                    all.addAll(entries(node, Files::isRegularFile));
+                    all.addAll(entries(node, AuditFiles::isFinished));
                 }
             }
         }
         return all;
+    }
+
+    /** A temporary file of a running node or export can vanish before it is read, and repeats another file. */
+    private static boolean isFinished(Path file) {
+        return Files.isRegularFile(file) && !PrivateFile.isTemporary(file);
     }
 
     private static List<Path> entries(Path directory, Predicate<Path> filter) throws IOException {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.audit.NoteKey;
+import io.craton.hsm.formats.log.AuditFiles;
 import io.craton.hsm.formats.log.Search;
-import io.craton.hsm.formats.log.SegmentFiles;
 import io.craton.hsm.formats.log.Verification;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,14 +25,8 @@ record AuditLogs(TestCluster cluster) {
         return cluster.home().resolve(node).resolve("data/audit");
     }
 
-    /** Only segments, because a running node also has temporary files that can vanish before they are read. */
     private List<Path> files() throws IOException {
-        List<Path> all = new ArrayList<>();
-        for (String node : cluster.nodes()) {
-            all.addAll(SegmentFiles.ofTree(directory(node)).list());
-            all.addAll(new SegmentFiles(directory(node)).list());
-        }
-        return all;
+        return AuditFiles.in(cluster.nodes().stream().map(this::directory).toList());
     }
 
     /** The successful records of an operation, by any actor. */
