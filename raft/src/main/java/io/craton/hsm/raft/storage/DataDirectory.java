@@ -33,8 +33,8 @@ import org.slf4j.LoggerFactory;
 public record DataDirectory(Path root) {
     private static final String CLUSTER = "cluster=";
 
-    /** The first line of {@code identity}. The format of every release must stay readable. */
-    private static final String FORMAT = "format=6\n";
+    /** The first line of {@code identity}. From 1.0.0 on, the format of every release must stay readable. */
+    private static final String FORMAT = "format=7\n";
 
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
 

@@ -15,7 +15,7 @@ class DataDirectoryTest {
     @Test
     void refusesTheDataOfAnEarlierFormatWithoutChangingIt(@TempDir Path data) throws IOException {
         Path raft = Files.createDirectory(data.resolve("raft"));
-        String identity = "format=2\ncluster=test\nnode=n1\ntoken-groups=1\n";
+        String identity = "format=6\ncluster=test\nnode=n1\ntoken-groups=1\n";
         Files.write(raft.resolve("identity"), Checksummed.wrap(identity.getBytes(StandardCharsets.UTF_8)));
 
         assertThatThrownBy(() -> DataDirectory.open(data).close())

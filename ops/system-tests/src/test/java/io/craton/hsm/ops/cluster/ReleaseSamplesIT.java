@@ -3,6 +3,7 @@ package io.craton.hsm.ops.cluster;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.Shell;
@@ -24,7 +25,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs this build on the data directory and the backups of every release, and compares the APIs. The nodes get new
- * certificates. With {@code -Dcraton.sample=VERSION}, it first creates the sample of that version.
+ * certificates. A sample of this build is checked in the same way, and is saved with {@code -Dcraton.sample=VERSION}.
+ * The samples in {@code refused} are from before 1.0.0, and must not be read.
  */
 @Tag("own-cluster")
 @Timeout(600)
@@ -44,19 +46,28 @@ class ReleaseSamplesIT {
     @TempDir
     private Path sample;
 
-    static List<String> archives() throws IOException {
-        try (Stream<Path> files = Files.list(SAMPLES)) {
-            return files.map(file -> file.getFileName().toString()).sorted().toList();
+    @TempDir
+    private static Path ofThisBuild;
+
+    static List<Path> archives() throws IOException {
+        return Stream.concat(archivesIn(SAMPLES).stream(), archivesIn(ofThisBuild).stream())
+                .toList();
+    }
+
+    static List<Path> refusedArchives() throws IOException {
+        return archivesIn(SAMPLES.resolve("refused"));
+    }
+
+    private static List<Path> archivesIn(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.filter(Files::isRegularFile).sorted().toList();
         }
     }
 
     @BeforeAll
     @Timeout(600)
-    static void createIfAsked(@TempDir Path sample) throws IOException {
+    static void createSample(@TempDir Path sample) throws IOException {
         String version = System.getProperty("craton.sample");
-        if (version == null) {
-            return;
-        }
         try (TestCluster cluster = TestCluster.up(1, ReleaseSamplesIT::configure)) {
             SampleContent content = new SampleContent(cluster, sample);
             content.create();
@@ -78,13 +89,13 @@ class ReleaseSamplesIT {
             shell(
                     sample,
                     "tar --owner=0 --group=0 --numeric-owner --sort=name -czf \"$1\" *",
-                    Files.createDirectories(SAMPLES).resolve(version + ".tar.gz"));
+                    version == null ? ofThisBuild.resolve("this-build.tar.gz") : SAMPLES.resolve(version + ".tar.gz"));
         }
     }
 
     @ParameterizedTest
     @MethodSource("archives")
-    void containsNoPathsOfTheMachineThatCreatedIt(String archive) throws IOException {
+    void containsNoPathsOfTheMachineThatCreatedIt(Path archive) throws IOException {
         unpack(archive);
         try (Stream<Path> files = Files.walk(sample)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -98,7 +109,7 @@ class ReleaseSamplesIT {
 
     @ParameterizedTest
     @MethodSource("archives")
-    void startsOnTheDataDirectoryAndKeepsTheApis(String archive) throws IOException {
+    void startsOnTheDataDirectoryAndKeepsTheApis(Path archive) throws IOException {
         unpack(archive);
         try (TestCluster cluster = TestCluster.up(1, home -> {
             takeSecrets(home);
@@ -121,7 +132,7 @@ class ReleaseSamplesIT {
 
     @ParameterizedTest
     @MethodSource("archives")
-    void restoresTheClusterBackup(String archive) throws IOException {
+    void restoresTheClusterBackup(Path archive) throws IOException {
         unpack(archive);
         try (TestCluster cluster = TestCluster.up(1, home -> {
             takeSecrets(home);
@@ -141,15 +152,10 @@ class ReleaseSamplesIT {
 
     @ParameterizedTest
     @MethodSource("archives")
-    void restoresTheTokenBackupInAnotherCluster(String archive) throws IOException {
+    void restoresTheTokenBackupInAnotherCluster(Path archive) throws IOException {
         unpack(archive);
         try (TestCluster cluster = TestCluster.up(1, ReleaseSamplesIT::omitDemoToken)) {
-            AdminProgram.demo(cluster, sample)
-                    .doneApproved(
-                            cluster,
-                            "token restore %1$s --share-file %1$s.share-1 --share-file %1$s.share-2"
-                                            .formatted(sample.resolve("token.backup"))
-                                    + pins(cluster));
+            AdminProgram.demo(cluster, sample).doneApproved(cluster, restoreToken(cluster));
             new SampleContent(cluster, sample).checkToken();
         }
     }
@@ -157,13 +163,45 @@ class ReleaseSamplesIT {
     /** PersistedIdsTest accepts any change once its golden file is rewritten. */
     @ParameterizedTest
     @MethodSource("archives")
-    void keepsThePersistedIds(String archive) throws IOException {
+    void keepsThePersistedIds(Path archive) throws IOException {
         unpack(archive);
         assertThat(Files.readAllLines(IDS)).containsAll(Files.readAllLines(sample.resolve("ids.txt")));
     }
 
-    private void unpack(String archive) {
-        shell(sample, "tar -xzf \"$1\"", SAMPLES.resolve(archive));
+    @ParameterizedTest
+    @MethodSource("refusedArchives")
+    void refusesTheDataOfAnEarlierFormatAndChangesNothing(Path archive) throws IOException {
+        unpack(archive);
+        try (TestCluster cluster = TestCluster.up(1, this::takeSecrets)) {
+            assertThatThrownBy(() -> AdminProgram.demo(cluster, sample).doneApproved(cluster, restoreToken(cluster)))
+                    .hasMessageContaining("but this build reads only format");
+
+            cluster.killAll();
+            shell(cluster.home(), "rm -r n1/data", sample);
+            assertThatThrownBy(() -> cluster.craton(
+                            "restore",
+                            "--config",
+                            cluster.home() + "/n1/node.conf",
+                            "--audit-log",
+                            sample + "/data/audit",
+                            sample + "/cluster.backup"))
+                    .hasMessageContaining("but this build reads only format");
+
+            shell(cluster.home(), "test ! -e n1/data/raft; rm -rf n1/data; cp -a \"$1/data\" n1", sample);
+            assertThatThrownBy(() -> cluster.craton("start", "n1"))
+                    .hasMessageContaining("has a format that this build cannot read");
+            shell(cluster.home(), "diff -r n1/data \"$1/data\"", sample);
+        }
+    }
+
+    private String restoreToken(TestCluster cluster) {
+        return "token restore %1$s --share-file %1$s.share-1 --share-file %1$s.share-2"
+                        .formatted(sample.resolve("token.backup"))
+                + pins(cluster);
+    }
+
+    private void unpack(Path archive) {
+        shell(sample, "tar -xzf \"$1\"", archive);
     }
 
     private void takeSecrets(Path home) throws IOException {
