@@ -25,6 +25,7 @@
  *   sessions=N      allows N open sessions
  *   approved=1      reports approved mode; with 2, refuses an unchecked library, as real nodes do
  *   absent=1        slot 0 reports that its token is not present
+ *   policy=1        the token allows signing with CKM_ECDSA from the second list of mechanisms until the first signature
  *   grows=1         the first list of slots lacks slot 1
  *   closes=TYPE     closes the connection on every request of this type
  *   holds=TYPE      answers requests of this type only once the file SOCKET.released exists
@@ -81,7 +82,7 @@ static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static FILE *notes;
 static atomic_uint requests;
 static unsigned silent, drop_at, retry, denies, forget, garble, new_identity, blank, minority, majority = ~0U, late, named, approved, absent, closes;
-static unsigned holds, receipts, uncommitted, restarts;
+static unsigned policy, holds, receipts, uncommitted, restarts;
 static unsigned busy, cold, grows;
 static atomic_uint slot_lists;
 static atomic_uint presences, handshakes;
@@ -383,7 +384,7 @@ static CK_RV answer_slots(struct exchange *x) {
     struct ch_mechanism_entry mechanisms[] = {
         {CKM_RSA_PKCS, 2048, 4096, SIGNS},
         {CKM_SHA256_RSA_PKCS, 2048, 4096, SIGNS},
-        {CKM_ECDSA, 256, 384, SIGNS},
+        {CKM_ECDSA, 256, 384, policy == 0 || policy == 2 ? SIGNS : CKF_VERIFY},
         {CKM_SHA256_HMAC, 1, 512, SIGNS},
         {CKM_SHA256, 0, 0, CKF_DIGEST},
         {CKM_AES_GCM, 16, 32, CKF_ENCRYPT | CKF_DECRYPT | CKF_MESSAGE_ENCRYPT | CKF_MESSAGE_DECRYPT},
@@ -393,6 +394,7 @@ static CK_RV answer_slots(struct exchange *x) {
         {CKM_AES_KEY_WRAP, 16, 32, CKF_WRAP | CKF_UNWRAP},
         {CKM_DES_MAC, 8, 8, SIGNS}, /* stands for a mechanism that is newer than the library */
     };
+    policy = policy == 1 ? 2 : policy;
     struct ch_mechanism_list_reply reply = {
         .mechanisms = {.count = sizeof mechanisms / sizeof *mechanisms, .items = mechanisms},
     };
@@ -540,6 +542,9 @@ static CK_RV answer_whole(struct exchange *x) {
         [CH_TYPE_DECRYPT] = CH_OPERATION_DECRYPT,
         [CH_TYPE_DIGEST] = CH_OPERATION_DIGEST,
     };
+    if (policy != 0 && policy++ > 2) {
+        return CKR_MECHANISM_INVALID;
+    }
     (void)ch_get_u64(&x->in);
     ch_get_mechanism_use(&x->in, &use);
     uint64_t key = x->type == CH_TYPE_DIGEST ? 0 : ch_get_u64(&x->in);
@@ -867,7 +872,7 @@ static void option(const char *text_of) {
         {"denies=", &denies}, {"forget=", &forget}, {"garble=", &garble}, {"new-identity=", &new_identity},
         {"parks=", &parks}, {"sessions=", &max_sessions},
         {"blank=", &blank}, {"minority=", &minority}, {"majority=", &majority}, {"late=", &late}, {"named=", &named},
-        {"approved=", &approved}, {"absent=", &absent}, {"grows=", &grows}, {"closes=", &closes},
+        {"approved=", &approved}, {"absent=", &absent}, {"grows=", &grows}, {"policy=", &policy}, {"closes=", &closes},
         {"holds=", &holds}, {"cut-off=", &cut_off}, {"receipts=", &receipts},
         {"uncommitted=", &uncommitted}, {"restarts=", &restarts}, {"busy=", &busy}, {"cold=", &cold},
     };

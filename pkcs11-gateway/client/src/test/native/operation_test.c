@@ -31,6 +31,19 @@ static void takes_one_round_trip_for_a_signature(void) {
     OK(p11->C_Finalize(NULL));
 }
 
+static void follows_the_policy_of_the_token(void) {
+    start_node(0, "policy=1");
+    CK_SESSION_HANDLE s = begin(1, NULL);
+    CK_MECHANISM ecdsa = {CKM_ECDSA, NULL, 0};
+    CK_MECHANISM_INFO info;
+    OK(p11->C_GetMechanismInfo(0, CKM_ECDSA, &info));
+    CHECK((info.flags & CKF_SIGN) == 0);
+    OK(sign(s));
+    CHECK_RV(sign(s), CKR_MECHANISM_INVALID);
+    CHECK_RV(p11->C_SignInit(s, &ecdsa, EC_KEY), CKR_MECHANISM_INVALID);
+    OK(p11->C_Finalize(NULL));
+}
+
 static void forgets_the_facts_of_session_keys_when_a_session_is_closed(void) {
     start_node(0, NULL);
     CK_SESSION_HANDLE s = begin(1, NULL), other = open_session();
@@ -417,6 +430,7 @@ static void spends_a_pin_on_one_message(void) {
 
 const struct test operation_tests[] = {
     {"takes_one_round_trip_for_a_signature", takes_one_round_trip_for_a_signature},
+    {"follows_the_policy_of_the_token", follows_the_policy_of_the_token},
     {"forgets_the_facts_of_session_keys_when_a_session_is_closed", forgets_the_facts_of_session_keys_when_a_session_is_closed},
     {"asks_for_the_facts_again_when_the_last_reply_is_too_old", asks_for_the_facts_again_when_the_last_reply_is_too_old},
     {"knows_the_facts_of_an_unwrapped_key", knows_the_facts_of_an_unwrapped_key},

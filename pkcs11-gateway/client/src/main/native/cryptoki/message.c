@@ -14,7 +14,7 @@ static const CK_FLAGS flags[CH_OPERATION_KINDS] = {
 
 static CK_RV fill_process(struct ch_session *session, struct ch_operation *process, uint8_t kind, const CK_MECHANISM *mechanism, CK_OBJECT_HANDLE key) {
     struct ch_mechanism_entry entry;
-    CK_RV rv = ch_slot_mechanism(session->library, session->slot, mechanism->mechanism, &entry);
+    CK_RV rv = ch_slot_mechanism(session->library, session->slot, mechanism->mechanism, flags[kind], &entry);
     if (rv == CKR_OK && (entry.flags & flags[kind]) == 0) {
         rv = CKR_MECHANISM_INVALID;
     }

@@ -216,7 +216,7 @@ static CK_RV mechanism_list(struct ch_library *library, CK_SLOT_ID slot, CK_MECH
     if (count == NULL) {
         return CKR_ARGUMENTS_BAD;
     }
-    CK_RV rv = ch_slot_refresh(library, slot);
+    CK_RV rv = ch_slot_fetch(library, slot);
     if (rv != CKR_OK) {
         return token_absent(rv);
     }

@@ -72,7 +72,7 @@ static CK_RV check_key(struct ch_session *session, struct ch_operation *operatio
 
 CK_RV ch_operation_prepare(struct ch_session *session, struct ch_operation *operation, uint8_t kind, CK_MECHANISM_TYPE mechanism, uint64_t key) {
     struct ch_mechanism_entry entry;
-    CK_RV rv = ch_slot_mechanism(session->library, session->slot, mechanism, &entry);
+    CK_RV rv = ch_slot_mechanism(session->library, session->slot, mechanism, usages[kind], &entry);
     if (rv != CKR_OK) {
         return rv;
     }

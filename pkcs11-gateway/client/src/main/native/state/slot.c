@@ -5,8 +5,8 @@
 #include "library.h"
 #include "log.h"
 
-/* Maximum age of a cached mechanism table that is listed or lacks a mechanism. The nodes may have been upgraded since. */
-#define TABLE_AGE_MS 60000
+/* Maximum age of the table behind C_GetMechanismInfo, which programs call for one mechanism after another. */
+#define TABLE_AGE_MS 1000
 
 void ch_slots_init(struct ch_slots *slots) {
     ch_mutex_init(&slots->lock);
@@ -27,7 +27,7 @@ void ch_slot_changed(struct ch_slots *slots, uint32_t slot) {
 
 /* ---- mechanisms ---- */
 
-static CK_RV keep_table(struct ch_library *library, uint32_t slot, const struct ch_mechanism_list_reply *reply) {
+static CK_RV keep_table(struct ch_library *library, uint32_t slot, const struct ch_mechanism_list_reply *reply, unsigned refusals) {
     struct ch_reader in;
     uint32_t count = reply->mechanisms.count;
     struct ch_mechanism_entry *entries = calloc(count == 0 ? 1 : count, sizeof *entries);
@@ -41,14 +41,18 @@ static CK_RV keep_table(struct ch_library *library, uint32_t slot, const struct 
     struct ch_mechanism_table *table = &library->slots.tables[slot];
     ch_lock(&library->slots.lock);
     free(table->entries);
-    *table = (struct ch_mechanism_table){.entries = entries, .count = count, .fetched = ch_now()};
+    *table = (struct ch_mechanism_table){.entries = entries, .count = count, .fetched = ch_now(), .refusals = refusals};
     ch_unlock(&library->slots.lock);
     return CKR_OK;
 }
 
-static CK_RV fetch_table(struct ch_library *library, uint32_t slot) {
+CK_RV ch_slot_fetch(struct ch_library *library, CK_SLOT_ID slot) {
+    if (slot >= CH_MAX_SLOTS) {
+        return CKR_SLOT_ID_INVALID;
+    }
+    unsigned refusals = atomic_load(&library->transport.refused_mechanisms);
     struct ch_call call;
-    struct ch_mechanism_list_request request = {.slot = slot};
+    struct ch_mechanism_list_request request = {.slot = (uint32_t)slot};
     struct ch_mechanism_list_reply reply;
     ch_call_begin(&call, &library->transport, CH_TYPE_MECHANISM_LIST);
     ch_put_mechanism_list_request(&call.out, &request);
@@ -58,22 +62,23 @@ static CK_RV fetch_table(struct ch_library *library, uint32_t slot) {
         rv = ch_call_read(&call);
     }
     if (rv == CKR_OK) {
-        rv = keep_table(library, slot, &reply);
+        rv = keep_table(library, (uint32_t)slot, &reply, refusals);
     }
     ch_call_end(&call);
     return rv;
 }
 
-/* Fetches the mechanism table unless the cached one is younger than age_ms (0: any age). */
+/* Fetches the mechanism table unless the cached one is younger than age_ms (0: any age) and no node has contradicted it. */
 static CK_RV need_table(struct ch_library *library, CK_SLOT_ID slot, uint64_t age_ms) {
     if (slot >= CH_MAX_SLOTS) {
         return CKR_SLOT_ID_INVALID;
     }
     const struct ch_mechanism_table *table = &library->slots.tables[slot];
     ch_lock(&library->slots.lock);
-    bool there = table->entries != NULL && (age_ms == 0 || ch_now() - table->fetched < age_ms);
+    bool there = table->entries != NULL && table->refusals == atomic_load(&library->transport.refused_mechanisms) &&
+                 (age_ms == 0 || ch_now() - table->fetched < age_ms);
     ch_unlock(&library->slots.lock);
-    return there ? CKR_OK : fetch_table(library, (uint32_t)slot);
+    return there ? CKR_OK : ch_slot_fetch(library, slot);
 }
 
 CK_RV ch_slot_refresh(struct ch_library *library, CK_SLOT_ID slot) {
@@ -98,15 +103,16 @@ CK_RV ch_refuse_mechanism(struct ch_library *library, CK_MECHANISM_TYPE type) {
     if (atomic_load(&library->transport.approved_mode)) {
         bool takes_hash = type == CKM_ECDSA || type == CKM_RSA_PKCS || type == CKM_RSA_PKCS_PSS;
         ch_log(&library->transport.config, "refused mechanism 0x%lx: approved mode does not offer it for this function%s", (unsigned long)type,
-               takes_hash ? "; signatures need the setting algorithms.allow-prehashed-signing" : "");
+               takes_hash ? "; signatures need a token whose policy allows prehashed-signing" : "");
     }
     return CKR_MECHANISM_INVALID;
 }
 
-CK_RV ch_slot_mechanism(struct ch_library *library, uint32_t slot, CK_MECHANISM_TYPE type, struct ch_mechanism_entry *entry) {
+CK_RV ch_slot_mechanism(struct ch_library *library, uint32_t slot, CK_MECHANISM_TYPE type, CK_FLAGS usage, struct ch_mechanism_entry *entry) {
     CK_RV rv = need_table(library, slot, 0);
-    if (rv == CKR_OK && ch_slot_cached_mechanism(library, slot, type, entry) != CKR_OK) {
-        rv = ch_slot_refresh(library, slot);
+    if (rv == CKR_OK && (ch_slot_cached_mechanism(library, slot, type, entry) != CKR_OK || (entry->flags & usage) == 0)) {
+        /* The token's policy may allow it by now. */
+        rv = ch_slot_fetch(library, slot);
         return rv == CKR_OK && ch_slot_cached_mechanism(library, slot, type, entry) != CKR_OK ? ch_refuse_mechanism(library, type) : rv;
     }
     return rv;
@@ -117,7 +123,7 @@ CK_RV ch_check_mechanism(struct ch_session *session, const CK_MECHANISM *mechani
     if (mechanism == NULL) {
         return CKR_ARGUMENTS_BAD;
     }
-    CK_RV rv = ch_slot_mechanism(session->library, session->slot, mechanism->mechanism, &entry);
+    CK_RV rv = ch_slot_mechanism(session->library, session->slot, mechanism->mechanism, usage, &entry);
     return rv == CKR_OK && (entry.flags & usage) == 0 ? ch_refuse_mechanism(session->library, entry.type) : rv;
 }
 

@@ -17,7 +17,8 @@ struct ch_session;
 struct ch_mechanism_table {
     struct ch_mechanism_entry *entries;
     uint32_t count;
-    uint64_t fetched; /* ch_now() */
+    uint64_t fetched;  /* ch_now() */
+    unsigned refusals; /* the transport's refused_mechanisms before it was fetched */
 };
 
 struct ch_slots {
@@ -37,12 +38,14 @@ void ch_slots_init(struct ch_slots *slots);
 void ch_slots_free(struct ch_slots *slots);
 /* Invalidates the slot's cached key facts, for example after a login or logout. */
 void ch_slot_changed(struct ch_slots *slots, uint32_t slot);
-/* Fetches the slot's mechanism table, unless the cached one is recent. */
+/* Fetches the slot's mechanism table. */
+CK_RV ch_slot_fetch(struct ch_library *library, CK_SLOT_ID slot);
+/* The same, unless the cached one is recent. */
 CK_RV ch_slot_refresh(struct ch_library *library, CK_SLOT_ID slot);
 /* Like ch_slot_mechanism, without a request. */
 CK_RV ch_slot_cached_mechanism(struct ch_library *library, CK_SLOT_ID slot, CK_MECHANISM_TYPE type, struct ch_mechanism_entry *entry);
-/* Looks up a mechanism. Returns CKR_MECHANISM_INVALID if the token does not support it. */
-CK_RV ch_slot_mechanism(struct ch_library *library, uint32_t slot, CK_MECHANISM_TYPE type, struct ch_mechanism_entry *entry);
+/* Looks up a mechanism. Returns CKR_MECHANISM_INVALID if the token does not support it. An entry that lacks the usage is not from the cache. */
+CK_RV ch_slot_mechanism(struct ch_library *library, uint32_t slot, CK_MECHANISM_TYPE type, CK_FLAGS usage, struct ch_mechanism_entry *entry);
 /* Returns CKR_MECHANISM_INVALID. In approved mode, logs that mode as the reason. */
 CK_RV ch_refuse_mechanism(struct ch_library *library, CK_MECHANISM_TYPE type);
 /* Checks that the token supports the mechanism for this usage (a CKF_ flag). */

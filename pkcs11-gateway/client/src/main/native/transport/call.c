@@ -331,6 +331,8 @@ static CK_RV conclude(struct ch_attempt *attempt, uint32_t slot, CK_RV rv) {
     release_number(attempt);
     if (rv == CKR_DEVICE_ERROR) {
         ch_disrupted(transport);
+    } else if (rv == CKR_MECHANISM_INVALID) {
+        (void)atomic_fetch_add(&transport->refused_mechanisms, 1);
     }
     if (rv != CH_LOST && slot < CH_MAX_SLOTS && attempt->header.stamp != 0) {
         record_stamp(transport, slot, attempt->header.stamp);

@@ -54,6 +54,8 @@ struct ch_transport {
     /* Whether any handshake has succeeded. */
     atomic_bool connected;
     atomic_bool approved_mode; /* of the node that accepted the last handshake */
+    /* Counts the replies with CKR_MECHANISM_INVALID, which can mean that the policy of a token has changed. */
+    atomic_uint refused_mechanisms;
     /* Set when a call timed out without reaching a node. Until one is reached, calls use a short timeout. */
     atomic_bool outage;
     /* The last request number taken. */

@@ -349,6 +349,13 @@ public enum AdminOperation {
             "Change the SO PIN (requires the current one)",
             Trait.APPROVAL,
             Trait.SECRET),
+    TOKEN_SET_POLICY(
+            "token.set-policy",
+            PUT,
+            "/api/v1/slots/{slot}/policy",
+            MANAGE_TOKENS,
+            "Change the key policy of a token, and what it allows",
+            Trait.APPROVAL),
     TOKEN_SET_UNATTENDED(
             "token.set-unattended",
             PUT,

@@ -93,6 +93,7 @@ public final class TokenEventCodec {
                 proto.setTokenConfigured(TokenConfiguredProto.newBuilder()
                         .setLabel(it.label())
                         .setMinPinBytes(it.minPinBytes())
+                        .setPolicy(PolicyRecords.write(it.policy()))
                         .setBy(write(it.by())));
             case TokenEvent.SessionOpened it -> proto.setSessionOpened(proto(it));
             case TokenEvent.SessionClosed it -> proto.setSessionClosed(proto(it));
@@ -339,6 +340,7 @@ public final class TokenEventCodec {
         return new TokenEvent.TokenConfigured(
                 Check.text(it.getLabel(), 0, TokenLimits.MAX_LABEL_BYTES, "token label"),
                 (int) Check.within(0, TokenLimits.MAX_MIN_PIN_BYTES, it.getMinPinBytes(), "minimum PIN length"),
+                PolicyRecords.read(it.getPolicy()),
                 read(it.getBy()));
     }
 

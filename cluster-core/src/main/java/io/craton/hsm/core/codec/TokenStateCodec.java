@@ -90,6 +90,7 @@ public final class TokenStateCodec {
                 .setLabel(identity.label())
                 .setSerial(identity.serial())
                 .setMinPinBytes(identity.minPinBytes())
+                .setPolicy(PolicyRecords.write(identity.policy()))
                 .setSoPin(write(identity.soPin()));
         identity.userPin().ifPresent(pin -> proto.setUserPin(write(pin)));
         identity.unattended().ifPresent(it -> proto.setUnattended(UnattendedRecords.write(it)));
@@ -205,6 +206,7 @@ public final class TokenStateCodec {
                 pin(proto.getSoPin()),
                 proto.hasUserPin() ? Optional.of(pin(proto.getUserPin())) : Optional.empty(),
                 (int) Check.within(0, TokenLimits.MAX_MIN_PIN_BYTES, proto.getMinPinBytes(), "minimum PIN length"),
+                PolicyRecords.read(proto.getPolicy()),
                 proto.hasUnattended() ? Optional.of(UnattendedRecords.read(proto.getUnattended())) : Optional.empty());
     }
 

@@ -2,6 +2,7 @@ package io.craton.hsm.core.hsm;
 
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import java.util.Optional;
 
 /**
@@ -26,7 +27,8 @@ public record TokenView(
         int minPinBytes,
         int maxPinBytes,
         long stamp,
-        Optional<DeviceBinding> device) {
+        Optional<DeviceBinding> device,
+        TokenPolicy policy) {
     /** A copy with another minimum PIN length, for a node that requires longer PINs. */
     public TokenView withMinPinBytes(int bytes) {
         return new TokenView(
@@ -43,7 +45,8 @@ public record TokenView(
                 bytes,
                 maxPinBytes,
                 stamp,
-                device);
+                device,
+                policy);
     }
 
     /** How close a PIN is to being locked: the CKF_*_PIN_COUNT_LOW, _FINAL_TRY and _LOCKED flags. */

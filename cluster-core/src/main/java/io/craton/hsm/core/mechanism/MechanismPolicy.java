@@ -9,22 +9,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which mechanisms a node serves. If {@code approvedOnly} is set, only {@code prehashed} has an effect.
+ * Which mechanisms a node serves. The policy of a token can refuse more.
  *
  * @param approvedOnly whether the node is in approved mode
- * @param postQuantum whether ML-KEM, ML-DSA, SLH-DSA, X-Wing, HSS and XMSS are served
- * @param weakRsa whether RSA keys below 2048 bits may verify signatures; they can never do anything else
- * @param sha1Signatures whether signatures with SHA-1 may be created; they can always be verified
+ * @param postQuantum whether ML-KEM, ML-DSA, SLH-DSA, X-Wing, HSS and XMSS are served; never in approved mode
  * @param prehashed whether a hash from the caller may be signed and verified; always true in standard mode
  */
-public record MechanismPolicy(
-        boolean approvedOnly, boolean postQuantum, boolean weakRsa, boolean sha1Signatures, boolean prehashed) {
+public record MechanismPolicy(boolean approvedOnly, boolean postQuantum, boolean prehashed) {
     /** The whole catalogue. */
-    public static final MechanismPolicy STANDARD = new MechanismPolicy(false, true, true, true, true);
+    public static final MechanismPolicy STANDARD = new MechanismPolicy(false, true, true);
 
-    public static final MechanismPolicy APPROVED = new MechanismPolicy(true, false, false, false, false);
+    /** What approved mode serves to a token with the default policy. */
+    public static final MechanismPolicy APPROVED = new MechanismPolicy(true, false, false);
 
-    public static final MechanismPolicy APPROVED_WITH_PREHASHED = new MechanismPolicy(true, false, false, false, true);
+    /** A node in approved mode. */
+    public static final MechanismPolicy APPROVED_WITH_PREHASHED = new MechanismPolicy(true, false, true);
 
     private static final Set<KeyType> POST_QUANTUM = EnumSet.of(
             KeyType.ML_KEM,
@@ -37,8 +36,6 @@ public record MechanismPolicy(
 
     public MechanismPolicy {
         postQuantum &= !approvedOnly;
-        weakRsa &= !approvedOnly;
-        sha1Signatures &= !approvedOnly;
         prehashed |= !approvedOnly;
     }
 
@@ -54,34 +51,17 @@ public record MechanismPolicy(
         if (approvedOnly) {
             return ApprovedMode.blocks(mechanism, operation, prehashed) == null;
         }
-        return (postQuantum
-                        || mechanism.keyType().filter(POST_QUANTUM::contains).isEmpty())
-                && (sha1Signatures || !signsSha1(mechanism, operation));
-    }
-
-    private static boolean signsSha1(Mechanism mechanism, Operation operation) {
-        return operation == Operation.SIGN
-                && mechanism.hash().filter(Hash.SHA_1::equals).isPresent()
-                && mechanism.algorithm() != Algorithm.HMAC;
+        return postQuantum || mechanism.keyType().filter(POST_QUANTUM::contains).isEmpty();
     }
 
     /** The sizes that C_GetMechanismInfo reports. */
     public KeySizes keySizes(Mechanism mechanism) {
-        if (approvedOnly) {
-            return ApprovedMode.keySizes(mechanism);
-        }
-        KeySizes sizes = mechanism.keySizes();
-        return isWeakRsa(mechanism, sizes.min()) ? KeySizes.bits(KeySizes.RSA.min(), sizes.max()) : sizes;
-    }
-
-    private boolean isWeakRsa(Mechanism mechanism, int bits) {
-        return !weakRsa && mechanism.accepts(KeyType.RSA) && bits < KeySizes.RSA.min();
+        return approvedOnly ? ApprovedMode.keySizes(mechanism) : mechanism.keySizes();
     }
 
     /** Whether the operation is allowed with a key of this size, in the unit of {@link #keySizes}. */
     public boolean allows(Mechanism mechanism, Operation operation, int size) {
-        return mechanism.allows(operation, size)
-                && (approvedOnly ? ApprovedMode.allows(mechanism, size) : !isWeakRsa(mechanism, size));
+        return mechanism.allows(operation, size) && (!approvedOnly || ApprovedMode.allows(mechanism, size));
     }
 
     /** Whether the parameters are valid for the mechanism and allowed by this policy. */

@@ -9,6 +9,7 @@ import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.key.KeyCreation;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.usage.UsageReport;
 import io.craton.hsm.core.usage.UserAndTime;
@@ -163,7 +164,13 @@ public sealed interface TokenCommand {
      * @param label empty to keep it
      * @param minPinBytes 0 to keep it
      */
-    record ConfigureToken(String serial, String label, int minPinBytes, RequestId by) implements TokenCommand {}
+    record ConfigureToken(String serial, String label, int minPinBytes, TokenPolicy.Change policy, RequestId by)
+            implements TokenCommand {
+        /** Changes only the policy. */
+        public ConfigureToken(String serial, TokenPolicy.Change policy, RequestId by) {
+            this(serial, "", 0, policy, by);
+        }
+    }
 
     /**
      * Reserves AES-GCM encryptions for a node. Refused with KEY_EXHAUSTED once the key has reached its limit, which is

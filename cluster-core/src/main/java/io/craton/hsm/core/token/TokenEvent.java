@@ -16,6 +16,7 @@ import io.craton.hsm.core.lifecycle.Constraints;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.limit.LimitEvent;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.usage.UsageReport;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.util.List;
@@ -85,11 +86,11 @@ public sealed interface TokenEvent {
     record TokenBlanked(RequestId by) implements TokenEvent {}
 
     /**
-     * An operator has set the label and the minimum length of new PINs.
+     * An operator has set the label, the minimum length of new PINs and the policy.
      *
      * @param minPinBytes 0 if the token has no minimum of its own
      */
-    record TokenConfigured(String label, int minPinBytes, RequestId by) implements TokenEvent {}
+    record TokenConfigured(String label, int minPinBytes, TokenPolicy policy, RequestId by) implements TokenEvent {}
 
     record SessionOpened(Cause cause, SessionHandle session, boolean readWrite, String node) implements TokenEvent {}
 

@@ -76,9 +76,14 @@ final class TokenEvolution {
     }
 
     private static TokenState initialized(TokenState state, TokenEvent.TokenInitialized it) {
-        // The minimum PIN length stays, so that an SO cannot remove it.
+        // The minimum PIN length and the policy stay, because only operators may change them.
         Identity identity = new Identity(
-                it.label(), it.serial(), PinRecord.fresh(it.soPin()), Optional.empty(), state.minPinBytes());
+                it.label(),
+                it.serial(),
+                PinRecord.fresh(it.soPin()),
+                Optional.empty(),
+                state.minPinBytes(),
+                state.policy());
         return TokenState.withoutObjects(
                 state.slot(),
                 Optional.of(identity),
@@ -93,12 +98,15 @@ final class TokenEvolution {
                 state.lifecycles().afterInitialization());
     }
 
-    /** Nodes serve a token by its label until the stamp changes. */
+    /** Nodes serve a token by its label and policy until the stamp changes. */
     private static TokenState configured(TokenState state, TokenEvent.TokenConfigured it) {
         return state.identity()
                 .map(identity -> {
-                    TokenState next = state.with(identity.with(it.label(), it.minPinBytes()));
-                    return identity.label().equals(it.label()) ? next : next.restamped();
+                    TokenState next = state.with(identity.with(it.label(), it.minPinBytes(), it.policy()));
+                    return identity.label().equals(it.label())
+                                    && identity.policy().equals(it.policy())
+                            ? next
+                            : next.restamped();
                 })
                 .orElse(state);
     }

@@ -3,6 +3,7 @@ package io.craton.hsm.core.token;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.token.TokenState.Identity;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ final class TokenManagement {
         RequestId by = it.cause().request();
         List<TokenEvent> events = new ArrayList<>(List.of(
                 new TokenEvent.TokenInitialized(it.cause(), it.label(), it.serial(), it.soPin()),
-                new TokenEvent.TokenConfigured(it.label(), it.minPinBytes(), by),
+                new TokenEvent.TokenConfigured(it.label(), it.minPinBytes(), state.policy(), by),
                 new TokenEvent.PinSet(it.cause(), Role.USER, it.userPin()),
                 // Setting the PIN has recorded a result for the operator's application, which never returns.
                 new TokenEvent.ApplicationEvicted(by.application(), by)));
@@ -61,9 +62,11 @@ final class TokenManagement {
         if (!isValid(label, minPinBytes)) {
             return Decision.refused(Fault.ARGUMENTS_BAD);
         }
-        return identity.with(label, minPinBytes).equals(identity)
+        TokenPolicy policy = identity.policy().after(it.policy());
+        return identity.with(label, minPinBytes, policy).equals(identity)
                 ? Decision.unchanged()
-                : Decision.accepted(new TokenEvent.TokenConfigured(label, minPinBytes, it.by()), Result.NOTHING);
+                : Decision.accepted(
+                        new TokenEvent.TokenConfigured(label, minPinBytes, policy, it.by()), Result.NOTHING);
     }
 
     private static boolean isValid(String label, int minPinBytes) {

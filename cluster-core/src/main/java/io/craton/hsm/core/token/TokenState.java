@@ -14,6 +14,7 @@ import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyLifecycles;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.table.Table;
 import io.craton.hsm.core.token.Unattended.ApplicationPin;
 import io.craton.hsm.core.usage.ObjectCounts;
@@ -62,7 +63,7 @@ public record TokenState(
     public record Initialization(RequestId request, Optional<Octets> content) {}
 
     /**
-     * Label, serial and PINs of an initialised token.
+     * Label, serial, PINs and policy of an initialised token.
      *
      * @param minPinBytes the minimum length of new PINs; 0 if the token has none of its own
      * @param unattended empty if only the PINs open the data key
@@ -73,20 +74,27 @@ public record TokenState(
             PinRecord soPin,
             Optional<PinRecord> userPin,
             int minPinBytes,
+            TokenPolicy policy,
             Optional<Unattended> unattended) {
         /** An attended token. */
-        public Identity(String label, String serial, PinRecord soPin, Optional<PinRecord> userPin, int minPinBytes) {
-            this(label, serial, soPin, userPin, minPinBytes, Optional.empty());
+        public Identity(
+                String label,
+                String serial,
+                PinRecord soPin,
+                Optional<PinRecord> userPin,
+                int minPinBytes,
+                TokenPolicy policy) {
+            this(label, serial, soPin, userPin, minPinBytes, policy, Optional.empty());
         }
 
-        Identity with(String newLabel, int newMinPinBytes) {
-            return new Identity(newLabel, serial, soPin, userPin, newMinPinBytes, unattended);
+        Identity with(String newLabel, int newMinPinBytes, TokenPolicy newPolicy) {
+            return new Identity(newLabel, serial, soPin, userPin, newMinPinBytes, newPolicy, unattended);
         }
 
         Identity withPin(Role role, PinRecord pin) {
             return switch (role) {
-                case SECURITY_OFFICER -> new Identity(label, serial, pin, userPin, minPinBytes, unattended);
-                case USER -> new Identity(label, serial, soPin, Optional.of(pin), minPinBytes, unattended);
+                case SECURITY_OFFICER -> new Identity(label, serial, pin, userPin, minPinBytes, policy, unattended);
+                case USER -> new Identity(label, serial, soPin, Optional.of(pin), minPinBytes, policy, unattended);
             };
         }
 
@@ -190,6 +198,10 @@ public record TokenState(
         return identity.map(Identity::minPinBytes).orElse(0);
     }
 
+    public TokenPolicy policy() {
+        return identity.map(Identity::policy).orElse(TokenPolicy.DEFAULT);
+    }
+
     public Optional<DeviceBinding> device() {
         return lifecycles.devices().device();
     }
@@ -229,8 +241,8 @@ public record TokenState(
     }
 
     TokenState withUnattended(Optional<Unattended> changed) {
-        return identity.map(it -> with(
-                        new Identity(it.label(), it.serial(), it.soPin(), it.userPin(), it.minPinBytes(), changed)))
+        return identity.map(it -> with(new Identity(
+                        it.label(), it.serial(), it.soPin(), it.userPin(), it.minPinBytes(), it.policy(), changed)))
                 .orElse(this);
     }
 

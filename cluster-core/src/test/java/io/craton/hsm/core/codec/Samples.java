@@ -31,6 +31,9 @@ import io.craton.hsm.core.limit.LimitEvent;
 import io.craton.hsm.core.limit.LimitedKey;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.rules.Exemption;
+import io.craton.hsm.core.object.rules.KeyPolicy;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.session.ReceiptState;
 import io.craton.hsm.core.session.SessionEvent;
@@ -114,7 +117,8 @@ final class Samples {
             new TokenEvent.EncryptionsReserved(FINGERPRINT, 256, 512),
             new TokenEvent.ObjectDestroyed(new Cause(CAUSE.request(), 39, Optional.of(FINGERPRINT)), OBJECT.handle()),
             new TokenEvent.PinUnlocked(Role.SECURITY_OFFICER, CAUSE.request()),
-            new TokenEvent.TokenConfigured("täst", 12, CAUSE.request()),
+            new TokenEvent.TokenConfigured(
+                    "täst", 12, new TokenPolicy(KeyPolicy.COMPATIBLE, List.of(Exemption.values())), CAUSE.request()),
             new TokenEvent.TokenBlanked(CAUSE.request()),
             new TokenEvent.Restoring(CAUSE.request(), new RestoreStep.Begin(3)),
             new TokenEvent.Restoring(
@@ -123,8 +127,8 @@ final class Samples {
                             List.of(OBJECT), KeyLifecycles.EMPTY, TreePMap.empty(), EncryptionLedger.EMPTY))),
             new TokenEvent.Restoring(
                     CAUSE.request(),
-                    new RestoreStep.Finish(
-                            new TokenState.Identity("täst", "0011", PinRecord.fresh(WRAPPED), Optional.empty(), 8))),
+                    new RestoreStep.Finish(new TokenState.Identity(
+                            "täst", "0011", PinRecord.fresh(WRAPPED), Optional.empty(), 8, TokenPolicy.DEFAULT))),
             new TokenEvent.Restoring(CAUSE.request(), new RestoreStep.Cancel()),
             new TokenEvent.KeyStatesChanged(
                     List.of(OBJECT.handle(), ObjectHandle.ofToken(1)),
@@ -203,7 +207,8 @@ final class Samples {
                                     10,
                                     TreePMap.singleton(OTHER.owner(), 4),
                                     TokenLimits.MAX_PIN_TRIES_OF_OWNER)),
-                            0)),
+                            0,
+                            new TokenPolicy(KeyPolicy.COMPATIBLE, List.of(Exemption.WEAK_RSA)))),
                     TreePMap.<ApplicationId, ApplicationState>empty()
                             .plus(
                                     OTHER,

@@ -129,7 +129,7 @@ class MechanismPolicyTest {
 
     @Test
     void eachSwitchDisablesItsAlgorithms() {
-        MechanismPolicy strict = new MechanismPolicy(false, false, false, false, false);
+        MechanismPolicy strict = new MechanismPolicy(false, false, false);
         assertThat(strict.served())
                 .extracting(ServedMechanism::mechanism)
                 .contains(Mechanism.EDDSA, Mechanism.EC_MONTGOMERY_KEY_PAIR_GEN, Mechanism.SHA_1_HMAC)
@@ -138,11 +138,6 @@ class MechanismPolicyTest {
                         Mechanism.ML_DSA_KEY_PAIR_GEN,
                         Mechanism.HASH_SLH_DSA,
                         Mechanism.CRATON_XWING);
-        assertThat(strict.serves(Mechanism.SHA1_RSA_PKCS, Operation.SIGN)).isFalse();
-        assertThat(strict.serves(Mechanism.SHA1_RSA_PKCS, Operation.VERIFY)).isTrue();
-        assertThat(strict.allows(Mechanism.SHA256_RSA_PKCS, Operation.VERIFY, 2047))
-                .isFalse();
-        assertThat(strict.keySizes(Mechanism.SHA256_RSA_PKCS)).isEqualTo(KeySizes.bits(2048, 4096));
         assertThat(MechanismPolicy.STANDARD.allows(Mechanism.SHA256_RSA_PKCS, Operation.VERIFY, 1024))
                 .isTrue();
         assertThat(MechanismPolicy.STANDARD.allows(Mechanism.SHA256_RSA_PKCS, Operation.SIGN, 2047))
@@ -151,7 +146,7 @@ class MechanismPolicyTest {
 
     @Test
     void inApprovedModeTheSwitchesHaveNoSay() {
-        assertThat(new MechanismPolicy(true, true, true, true, false)).isEqualTo(MechanismPolicy.APPROVED);
+        assertThat(new MechanismPolicy(true, true, false)).isEqualTo(MechanismPolicy.APPROVED);
     }
 
     @Test

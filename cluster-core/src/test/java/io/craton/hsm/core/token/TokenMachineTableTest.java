@@ -27,6 +27,7 @@ import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.token.TokenCommand.PinUse;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.usage.UsageReport;
@@ -177,7 +178,9 @@ final class TokenMachineTableTest {
                 new TokenCommand.BlankToken(
                         "0123456789abcdef", TokenBuilder.cause(OTHER, FRESH).request()));
         commands.put(
-                "ConfigureToken", new TokenCommand.ConfigureToken("0123456789abcdef", "other", 12, mine.request()));
+                "ConfigureToken",
+                new TokenCommand.ConfigureToken(
+                        "0123456789abcdef", "other", 12, TokenPolicy.Change.NONE, mine.request()));
         WrappedSecret pin = new WrappedSecret(TokenBuilder.INPUT, 1, TokenBuilder.INPUT);
         commands.put(
                 "CreateToken(empty slot)",

@@ -8,6 +8,7 @@ import io.craton.hsm.core.codec.TokenStateCodec;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.token.TokenState.Identity;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +23,8 @@ class TokenRestoreTest {
     private static final RequestId SECOND = new RequestId(TokenBuilder.OTHER, 1);
     private static final int OBJECTS = 2 * TokenPart.MAX_OBJECTS + 1;
     private static final Octets COUNTED = Octets.ofHex("01".repeat(16));
-    private static final RestoreStep FINISH = new RestoreStep.Finish(
-            new Identity("restored", "0011", PinRecord.fresh(TokenBuilder.PIN), Optional.empty(), 0));
+    private static final RestoreStep FINISH = new RestoreStep.Finish(new Identity(
+            "restored", "0011", PinRecord.fresh(TokenBuilder.PIN), Optional.empty(), 0, TokenPolicy.DEFAULT));
 
     private TokenState slot = TokenState.blank(TokenBuilder.SLOT);
 

@@ -126,7 +126,6 @@ public final class HsmNode implements AutoCloseable {
                 devices,
                 system.settings()::names,
                 system.actorsNamed(Edge.ACTOR_NAME),
-                system::keyPolicy,
                 pinIterations,
                 maxFailedLogins,
                 time,

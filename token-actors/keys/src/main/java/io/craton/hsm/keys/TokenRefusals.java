@@ -14,6 +14,7 @@ import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.object.rules.Exemption;
 import io.craton.hsm.core.object.rules.KeyRule;
 import java.util.Optional;
 
@@ -33,8 +34,19 @@ final class TokenRefusals {
         }
         return refused.reason(KeyRule.class)
                 .map(rule -> Refusal.of(
-                        fault == Fault.KEY_HANDLE_INVALID ? Fault.KEY_NOT_WRAPPABLE : fault,
-                        "The key rule " + rule.label() + " forbids this (docs/concepts/key-policy.md)."));
+                        faultOf(rule, fault),
+                        "The key rule " + rule.label() + " forbids this (docs/concepts/key-policy.md)."
+                                + Exemption.from(rule)
+                                        .map(it -> " " + it.advice())
+                                        .orElse("")));
+    }
+
+    /** The faults that PKCS#11 has for these rules would be read as a missing key, or as damaged input. */
+    private static Fault faultOf(KeyRule rule, Fault fault) {
+        if (rule == KeyRule.SHA1_HASH_SIGNED) {
+            return Fault.MECHANISM_INVALID;
+        }
+        return fault == Fault.KEY_HANDLE_INVALID ? Fault.KEY_NOT_WRAPPABLE : fault;
     }
 
     /** The token does not say which of the two rights is missing for a replacement or a scheduled deletion. */

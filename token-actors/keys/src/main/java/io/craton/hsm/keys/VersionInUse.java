@@ -22,7 +22,6 @@ import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.limit.LimitedOperation;
-import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
@@ -207,13 +206,6 @@ public final class VersionInUse {
                 call.names().keyState().filter(it -> !it.permits(operation)).isPresent();
         if (Denial.of(refused).isPresent() || (refused.reason(KeyRule.class).isPresent() && !isStopped)) {
             return token.explained(refused, call);
-        }
-        if (operation == Operation.SIGN
-                && choice.hash() == Hash.SHA_1
-                && (fault == Fault.MECHANISM_INVALID || fault == Fault.DATA_INVALID)) {
-            return Refusal.of(
-                    Fault.MECHANISM_INVALID,
-                    "Signatures with SHA-1 need the setting algorithms.allow-sha1-signing. Choose another hash.");
         }
         if (fault == Fault.MECHANISM_INVALID && token.device().isPresent()) {
             return Refusal.of(

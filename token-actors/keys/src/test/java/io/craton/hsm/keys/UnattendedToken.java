@@ -24,6 +24,7 @@ import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.keys.KeyOperations.Result;
@@ -120,8 +121,11 @@ final class UnattendedToken implements AutoCloseable {
     }
 
     void relabel(String label) {
-        Refusal.valueOf(
-                manager().configure(slot, new TokenCommand.ConfigureToken(serial(), label, 0, request()), deadline()));
+        Refusal.valueOf(manager()
+                .configure(
+                        slot,
+                        new TokenCommand.ConfigureToken(serial(), label, 0, TokenPolicy.Change.NONE, request()),
+                        deadline()));
     }
 
     TokenManager manager() {

@@ -7,8 +7,10 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Rules in addition to the standard. Under the standard alone, any user of a key can extract its value indirectly: by
@@ -40,6 +42,15 @@ public enum KeyPolicy {
      */
     private static final Set<Algorithm> WRAPPING =
             EnumSet.of(Algorithm.AES_KW, Algorithm.AES_KWP, Algorithm.RSA_OAEP, Algorithm.RSA_AES_KW);
+
+    /** The name in commands, files and stored data. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    public static Optional<KeyPolicy> named(String word) {
+        return Stream.of(values()).filter(it -> it.word().equals(word)).findFirst();
+    }
 
     /**
      * Checks a change or a copy of an object. A secret key never gains a use, or it could first wrap and then decrypt. A key that wraps keeps one

@@ -20,6 +20,12 @@ public enum KeyRule implements Reason.WithFault {
     TRUSTED_KEY_HIDES_EXTRACTABLE(Fault.ATTRIBUTE_READ_ONLY),
     COMBINED_KEY_EXTRACTABLE(Fault.TEMPLATE_INCONSISTENT),
 
+    // Rules from which a token can have an Exemption.
+    SHA1_SIGNATURE(Fault.MECHANISM_INVALID),
+    SHA1_HASH_SIGNED(Fault.DATA_INVALID),
+    WEAK_RSA_KEY(Fault.KEY_SIZE_RANGE),
+    SUPPLIED_HASH(Fault.MECHANISM_INVALID),
+
     // Rules of key states.
     KEY_PRE_ACTIVE(Fault.KEY_FUNCTION_NOT_PERMITTED),
     KEY_SUSPENDED(Fault.KEY_FUNCTION_NOT_PERMITTED),

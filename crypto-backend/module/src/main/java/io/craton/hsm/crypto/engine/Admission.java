@@ -14,17 +14,12 @@ import java.security.interfaces.ECKey;
 import java.security.interfaces.RSAPrivateCrtKey;
 import java.security.interfaces.RSAPublicKey;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the preconditions of an operation: the policy allows it, and the parameters and key suit the mechanism. */
 record Admission(MechanismPolicy policy) {
-    /** The DigestInfo of SHA-1 up to the hash, with and without the parameter NULL (RFC 8017, appendix B.1). */
-    private static final List<Octets> SHA1_PREFIXES =
-            List.of(Octets.ofHex("3021300906052b0e03021a05000414"), Octets.ofHex("301f300706052b0e03021a0414"));
-
     /** SHA-2 and SHA-3, with the bytes that precede a digest in a DigestInfo. */
     private static final Map<Hash, Octets> APPROVED_HASHES = EnumSet.range(Hash.SHA_224, Hash.SHA3_512).stream()
             .collect(Collectors.toUnmodifiableMap(hash -> hash, hash -> Octets.wrap(Hashed.prefix(hash))));
@@ -93,23 +88,6 @@ record Admission(MechanismPolicy policy) {
                                                         offset,
                                                         it.getValue().length())));
                     default -> true;
-                };
-    }
-
-    /** Whether the input of a signature is a SHA-1 hash that the policy forbids. With RSA, padding can precede it. */
-    boolean signsForbiddenSha1(
-            Mechanism mechanism, MechanismParameters parameters, byte[] data, int offset, int length) {
-        int prefixBytes = length - Hash.SHA_1.bytes();
-        return !policy.sha1Signatures()
-                && switch (mechanism) {
-                    case ECDSA -> prefixBytes == 0;
-                    case RSA_PKCS_PSS -> ((MechanismParameters.Pss) parameters).hash() == Hash.SHA_1;
-                    case RSA_PKCS, RSA_X_509 ->
-                        SHA1_PREFIXES.stream()
-                                .anyMatch(it -> it.length() <= prefixBytes
-                                        && it.equals(
-                                                Octets.copyOf(data, offset + prefixBytes - it.length(), it.length())));
-                    default -> false;
                 };
     }
 

@@ -68,7 +68,6 @@ public final class Operations {
                 operation,
                 parameters,
                 engine -> admission.takesInput(mechanism, parameters, data, offset, length)
-                                && !admission.signsForbiddenSha1(mechanism, parameters, data, offset, length)
                         ? engine.sign(parameters, data, offset, length)
                         : Outcome.refused(Fault.DATA_INVALID));
     }

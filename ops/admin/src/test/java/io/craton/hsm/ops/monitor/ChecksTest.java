@@ -21,6 +21,7 @@ import io.craton.hsm.core.id.TokenSlots;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.limit.KeyName;
 import io.craton.hsm.core.limit.LimitWarnings;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.keys.RotationScheduler;
 import io.craton.hsm.ops.alerts.Alert;
 import io.craton.hsm.ops.alerts.AlertBoard.DiskSpace;
@@ -263,7 +264,8 @@ class ChecksTest {
                 4,
                 64,
                 0,
-                Optional.empty());
+                Optional.empty(),
+                TokenPolicy.DEFAULT);
         TokenDetails.PinStatus status = new TokenDetails.PinStatus(1, List.of());
         return new TokenDetails(
                 new TokenDescription(view, 0, 0, 0, 0, 0, 0, 0),

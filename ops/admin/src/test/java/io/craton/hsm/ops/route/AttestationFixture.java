@@ -10,7 +10,6 @@ import io.craton.hsm.core.audit.AuditTreeEvent;
 import io.craton.hsm.core.audit.Checkpoint;
 import io.craton.hsm.core.audit.MerkleHash;
 import io.craton.hsm.core.audit.NoteSigner;
-import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.CryptoSettings;
 import io.craton.hsm.crypto.seal.ClusterKey;
@@ -43,11 +42,8 @@ public final class AttestationFixture implements AutoCloseable {
                 crypto,
                 clusterKey,
                 new AttestationService.Issuer(
-                        "test",
-                        "n1",
-                        "1.2.3",
-                        () -> KeyPolicy.STRICT,
-                        () -> Instant.now().plus(clockOffset.get())));
+                        "test", "n1", "1.2.3", () -> Instant.now().plus(clockOffset.get())));
+
         NoteSigner signer = NoteSigner.generate("test/n1", new SecureRandom());
         Octets hash = MerkleHash.ofNothing();
         Anchor.Signed anchor = new Anchor("n1", 1, 1, hash, hash, hash, Instant.EPOCH).sign(signer);

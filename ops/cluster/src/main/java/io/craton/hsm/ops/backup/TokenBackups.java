@@ -176,6 +176,8 @@ public record TokenBackups(
                 identity.label(),
                 identity.serial(),
                 identity.minPinBytes(),
+                identity.policy().keyPolicy().word(),
+                identity.policy().exemptionWords(),
                 token.objects().size() - omitted,
                 omitted,
                 handles);
@@ -211,7 +213,8 @@ public record TokenBackups(
                     manifest.serial(),
                     pin(dataKey, target.soPin()),
                     Optional.of(pin(dataKey, target.userPin())),
-                    manifest.minPinLength());
+                    manifest.minPinLength(),
+                    manifest.policy());
             Outcome<ObjectHandle> begun = tokens.begin(target.slot(), target.by(), manifest.handles());
             if (!(begun instanceof Outcome.Done<ObjectHandle>(ObjectHandle following))) {
                 return begun.map(_ -> Outcome.Unit.UNIT);

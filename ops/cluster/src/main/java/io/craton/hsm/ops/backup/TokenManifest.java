@@ -3,9 +3,11 @@ package io.craton.hsm.ops.backup;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.token.RestoreStep;
 import io.craton.hsm.core.token.TokenLimits;
 import java.io.IOException;
+import java.util.List;
 
 /**
  * The first record of a token backup.
@@ -27,6 +29,8 @@ public record TokenManifest(
         String label,
         String serial,
         int minPinLength,
+        String keyPolicy,
+        List<String> exemptions,
         int objects,
         int omitted,
         int handles) {
@@ -61,8 +65,13 @@ public record TokenManifest(
         return manifest;
     }
 
+    public TokenPolicy policy() {
+        return TokenPolicy.named(keyPolicy, exemptions).orElseThrow();
+    }
+
     private boolean isValid() {
-        return serial.matches("[0-9A-Za-z]{1,16}")
+        return TokenPolicy.named(keyPolicy, exemptions).isPresent()
+                && serial.matches("[0-9A-Za-z]{1,16}")
                 && cluster.matches("[a-z0-9-]{1,32}")
                 && created.matches("[0-9T:.-]{1,40}Z")
                 && (minPinLength == 0

@@ -96,14 +96,9 @@ final class CryptoSection {
         return backend;
     }
 
-    /** The algorithm switches are validated in every profile, but each applies to only one of them. */
+    /** Whether a supplied hash is signed in approved mode is left to the policy of each token. */
     private static MechanismPolicy mechanisms(Section section, boolean approvedOnly) {
-        MechanismPolicy mechanisms = new MechanismPolicy(
-                approvedOnly,
-                section.flag("enable-pqc", true),
-                section.flag("allow-weak-rsa", false),
-                section.flag("allow-sha1-signing", false),
-                section.flag("allow-prehashed-signing", false));
+        MechanismPolicy mechanisms = new MechanismPolicy(approvedOnly, section.flag("enable-pqc", true), true);
         section.refuseUnknownKeys();
         return mechanisms;
     }

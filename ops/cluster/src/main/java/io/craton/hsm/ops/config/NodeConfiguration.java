@@ -10,7 +10,6 @@ import io.craton.hsm.auth.oidc.OidcSettings;
 import io.craton.hsm.auth.state.SessionTerms;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
-import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.crypto.ApprovedProcess;
 import io.craton.hsm.crypto.BackendChoice;
@@ -72,11 +71,10 @@ public record NodeConfiguration(
     /**
      * Restrictions on applications beyond those of the PKCS#11 standard.
      *
-     * @param keyPolicy the strict policy applies as long as any node is configured with it
      * @param minPinBytes the minimum length of a new PIN
      * @param maxFailedLogins failed attempts after which a PIN is locked for one owner
      */
-    public record Pkcs11(KeyPolicy keyPolicy, int minPinBytes, int maxFailedLogins) {}
+    public record Pkcs11(int minPinBytes, int maxFailedLogins) {}
 
     /** Reads and validates {@code file}. Reports all problems, not only the first. */
     public static NodeConfiguration load(Path file) throws ConfigurationException {

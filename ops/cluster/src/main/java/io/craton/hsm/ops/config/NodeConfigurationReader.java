@@ -7,7 +7,6 @@ import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigSyntax;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.ops.config.NodeConfiguration.Admin;
@@ -47,8 +46,6 @@ final class NodeConfigurationReader {
     static final int MAX_DEADLINE_SECONDS = 3_600;
 
     /** A higher minimum would rule out PINs that people can choose and type. */
-    private static final String COMPATIBLE = "compatible";
-
     private static final Path ABSENT = Path.of("");
 
     private final Path file;
@@ -227,9 +224,7 @@ final class NodeConfigurationReader {
     }
 
     private static Pkcs11 pkcs11(Section section) {
-        String policy = section.word("policy", List.of("strict", COMPATIBLE), "strict");
         Pkcs11 pkcs11 = new Pkcs11(
-                policy.equals(COMPATIBLE) ? KeyPolicy.COMPATIBLE : KeyPolicy.STRICT,
                 section.integer(
                         "min-pin-length",
                         TokenLimits.MIN_PIN_BYTES,

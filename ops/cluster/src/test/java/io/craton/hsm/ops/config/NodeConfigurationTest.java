@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.craton.hsm.actors.message.MinorityPolicy;
 import io.craton.hsm.auth.application.ApplicationLimits;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
-import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.crypto.BackendChoice;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,7 +48,6 @@ class NodeConfigurationTest {
         assertThat(configuration.gateway().maxConnections()).isEqualTo(256);
         assertThat(configuration.gateway().limits()).isEqualTo(ApplicationLimits.DEFAULT);
         assertThat(configuration.gateway().minority()).isEqualTo(MinorityPolicy.REFUSE);
-        assertThat(configuration.pkcs11().keyPolicy()).isEqualTo(KeyPolicy.STRICT);
         assertThat(configuration.crypto().threads()).isPositive();
         assertThat(configuration.crypto().requireIntegrity()).isFalse();
         assertThat(configuration.crypto().allowUnlockedMemory()).isFalse();
@@ -138,7 +136,6 @@ class NodeConfigurationTest {
         "gateway.max-connections, 0, a whole number from 1 to 65536",
         "gateway.max-connections, true, a whole number",
         "gateway.minority, verify, 'one of refuse, verify-only'",
-        "pkcs11.policy, lax, 'one of strict, compatible'",
         "crypto.profile, approved, 'one of default, fips'",
         "crypto.pin-iterations, 99999, a whole number from 100000 to 10000000",
         "crypto.backend, jdk, 'one of auto, awslc, bcfips, libcrypto'",
@@ -167,30 +164,20 @@ class NodeConfigurationTest {
     }
 
     @Test
-    void acceptsTheCompatibleKeyPolicy() throws Exception {
-        assertThat(files.with("pkcs11.policy", "compatible").load().pkcs11().keyPolicy())
-                .isEqualTo(KeyPolicy.COMPATIBLE);
-    }
-
-    @Test
     void disablesAlgorithmsAsConfigured() throws Exception {
-        assertThat(files.load().crypto().mechanisms()).isEqualTo(new MechanismPolicy(false, true, false, false, true));
-        assertThat(files.with("algorithms.enable-pqc", "false")
-                        .with("algorithms.allow-weak-rsa", "true")
-                        .load()
-                        .crypto()
-                        .mechanisms())
-                .isEqualTo(new MechanismPolicy(false, false, true, false, true));
+        assertThat(files.load().crypto().mechanisms()).isEqualTo(MechanismPolicy.STANDARD);
+        assertThat(files.with("algorithms.enable-pqc", "false").load().crypto().mechanisms())
+                .isEqualTo(new MechanismPolicy(false, false, true));
     }
 
     @Test
     void inApprovedModeTheSwitchesOfAlgorithmsHaveNoSay() throws Exception {
         NodeConfiguration.Crypto crypto = files.with("crypto.profile", "fips")
                 .with("crypto.backend", "bcfips")
-                .with("algorithms.allow-sha1-signing", "true")
+                .with("algorithms.enable-pqc", "true")
                 .load()
                 .crypto();
-        assertThat(crypto.mechanisms()).isEqualTo(MechanismPolicy.APPROVED);
+        assertThat(crypto.mechanisms()).isEqualTo(MechanismPolicy.APPROVED_WITH_PREHASHED);
         assertThat(crypto.backend()).isEqualTo(BackendChoice.BCFIPS);
         assertThat(crypto.requireIntegrity()).isTrue();
     }

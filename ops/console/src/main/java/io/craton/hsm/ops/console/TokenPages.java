@@ -6,6 +6,7 @@ import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
+import io.craton.hsm.ops.console.page.Form;
 import io.craton.hsm.ops.console.page.Frame;
 import io.craton.hsm.ops.console.page.Frame.Section;
 import io.craton.hsm.ops.console.page.Listing;
@@ -56,12 +57,26 @@ final class TokenPages implements Area {
         List<String> consent = List.of("enabled", "acceptRisk");
         routes.change(change("stateful-signing", AdminOperation.TOKEN_STATEFUL_SIGNING_SET, "")
                 .with(consent, consent));
+        routes.change(change("policy", AdminOperation.TOKEN_SET_POLICY, "").withBody(TokenPages::policy));
         routes.change(change("pin-policy", AdminOperation.PIN_SET_POLICY, "")
                 .with(List.of("minPinLength"), List.of("minPinLength")));
         routes.change(
                 change("unlock", AdminOperation.PIN_UNLOCK, "PIN unlocked.").with("pin"));
         routes.change(Change.of("/slots/{slot}/blank", AdminOperation.TOKEN_DESTROY, "/slots", "Token deleted.")
                 .with("serial"));
+    }
+
+    /** Sends only what the operator has changed in the form, so that an old page does not undo a later change. */
+    private static TokenApi.PolicyRequest policy(Form form) {
+        List<String> shown = List.of(form.text("shownAllow").split(","));
+        List<String> checked = form.texts("allow");
+        String keyPolicy = form.text("keyPolicy");
+        return new TokenApi.PolicyRequest(
+                keyPolicy.equals(form.text("shownKeyPolicy")) ? null : keyPolicy,
+                checked.stream().filter(it -> !shown.contains(it)).toList(),
+                shown.stream()
+                        .filter(it -> !it.isEmpty() && !checked.contains(it))
+                        .toList());
     }
 
     private static Change change(String action, AdminOperation operation, String done) {

@@ -294,7 +294,6 @@ final class ServingParts implements AutoCloseable {
                                     configuration.cluster().name(),
                                     raft.name(),
                                     ProgramVersion.number(),
-                                    system::keyPolicy,
                                     admin.time())),
                     approvals,
                     applications,
@@ -500,7 +499,6 @@ final class ServingParts implements AutoCloseable {
                         configuration.node().name(),
                         roster,
                         tls,
-                        configuration.pkcs11().keyPolicy(),
                         configuration.pkcs11().minPinBytes())
                 .listeningOn(Hosts.SYSTEM.listenAddress(configuration.peerHost()));
     }

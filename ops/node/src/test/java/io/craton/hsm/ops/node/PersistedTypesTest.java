@@ -23,7 +23,6 @@ import io.craton.hsm.core.feature.ClusterLevel;
 import io.craton.hsm.core.keyring.ClusterKeyEvent;
 import io.craton.hsm.core.keyring.ProtectionState;
 import io.craton.hsm.core.memory.NodeHeaps;
-import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.session.SessionEvent;
 import io.craton.hsm.core.session.SessionState;
 import io.craton.hsm.core.tls.MemberKeys;
@@ -86,7 +85,6 @@ class PersistedTypesTest {
                         () -> nodes,
                         TestAuthority.tls(
                                 TestAuthority.create(directory, "nodes").issue("n1")),
-                        KeyPolicy.STRICT,
                         6),
                 ClusterStates.sealing(ClusterKey.of(new byte[ClusterKey.BYTES])),
                 new LeaseSetup());

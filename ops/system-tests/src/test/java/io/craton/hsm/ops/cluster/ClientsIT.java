@@ -245,7 +245,8 @@ class ClientsIT {
     void openscsToolFindsNothingWrong(String test, String said) throws IOException {
         pkcs11Tool("--keypairgen", "--key-type", "rsa:2048", "--label", "tested", "--id", "41")
                 .run();
-        assertThat(at(TestCluster.WITH_SHA1, pkcs11Tool(test))).contains(said);
+        cluster.changePolicy("--allow sha1-signing");
+        assertThat(pkcs11Tool(test).run()).contains(said);
     }
 
     private static String at(String node, ClientCommand program) {
@@ -256,14 +257,16 @@ class ClientsIT {
 
     @Test
     @Tag("full")
-    void signsWithSha1OnlyWhereThatIsAllowed() throws IOException {
+    void signsWithSha1OnlyWhileTheTokenAllowsIt() throws IOException {
         Path hash = Files.write(directory.resolve("hash"), new byte[20]);
         pkcs11Tool("--keypairgen", "--key-type", "EC:prime256v1", "--label", "legacy", "--id", "5a01")
                 .run();
         for (String mechanism : List.of("ECDSA", "ECDSA-SHA1")) {
             ClientCommand sign = pkcs11Tool("--sign", "-m", mechanism, "--id", "5a01", "-i", hash, "-o", "/dev/null");
-            at(TestCluster.WITH_SHA1, sign);
-            assertThatThrownBy(() -> at("n1", sign)).hasMessageContaining("C_Sign");
+            cluster.changePolicy("--allow sha1-signing");
+            at("n3", sign);
+            cluster.changePolicy("--forbid sha1-signing");
+            assertThatThrownBy(() -> at("n3", sign)).hasMessageContaining("C_Sign");
         }
     }
 

@@ -46,6 +46,7 @@ final class ConsoleActions {
             entry("/slots/*/blank", AdminOperation.TOKEN_DESTROY),
             entry("/slots/*/user-pin", AdminOperation.PIN_RESET),
             entry("/slots/*/so-pin", AdminOperation.PIN_CHANGE_SO),
+            entry("/slots/*/policy", AdminOperation.TOKEN_SET_POLICY),
             entry("/slots/*/pin-policy", AdminOperation.PIN_SET_POLICY),
             entry("/slots/*/unattended", AdminOperation.TOKEN_SET_UNATTENDED),
             entry("/slots/*/application-pin", AdminOperation.PIN_SET),

@@ -79,8 +79,9 @@ final class DeviceRack implements AutoCloseable {
         tpm = TpmToken.create(directory.resolve("tpm"));
         configureBoard();
         startBoard();
+        craton = TestCluster.up(1);
         // The strict key policy refuses keys with several uses.
-        craton = TestCluster.up(1, home -> append(home, "n1", "pkcs11.policy = compatible\n"));
+        craton.changePolicy("--key-policy compatible");
     }
 
     /** Puts a new token in the place of a node's replica. It has only the wrapping key. */

@@ -222,11 +222,16 @@ class GuidesIT {
                 .with("-- ods-hsmutil", "-- ods-hsmutil -c " + installed + "/conf.xml")
                 .with(
                         "runuser -u opendnssec -- ods-hsmspeed",
-                        "CRATON_HSM_CONFIG=" + cluster.clientConfiguration(TestCluster.WITH_SHA1) + " ods-hsmspeed -c "
-                                + installed + "/conf.xml");
+                        "CRATON_HSM_CONFIG=" + cluster.clientConfiguration("n3") + " ods-hsmspeed -c " + installed
+                                + "/conf.xml");
         guide.follow(SET_UP);
         assertThat(guide.follow(CHECK)).contains("ECDSA/256");
-        assertThat(guide.follow("Measure the speed")).contains("2 threads, 20 signatures per thread");
+        cluster.changePolicy("--allow sha1-signing");
+        try {
+            assertThat(guide.follow("Measure the speed")).contains("2 threads, 20 signatures per thread");
+        } finally {
+            cluster.changePolicy("--forbid sha1-signing");
+        }
     }
 
     @Test

@@ -40,8 +40,10 @@ class RestoredRevocationsIT {
             }
             admin.done("operator grant auditor --provider certificate --name eve");
             admin.done("backup schedule --keep-count 7");
+            cluster.changePolicy("--key-policy compatible --allow sha1-signing,weak-rsa");
             Path backup = Path.of(admin.json("backup create").path("file").asText());
             admin.done("key compromise leaked --reason test --yes" + token);
+            cluster.changePolicy("--key-policy strict --forbid sha1-signing");
             admin.done("key destroy destroyed --yes" + token);
             admin.done("application revoke stolen --yes");
             admin.done("application set renewed --add-credential cn:next --remove-credential cn:renewed");
@@ -58,6 +60,8 @@ class RestoredRevocationsIT {
             String said =
                     cluster.craton("restore", "--config", DisasterIT.configuration(cluster, "n1"), backup.toString());
             cluster.craton("start", "n1");
+            admin.doneWhenAvailable("token list");
+            assertThat(admin.done("token show --token " + cluster.token())).contains("strict, allows weak-rsa");
 
             assertThat(said).contains("key.compromise", "DestroyKey", "application.revoke", "role.revoke");
             admin.doneWhenAvailable("key list" + token);

@@ -63,9 +63,6 @@ final class TestCluster implements AutoCloseable {
     /** The node of the shared cluster that continues to verify without a majority. */
     static final String VERIFYING = "n3";
 
-    /** The node of the shared cluster that signs with SHA-1. */
-    static final String WITH_SHA1 = "n3";
-
     /** In the shared cluster, resetting a second factor needs approval. */
     private static final String APPROVERS =
             "admin.operators.roles += { group = \"ou=approving-officers\", roles = [ approver, security-officer ] }\n"
@@ -161,11 +158,6 @@ final class TestCluster implements AutoCloseable {
                 home.resolve(VERIFYING).resolve("node.conf"),
                 "gateway.minority = verify-only\n",
                 StandardOpenOption.APPEND);
-
-        Files.writeString(
-                home.resolve(WITH_SHA1).resolve("node.conf"),
-                "algorithms.allow-sha1-signing = true\n",
-                StandardOpenOption.APPEND);
         SignInProviders.configure(home);
     }
 
@@ -201,6 +193,11 @@ final class TestCluster implements AutoCloseable {
                         "token create --unattended --slot " + slot + " --label " + device + " --device " + device
                                 + " --so-pin-file " + pinFile() + " --pin-file " + pinFile());
         return view(new Token(slot, device));
+    }
+
+    /** Runs {@code craton-admin token policy} for this view's token. */
+    void changePolicy(String options) {
+        AdminProgram.demo(this, directory).doneApproved(this, "token policy --token " + token() + " " + options);
     }
 
     private TestCluster view(Token used) {

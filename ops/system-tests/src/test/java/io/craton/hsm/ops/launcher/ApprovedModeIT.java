@@ -101,15 +101,16 @@ class ApprovedModeIT {
                         .succeeds()
                         .out())
                 .contains("old");
+        shell(
+                        "eval \"$($0/bin/craton env)\"; $0/bin/craton-admin token policy --token craton-demo --allow prehashed-signing")
+                .succeeds();
         // Keys are marked only once every node is known to be able to read the mark.
         Awaitility.await()
                 .atMost(Duration.ofSeconds(30))
                 .until(() -> Files.exists(commands.home().resolve("n1/data/cluster-level")));
         commands.craton("down").succeeds();
         Files.writeString(
-                configuration,
-                "crypto { profile = fips }\nalgorithms.allow-prehashed-signing = true\npkcs11.max-failed-logins = 3\n",
-                StandardOpenOption.APPEND);
+                configuration, "crypto { profile = fips }\npkcs11.max-failed-logins = 3\n", StandardOpenOption.APPEND);
         assertThat(node().fails(1).err()).contains(" has no .hmac file");
 
         commands.run(List.of(program.resolve("bin/craton-integrity").toString()))

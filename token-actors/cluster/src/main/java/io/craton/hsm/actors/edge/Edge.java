@@ -26,6 +26,7 @@ import io.craton.hsm.actors.edge.session.EdgeSession;
 import io.craton.hsm.actors.edge.session.EdgeToken;
 import io.craton.hsm.actors.edge.session.KeyStateGate;
 import io.craton.hsm.actors.edge.session.ObjectResolver;
+import io.craton.hsm.actors.edge.session.PolicyGate;
 import io.craton.hsm.actors.edge.session.ReceiptKeys;
 import io.craton.hsm.actors.edge.session.ReplicaObjects;
 import io.craton.hsm.actors.edge.session.Residencies;
@@ -163,7 +164,7 @@ public final class Edge implements AutoCloseable {
                 registry,
                 transit,
                 slots,
-                system::keyPolicy,
+                new PolicyGate(client, registry, custodian.isInApprovedMode(), consensus.self(), incarnation),
                 system.settings().minPinBytes());
         SessionParking parking = new SessionParking(client, residencies);
         ReplicaObjects replica = new ReplicaObjects(consensus, minority, clusterKey);
@@ -191,7 +192,7 @@ public final class Edge implements AutoCloseable {
         ObjectPlacement placement = new ObjectPlacement(registry, sessions, crypto, transit, kept);
         ObjectFactory factory =
                 new ObjectFactory(registry, sessions, access, crypto, custodians, custodian, maker, placement);
-        KeyTransport transport = new KeyTransport(access, data, factory, custodians, system::keyPolicy);
+        KeyTransport transport = new KeyTransport(access, data, factory, custodians);
         HsmService service = new EdgeService(
                 crypto,
                 custodians,
@@ -209,7 +210,7 @@ public final class Edge implements AutoCloseable {
                 new MultiPartOperations(data, registry, access, crypto, custodians, loans, limits),
                 transport,
                 new TlsKeyDerivation(access, data, factory, transport, custodians),
-                new KeyEncapsulation(access, data, factory, system::keyPolicy),
+                new KeyEncapsulation(access, data, factory),
                 loans,
                 new KeyRequestHandler(
                         client,

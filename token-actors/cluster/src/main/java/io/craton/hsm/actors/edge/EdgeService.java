@@ -13,6 +13,7 @@ import io.craton.hsm.actors.edge.operation.DataPlane;
 import io.craton.hsm.actors.edge.operation.KeyLoans;
 import io.craton.hsm.actors.edge.operation.MultiPartOperations;
 import io.craton.hsm.actors.edge.session.Custodians;
+import io.craton.hsm.actors.edge.session.PolicyGate;
 import io.craton.hsm.actors.edge.session.ReplicaObjects;
 import io.craton.hsm.actors.edge.session.SessionParking;
 import io.craton.hsm.actors.edge.session.SessionRegistry;
@@ -40,6 +41,7 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.mechanism.ServedMechanism;
 import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.engine.PartialOperation;
@@ -150,15 +152,20 @@ final class EdgeService implements HsmService {
 
     @Override
     public Outcome<List<ServedMechanism>> mechanisms(Call call, SlotId slot) {
-        Outcome<Optional<DeviceBinding>> device =
-                registry.residencies().sessionsOf(call.application(), slot).isEmpty()
-                        ? sessions.view(call, slot).map(TokenView::device)
-                        : Outcome.done(registry.token(slot).device());
-        if (device.isRefused(Fault.NO_MAJORITY)) {
-            // If this node does not know the device, the refusal sends the client to another node.
-            return replica.deviceOf(call, slot).flatMap(it -> mechanisms(it, Fault.NO_MAJORITY));
+        PolicyGate policies = sessions.policies();
+        if (!registry.residencies().sessionsOf(call.application(), slot).isEmpty()) {
+            return mechanisms(registry.token(slot).device(), Fault.DEVICE_ERROR)
+                    .flatMap(it -> policies.offered(call, slot, it));
         }
-        return device.flatMap(it -> mechanisms(it, Fault.DEVICE_ERROR));
+        Outcome<TokenView> view = sessions.view(call, slot);
+        if (view.isRefused(Fault.NO_MAJORITY)) {
+            // If this node does not know the device, the refusal sends the client to another node.
+            return replica.deviceOf(call, slot)
+                    .flatMap(it -> mechanisms(it, Fault.NO_MAJORITY))
+                    .map(it -> policies.offered(TokenPolicy.DEFAULT, it));
+        }
+        return view.flatMap(token ->
+                mechanisms(token.device(), Fault.DEVICE_ERROR).map(it -> policies.offered(token.policy(), it)));
     }
 
     private Outcome<List<ServedMechanism>> mechanisms(Optional<DeviceBinding> device, Fault ifUnknown) {

@@ -99,7 +99,7 @@ final class LeaseKeeper {
 
     private CompletableFuture<TokenReply> release(EdgeToken token) {
         return ask(token, RELEASE_TIMEOUT)
-                .thenCompose(reply -> reply instanceof TokenReply.Renewed(long term, long _, long grant)
+                .thenCompose(reply -> reply instanceof TokenReply.Renewed(long term, long _, long grant, var _)
                         ? giveBack(token.slot(), term, grant, RELEASE_TIMEOUT)
                         : CompletableFuture.completedStage(reply))
                 .toCompletableFuture();

@@ -25,6 +25,7 @@ import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.Result;
@@ -151,5 +152,5 @@ public sealed interface TokenReply extends ClusterMessage {
     record Limits(LimitStatus status) implements TokenReply {}
 
     /** @param grant identifies the grant when the lease is released */
-    record Renewed(long term, long stamp, long grant) implements TokenReply {}
+    record Renewed(long term, long stamp, long grant, TokenPolicy policy) implements TokenReply {}
 }

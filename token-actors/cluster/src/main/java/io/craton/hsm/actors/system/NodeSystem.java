@@ -4,7 +4,6 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.craton.hsm.actors.journal.SealingSetup;
 import io.craton.hsm.core.Background;
-import io.craton.hsm.core.object.rules.KeyPolicy;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -67,9 +66,6 @@ public final class NodeSystem implements AutoCloseable {
 
     /** The missed heartbeats after which a node counts as unreachable. With fewer, Pekko warns of each heartbeat. */
     private static final int MISSED_HEARTBEATS = 3;
-
-    /** The cluster role by which a member advertises the compatible key policy. */
-    private static final String COMPATIBLE_ROLE = "key-policy-compatible";
 
     private final NodeSystemSettings settings;
     private final ActorSystem system;
@@ -163,8 +159,7 @@ public final class NodeSystem implements AutoCloseable {
                         "pekko.cluster.split-brain-resolver.stable-after", settings.lostAfter(),
                         "pekko.cluster.failure-detector.heartbeat-interval", heartbeat,
                         "pekko.cluster.failure-detector.acceptable-heartbeat-pause",
-                                heartbeat.multipliedBy(MISSED_HEARTBEATS),
-                        "pekko.cluster.roles", roles(settings.keyPolicy())))
+                                heartbeat.multipliedBy(MISSED_HEARTBEATS)))
                 .withFallback(ConfigFactory.parseResources(NodeSystem.class, "node.conf"))
                 .withFallback(ConfigFactory.defaultReference(loader))
                 .resolve();
@@ -173,30 +168,6 @@ public final class NodeSystem implements AutoCloseable {
     /** These heartbeats serve only downing, so they can be rare if that takes long. Raft has its own. */
     private static Duration heartbeatInterval(NodeSystemSettings settings) {
         return Duration.ofSeconds(Math.clamp(settings.lostAfter().toSeconds() / 10, 1, MAX_HEARTBEAT_SECONDS));
-    }
-
-    private static List<String> roles(KeyPolicy policy) {
-        return switch (policy) {
-            case STRICT -> List.of();
-            case COMPATIBLE -> List.of(COMPATIBLE_ROLE);
-        };
-    }
-
-    /**
-     * The effective key policy: strict unless this node and all other members are configured as compatible. All nodes
-     * therefore agree, and during a rolling change no node allows more than the others.
-     */
-    public KeyPolicy keyPolicy() {
-        if (settings.keyPolicy() == KeyPolicy.STRICT) {
-            return KeyPolicy.STRICT;
-        }
-        boolean anyStrict = false;
-        boolean anyMember = false;
-        for (Member member : Cluster.get(system).state().getMembers()) {
-            anyMember = true;
-            anyStrict |= !member.hasRole(COMPATIBLE_ROLE);
-        }
-        return anyMember && !anyStrict ? KeyPolicy.COMPATIBLE : KeyPolicy.STRICT;
     }
 
     public NodeSystemSettings settings() {

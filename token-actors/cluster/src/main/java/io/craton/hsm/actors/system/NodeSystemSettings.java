@@ -1,6 +1,5 @@
 package io.craton.hsm.actors.system;
 
-import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.token.TokenLimits;
 import java.time.Duration;
@@ -28,7 +27,7 @@ public record NodeSystemSettings(
         String self,
         Roster roster,
         RenewableTls tls,
-        KeyPolicy keyPolicy,
+
         int minPinBytes,
         Duration lostAfter,
         @Nullable String listenAddress) {
@@ -56,23 +55,17 @@ public record NodeSystemSettings(
     }
 
     public NodeSystemSettings(
-            String clusterName,
-            String self,
-            Roster roster,
-            RenewableTls tls,
-            KeyPolicy keyPolicy,
-            int minPinBytes,
-            Duration lostAfter) {
-        this(clusterName, self, roster, tls, keyPolicy, minPinBytes, lostAfter, null);
+            String clusterName, String self, Roster roster, RenewableTls tls, int minPinBytes, Duration lostAfter) {
+
+        this(clusterName, self, roster, tls, minPinBytes, lostAfter, null);
     }
 
-    public NodeSystemSettings(
-            String clusterName, String self, Roster roster, RenewableTls tls, KeyPolicy keyPolicy, int minPinBytes) {
-        this(clusterName, self, roster, tls, keyPolicy, minPinBytes, LOST_AFTER);
+    public NodeSystemSettings(String clusterName, String self, Roster roster, RenewableTls tls, int minPinBytes) {
+        this(clusterName, self, roster, tls, minPinBytes, LOST_AFTER);
     }
 
     public NodeSystemSettings listeningOn(String address) {
-        return new NodeSystemSettings(clusterName, self, roster, tls, keyPolicy, minPinBytes, lostAfter, address);
+        return new NodeSystemSettings(clusterName, self, roster, tls, minPinBytes, lostAfter, address);
     }
 
     /** This node, with the host on which it listens. */

@@ -67,6 +67,11 @@ final class RevokedAccess {
         switch (event) {
             case TokenEvent.TokenInitialized _, TokenEvent.TokenBlanked _, TokenEvent.Restoring _ ->
                 fromStamp = Revocation.NO_STAMP;
+            case TokenEvent.TokenConfigured it -> {
+                if (!it.policy().equals(before.policy())) {
+                    fromStamp = Revocation.NO_STAMP;
+                }
+            }
             case TokenEvent.ObjectChanged it -> objects.add(it.object().handle());
             case TokenEvent.ObjectDestroyed it -> objects.add(it.object());
             case TokenEvent.KeyEvent it -> objects.addAll(it.revoked());
@@ -92,7 +97,6 @@ final class RevokedAccess {
                     TokenEvent.PinSet _,
                     TokenEvent.PinUnlocked _,
                     TokenEvent.UnattendedChanged _,
-                    TokenEvent.TokenConfigured _,
                     TokenEvent.SessionOpened _,
                     TokenEvent.ApplicationAttached _,
                     TokenEvent.ObjectsCreated _,

@@ -160,8 +160,7 @@ public final class TokenActor extends EventSourcedBehavior<TokenMessage, TokenEv
                 vault,
                 new PinHost());
         long epoch = environment.consensus().epoch(group);
-        this.reader = new TokenReader(
-                term, vault, revocations, environment.keyPolicy(), () -> KeyClock.of(environment.time(), epoch));
+        this.reader = new TokenReader(term, vault, revocations, () -> KeyClock.of(environment.time(), epoch));
         this.reads = new ReadHandler(
                 context,
                 environment.consensus(),

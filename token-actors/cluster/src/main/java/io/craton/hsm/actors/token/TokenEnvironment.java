@@ -5,7 +5,6 @@ import io.craton.hsm.actors.device.Devices;
 import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.message.Consensus;
 import io.craton.hsm.actors.protocol.EdgeMessage;
-import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.seal.ClusterKey;
@@ -20,7 +19,6 @@ import org.apache.pekko.actor.typed.ActorRef;
  *
  * @param nodes supplies the names of the current nodes
  * @param edges finds a node's edge actor by node name
- * @param keyPolicy supplies the effective key policy
  * @param pinIterations PBKDF2 iterations for newly set PINs
  * @param isOperational see {@link io.craton.hsm.core.hsm.HsmService#isOperational}
  */
@@ -36,7 +34,7 @@ public record TokenEnvironment(
         Devices devices,
         Supplier<List<String>> nodes,
         Function<String, ActorRef<EdgeMessage>> edges,
-        Supplier<KeyPolicy> keyPolicy,
+
         int pinIterations,
         int maxFailedLogins,
         ClusterTime time,

@@ -23,7 +23,6 @@ import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.token.ContextLogins;
 import io.craton.hsm.core.token.Decision;
@@ -60,19 +59,13 @@ final class TokenReader {
     private final long term;
     private final ObjectVault vault;
     private final Revocations revocations;
-    private final Supplier<KeyPolicy> keyPolicy;
     private final Supplier<KeyClock> clock;
 
-    TokenReader(
-            long term,
-            ObjectVault vault,
-            Revocations revocations,
-            Supplier<KeyPolicy> keyPolicy,
-            Supplier<KeyClock> clock) {
+    TokenReader(long term, ObjectVault vault, Revocations revocations, Supplier<KeyClock> clock) {
+
         this.term = term;
         this.vault = vault;
         this.revocations = revocations;
-        this.keyPolicy = keyPolicy;
         this.clock = clock;
     }
 
@@ -100,7 +93,8 @@ final class TokenReader {
                 Math.max(TokenLimits.MIN_PIN_BYTES, state.minPinBytes()),
                 TokenLimits.MAX_PIN_BYTES,
                 state.stamp(),
-                state.device());
+                state.device(),
+                state.policy());
     }
 
     /** The object's attributes, if there is one and the application may see it. */
@@ -239,7 +233,7 @@ final class TokenReader {
 
     TokenReply renew(TokenState state, TokenMessage.RenewLease it) {
         long grant = revocations.granted(it.node(), it.heldStamp());
-        return new TokenReply.Renewed(term, state.stamp(), grant);
+        return new TokenReply.Renewed(term, state.stamp(), grant, state.policy());
     }
 
     KeyClock clock() {
@@ -374,7 +368,7 @@ final class TokenReader {
         KeyValidity validity = KeyValidity.of(state.lifecycles().states().overlayWithOriginals(it.object(), current));
         Outcome<Attributes> changed = ObjectRules.changed(current, it.changes())
                 .flatMap(next -> ObjectRules.checkTrust(current, next, state.login(application))
-                        .or(() -> keyPolicy.get().checkChange(current, next))
+                        .or(() -> state.policy().keyPolicy().checkChange(current, next))
                         .or(() -> KeyDates.checkChange(current, next))
                         .or(() -> validity.checkChange(current, next, nowMillis))
                         .map(rule -> Outcome.<Attributes>refused(rule))

@@ -91,7 +91,10 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.rules.Exemption;
+import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.object.rules.KeyRule;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.KeyCommand;
 import io.craton.hsm.core.token.NewObject;
@@ -281,6 +284,10 @@ public final class MessageRegistry {
             new Entry(443, TokenCommand.BlankToken.class),
             new Entry(444, TokenCommand.CloseParkedSession.class),
             new Entry(445, TokenCommand.ConfigureToken.class),
+            new Entry(880, TokenPolicy.class),
+            new Entry(881, TokenPolicy.Change.class),
+            new Entry(882, KeyPolicy.class),
+            new Entry(883, Exemption.class),
             new Entry(450, TokenReply.Described.class),
             new Entry(451, TokenReply.Applications.class),
             new Entry(452, TokenReply.Sessions.class),

@@ -58,7 +58,6 @@ class DowningTest {
                 usual.self(),
                 usual.roster(),
                 usual.tls(),
-                usual.keyPolicy(),
                 usual.minPinBytes(),
                 Duration.ofSeconds(2));
         LeaseSetup leases = new LeaseSetup();

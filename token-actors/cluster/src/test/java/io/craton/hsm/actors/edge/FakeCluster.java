@@ -32,6 +32,8 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
+import io.craton.hsm.core.object.rules.TokenPolicy;
+import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.crypto.BackendChoice;
@@ -136,7 +138,7 @@ public final class FakeCluster implements AutoCloseable {
 
     /** Another cluster, whose {@code n1} is in approved mode. Its {@code n2} makes keys outside that mode. */
     public static FakeCluster inApprovedMode() {
-        return new FakeCluster(List.of("n1", "n2"), MechanismPolicy.APPROVED, true);
+        return new FakeCluster(List.of("n1", "n2"), MechanismPolicy.APPROVED_WITH_PREHASHED, true);
     }
 
     /** Another cluster, of {@code n1} alone, whose slots are all empty. */
@@ -358,6 +360,16 @@ public final class FakeCluster implements AutoCloseable {
                 .ask(
                         Call.withoutSession(Principal.NODE, deadline),
                         new KeyRequest.StatefulSigning(slot, Optional.of(isOn))));
+    }
+
+    /** Returns when the policy is in force on all nodes. */
+    public void setPolicy(SlotId slot, TokenPolicy policy) {
+        Call call = new TestApplication(this, "n1").call();
+        String serial = TestApplication.done(admin("n1").token(slot, call.deadlineNanos()))
+                .view()
+                .serial();
+        var command = new TokenCommand.ConfigureToken(serial, TokenPolicy.Change.to(policy), call.request());
+        TestApplication.done(admin("n1").tokenManager().configure(slot, command, call.deadlineNanos()));
     }
 
     public AdminService admin(String node) {

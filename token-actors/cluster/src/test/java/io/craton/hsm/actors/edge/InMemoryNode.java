@@ -1,7 +1,6 @@
 package io.craton.hsm.actors.edge;
 
 import static io.craton.hsm.actors.edge.TestApplication.done;
-import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.actors.HsmNode;
 import io.craton.hsm.actors.admin.AdminService;
@@ -35,8 +34,11 @@ import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
+import io.craton.hsm.core.object.rules.Exemption;
 import io.craton.hsm.core.object.rules.KeyPolicy;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.crypto.BackendChoice;
 import io.craton.hsm.crypto.CryptoModule;
@@ -67,8 +69,7 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
  * starts one node, and {@link #blank} and {@link #withDemoToken} reset its tokens, so only one test can use it at a
  * time. Handles and stamps are not reset.
  *
- * <p>It differs from a default node in three ways: the key policy is {@code COMPATIBLE}, a PIN may be as short as four
- * bytes, and PINs are {@linkplain CheapPinDerivation cheap to check}.
+ * <p>It differs from a default node in three ways: a token that is initialised through {@link #service} gets the {@link #LENIENT} policy, a PIN may be as short as four bytes, and PINs are {@linkplain CheapPinDerivation cheap to check}.
  */
 public final class InMemoryNode {
     private static final int SLOTS = 2;
@@ -81,6 +82,10 @@ public final class InMemoryNode {
     private static final int MAX_APPLICATIONS = 1_000;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
+    /** Allows every mechanism. */
+    public static final TokenPolicy LENIENT =
+            new TokenPolicy(KeyPolicy.COMPATIBLE, List.of(Exemption.SHA1_SIGNING, Exemption.WEAK_RSA));
+
     private static final Map<KeyPolicy, InMemoryNode> SHARED = new EnumMap<>(KeyPolicy.class);
 
     private final HsmNode node;
@@ -89,6 +94,7 @@ public final class InMemoryNode {
     private final KeyUseCollector keyUses;
     private final Internals internals;
     private final ApplicationId officer;
+    private final TokenPolicy policyOfNewTokens;
     private final Map<DeviceBinding, DeviceCustodian> devices = new ConcurrentHashMap<>();
     private final Map<DeviceBinding, Set<String>> lostKeys = new ConcurrentHashMap<>();
     private long sequence;
@@ -97,7 +103,8 @@ public final class InMemoryNode {
     /** Whether no PIN has been set since the demo token was created. */
     private volatile boolean hasDemoPins;
 
-    private InMemoryNode(MechanismPolicy policy, KeyPolicy keyPolicy) {
+    private InMemoryNode(MechanismPolicy policy, TokenPolicy policyOfNewTokens) {
+        this.policyOfNewTokens = policyOfNewTokens;
         Path backends = Path.of(System.getProperty("craton.backends", "../../crypto-backend/module/target/backends"));
         CryptoModule crypto =
                 CryptoModule.open(new CryptoSettings(Optional.of(backends), false, BackendChoice.AUTO, policy));
@@ -105,10 +112,7 @@ public final class InMemoryNode {
         ClusterKey key = ClusterKey.of(new byte[ClusterKey.BYTES]);
         FakeConsensus consensus = new FakeConsensus(List.of(NAME));
         NodeSystem system = NodeSystem.start(
-                settings(keyPolicy),
-                new MemoryLog.OnNode(consensus.log(), NAME),
-                new SealingSetup(key),
-                new LeaseSetup());
+                settings(), new MemoryLog.OnNode(consensus.log(), NAME), new SealingSetup(key), new LeaseSetup());
         consensus.started(NAME, Adapter.toClassic(system.system()));
         node = HsmNode.start(
                 system,
@@ -142,29 +146,31 @@ public final class InMemoryNode {
                         || request instanceof HsmRequest.SetPin) {
                     hasDemoPins = false;
                 }
-                return next.ask(call, request);
+                Outcome<R> outcome = next.ask(call, request);
+                if (request instanceof HsmRequest.InitToken it && outcome.isDone()) {
+                    setPolicy(it.slot(), policyOfNewTokens);
+                }
+                return outcome;
             }
         };
         keyUses = node.keyUses();
         internals = new Internals(node.wholeTokens(), crypto, key);
         admin = node.startAdmin(system, consensus.viewOf(NAME), new FakeFacts(NAME), Clock.systemUTC());
         consensus.lead(NAME);
-        // The key policy is strict until the node has joined its own cluster.
-        await().atMost(TIMEOUT).until(() -> system.keyPolicy() == keyPolicy);
         officer = service.admit(new Peer.Operator("test-setup")).application();
     }
 
-    private static NodeSystemSettings settings(KeyPolicy keyPolicy) {
+    private static NodeSystemSettings settings() {
         try {
             Path folder = Files.createTempDirectory("craton-in-memory-node");
             folder.toFile().deleteOnExit();
             try (TestCluster network = new TestCluster(folder, 1)) {
-                NodeSystemSettings strict = network.settings(NAME);
+                NodeSystemSettings usual = network.settings(NAME);
                 try (Stream<Path> files = Files.list(folder)) {
                     files.forEach(file -> file.toFile().deleteOnExit());
                 }
                 return new NodeSystemSettings(
-                        strict.clusterName(), NAME, strict.roster(), strict.tls(), keyPolicy, USER_PIN.length());
+                        usual.clusterName(), NAME, usual.roster(), usual.tls(), USER_PIN.length());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -172,17 +178,20 @@ public final class InMemoryNode {
     }
 
     private static synchronized InMemoryNode shared(KeyPolicy keyPolicy) {
-        return SHARED.computeIfAbsent(keyPolicy, it -> new InMemoryNode(MechanismPolicy.STANDARD, it));
+        return SHARED.computeIfAbsent(
+                keyPolicy, it -> new InMemoryNode(MechanismPolicy.STANDARD, new TokenPolicy(it, LENIENT.exemptions())));
     }
 
     /** Starts another node, in approved mode, with both tokens uninitialised. It runs until the process ends. */
     public static InMemoryNode inApprovedMode() {
-        return new InMemoryNode(MechanismPolicy.APPROVED, KeyPolicy.COMPATIBLE);
+        return new InMemoryNode(MechanismPolicy.APPROVED_WITH_PREHASHED, LENIENT);
     }
 
-    /** The same with signatures over supplied hashes, and with the key policy of a default node. */
+    /** The same with signatures over supplied hashes, and with the key policy of a default token. */
     public static InMemoryNode inApprovedModeWithPrehashed() {
-        return new InMemoryNode(MechanismPolicy.APPROVED_WITH_PREHASHED, KeyPolicy.STRICT);
+        return new InMemoryNode(
+                MechanismPolicy.APPROVED_WITH_PREHASHED,
+                new TokenPolicy(KeyPolicy.STRICT, List.of(Exemption.PREHASHED_SIGNING)));
     }
 
     /** Returns the node with all sessions closed and both tokens uninitialised. */
@@ -218,6 +227,7 @@ public final class InMemoryNode {
         TokenDescription token = token(DEMO);
         return hasDemoPins
                 && token.view().initialized()
+                && token.view().policy().equals(policyOfNewTokens)
                 && token.objects() == 0
                 && token.userPinFailures() == 0
                 && token.soPinFailures() == 0;
@@ -259,6 +269,16 @@ public final class InMemoryNode {
         try (NewToken token = new NewToken("", label, 0, pin(SO_PIN), pin(USER_PIN), Optional.of(device))) {
             done(admin.tokenManager().create(slot, token, call().request(), deadline()));
         }
+        setPolicy(slot, policyOfNewTokens);
+    }
+
+    public void setPolicy(SlotId slot, TokenPolicy policy) {
+        String serial = token(slot).view().serial();
+        done(admin.tokenManager()
+                .configure(
+                        slot,
+                        new TokenCommand.ConfigureToken(serial, TokenPolicy.Change.to(policy), call().request()),
+                        deadline()));
     }
 
     public Outcome<DeviceReport> surveyDevice(DeviceBinding device) {

@@ -1,6 +1,5 @@
 package io.craton.hsm.actors.system;
 
-import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.token.TokenLimits;
@@ -96,8 +95,8 @@ final class NodeChild implements AutoCloseable {
             nodes.add(new NodeAddress(arguments[i], TestCluster.HOST, Integer.parseInt(arguments[i + 1])));
         }
         RenewableTls tls = TestAuthority.tls(TestAuthority.files(Path.of(arguments[2]), "ca", arguments[1]));
-        NodeSystem node = TestCluster.launch(new NodeSystemSettings(
-                arguments[0], arguments[1], () -> nodes, tls, KeyPolicy.STRICT, TokenLimits.MIN_PIN_BYTES));
+        NodeSystem node = TestCluster.launch(
+                new NodeSystemSettings(arguments[0], arguments[1], () -> nodes, tls, TokenLimits.MIN_PIN_BYTES));
         while (System.in.read() >= 0) {
             // Ignores the input and waits for its end.
         }

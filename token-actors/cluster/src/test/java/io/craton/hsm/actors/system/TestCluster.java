@@ -7,7 +7,6 @@ import io.craton.hsm.actors.wire.TestMessages.Ping;
 import io.craton.hsm.actors.wire.TestMessages.Pong;
 import io.craton.hsm.actors.wire.WireSetup;
 import io.craton.hsm.core.FreePorts;
-import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.token.TokenLimits;
@@ -60,8 +59,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     private NodeSystemSettings settings(String name, RenewableTls tls) {
-        return new NodeSystemSettings(
-                "craton-test", name, () -> List.copyOf(nodes), tls, KeyPolicy.STRICT, TokenLimits.MIN_PIN_BYTES);
+        return new NodeSystemSettings("craton-test", name, () -> List.copyOf(nodes), tls, TokenLimits.MIN_PIN_BYTES);
     }
 
     public NodeSystem start(String name) {

@@ -73,7 +73,10 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.rules.Exemption;
+import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.object.rules.KeyRule;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.KeyCommand;
 import io.craton.hsm.core.token.NewObject;
@@ -427,7 +430,8 @@ class TravellingMessagesTest {
                 4,
                 255,
                 21,
-                Optional.of(DEVICE));
+                Optional.of(DEVICE),
+                TokenPolicy.DEFAULT);
         return List.of(
                 new TokenReply.Answer(Result.NOTHING),
                 new TokenReply.Answer(new Result.Session(SESSION)),
@@ -494,7 +498,7 @@ class TravellingMessagesTest {
                         .with(KeyLimits.parse("sign=5/day,one-time-keys=32").orElseThrow())
                         .status(9)),
                 new TokenReply.ReservedForAnyKey(256, List.of(Octets.wrap(new byte[16]))),
-                new TokenReply.Renewed(4, 21, -7),
+                new TokenReply.Renewed(4, 21, -7, new TokenPolicy(KeyPolicy.COMPATIBLE, List.of(Exemption.values()))),
                 new TokenReply.Described(new TokenDescription(view, 9, 4, 2, 1, 3, 0, 1)),
                 new TokenReply.Inspected(new TokenDetails(
                         new TokenDescription(view, 9, 4, 2, 1, 3, 0, 1),
@@ -566,7 +570,8 @@ class TravellingMessagesTest {
                 new TokenCommand.CloseParkedSession(SESSION, CAUSE.request()),
                 new TokenCommand.UnlockPin(Role.SECURITY_OFFICER, CAUSE.request()),
                 new TokenCommand.BlankToken("00ff", CAUSE.request()),
-                new TokenCommand.ConfigureToken("00ff", "label", 12, CAUSE.request()),
+                new TokenCommand.ConfigureToken(
+                        "00ff", "label", 12, TokenPolicy.Change.to(TokenPolicy.DEFAULT), CAUSE.request()),
                 new TokenCommand.CreateObjects(CAUSE, SESSION, List.of(object, object), BY),
                 new TokenCommand.ReportUses(
                         new UsageReport("n2/0011", 1, List.of(new UsageReport.Entry(OBJECT, USES)))),

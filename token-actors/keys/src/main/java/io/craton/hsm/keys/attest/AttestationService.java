@@ -7,7 +7,6 @@ import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.Checkpoint;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.core.x509.CertificateWriter;
@@ -27,11 +26,9 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 
@@ -48,8 +45,7 @@ public final class AttestationService {
     private static final Duration SELF_SIGNED_LIFETIME = Duration.ofDays(3_653);
 
     /** The facts about this node and its cluster that every statement contains. */
-    public record Issuer(
-            String cluster, String node, String version, Supplier<KeyPolicy> keyPolicy, InstantSource time) {}
+    public record Issuer(String cluster, String node, String version, InstantSource time) {}
 
     /**
      * @param pem the statement, followed by its chain without the root CA
@@ -222,7 +218,6 @@ public final class AttestationService {
                 .put("name", issuer.cluster())
                 .put("node", issuer.node())
                 .put("softwareVersion", issuer.version())
-                .put("keyPolicy", issuer.keyPolicy().get().name().toLowerCase(Locale.ROOT))
                 .put("approvedMode", crypto.isInApprovedMode());
         return claims.put("auditCheckpoint", checkpoint().text());
     }

@@ -8,6 +8,7 @@ import io.craton.hsm.core.audit.MerkleHash;
 import io.craton.hsm.core.device.Arrangement;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySelector;
@@ -50,13 +51,15 @@ public record KeyClaims(KeyService keys, TokenObject key, KeyStatements.Generati
         Key.Version version =
                 keys.find(new KeySelector.WithHandle(key.handle())).selectedVersion();
         ObjectNode claims = JsonNodeFactory.instance.objectNode();
-        claims.putObject("token")
+        TokenView token = keys.token().view();
+        ObjectNode ofToken = claims.putObject("token")
                 .put("slot", keys.slot().value())
                 .put("label", keys.tokenLabel())
-                .put("serial", keys.token().view().serial());
+                .put("serial", token.serial())
+                .put("keyPolicy", token.policy().keyPolicy().word());
+        token.policy().exemptionWords().forEach(ofToken.putArray("exemptions")::add);
         keys.device()
-                .ifPresent(device -> claims.withObjectProperty("token")
-                        .putObject("device")
+                .ifPresent(device -> ofToken.putObject("device")
                         .put("name", device.name())
                         .put("arrangement", device.arrangement().word()));
         ObjectNode about = claims.putObject("key");

@@ -212,8 +212,10 @@ public final class TokenRestoreResource {
                 it.cluster(),
                 it.created(),
                 verb + " token " + quote(label) + " with " + count(it.objects(), "object") + " in slot " + slot.slot()
-                        + ", as it was in " + it.cluster() + " at " + it.created()
+                        + ", as it was in " + it.cluster() + " at "
+                        + it.created()
                         + TokenWords.clause("existing grants give access to", TokenResource.permitted(slot))
+                        + ". Its policy is " + it.policy().words()
                         + ". Keys with usage limits are blocked until you set their counts.");
     }
 }

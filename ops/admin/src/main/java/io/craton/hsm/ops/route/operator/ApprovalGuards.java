@@ -71,6 +71,7 @@ import static io.craton.hsm.core.admin.AdminOperation.TOKEN_FORCE_INIT;
 import static io.craton.hsm.core.admin.AdminOperation.TOKEN_INIT;
 import static io.craton.hsm.core.admin.AdminOperation.TOKEN_RESTORE;
 import static io.craton.hsm.core.admin.AdminOperation.TOKEN_SESSION_OPEN;
+import static io.craton.hsm.core.admin.AdminOperation.TOKEN_SET_POLICY;
 import static io.craton.hsm.core.admin.AdminOperation.TOKEN_SET_UNATTENDED;
 import static io.craton.hsm.core.admin.AdminOperation.TRANSFER_EXPORT;
 import static io.craton.hsm.core.admin.AdminOperation.TRANSFER_IMPORT;
@@ -201,7 +202,7 @@ final class ApprovalGuards {
             like(KEY_IMPORT, ROTATION).when(Proposal::importsVersion),
             like(KEY_DISABLE, KEY_SUSPEND),
             like(KEY_ENABLE, KEY_ACTIVATE),
-            like(TOKEN_RESTORE, KEY_ENABLE),
+            like(TOKEN_RESTORE, KEY_ENABLE, TOKEN_SET_POLICY),
             like(KEY_DEACTIVATE, KEY_SUSPEND, KEY_COMPROMISE),
             like(KEY_COMPROMISE, KEY_SUSPEND, KEY_DEACTIVATE),
             // A limit that is used up stops a key.

@@ -42,6 +42,7 @@ final class SlotViews {
                         view.maxSessions(),
                         description.logins(),
                         view.minPinBytes(),
+                        SlotView.Policy.of(view.policy()),
                         pin(
                                 view.userPinInitialized(),
                                 description.userPinFailures(),

@@ -11,6 +11,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.ops.api.Endpoint;
@@ -32,6 +33,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Creates tokens and changes their settings. Each route first determines its token and checks the request. Approvers
@@ -71,9 +74,14 @@ public final class TokenResource {
                         (token, request) -> "Rename " + token.name() + " to " + quote(request.label())
                                 + ": applications no longer find it under the old label"),
                 route(
-                        TokenApi.SET_PIN_POLICY,
+                        TokenApi.SET_POLICY,
                         this::withValidPolicy,
                         this::setPolicy,
+                        (token, request) -> "Change the policy of " + token.name() + ": " + words(change(request))),
+                route(
+                        TokenApi.SET_PIN_POLICY,
+                        this::withValidPinPolicy,
+                        this::setPinPolicy,
                         (token, request) -> "Change the minimum PIN length of " + token.name() + " to "
                                 + request.minPinLength() + " bytes"));
     }
@@ -158,7 +166,7 @@ public final class TokenResource {
         return token;
     }
 
-    private TokenWords withValidPolicy(ApiCall<PinPolicyRequest> call) {
+    private TokenWords withValidPinPolicy(ApiCall<PinPolicyRequest> call) {
         checkLength(call.request().minPinLength());
         return TokenWords.existing(node, call);
     }
@@ -223,7 +231,7 @@ public final class TokenResource {
         return new TokenChanged(token.slot(), label, "The " + token.name() + " is now called " + quote(label) + ".");
     }
 
-    private TokenChanged setPolicy(TokenWords token, ApiCall<PinPolicyRequest> call) {
+    private TokenChanged setPinPolicy(TokenWords token, ApiCall<PinPolicyRequest> call) {
         int bytes = call.request().minPinLength();
         configure(token, call, "", bytes);
         return new TokenChanged(
@@ -232,9 +240,46 @@ public final class TokenResource {
                 "New PINs of " + token.name() + " need at least " + bytes + " bytes. The current PINs stay valid.");
     }
 
+    private TokenWords withValidPolicy(ApiCall<TokenApi.PolicyRequest> call) {
+        var _ = change(call.request());
+        return TokenWords.existing(node, call);
+    }
+
+    private static TokenPolicy.Change change(TokenApi.PolicyRequest request) {
+        TokenPolicy.Change change;
+        try {
+            change = request.change();
+        } catch (IllegalArgumentException e) {
+            throw Refusal.malformed(String.valueOf(e.getMessage()));
+        }
+        if (change.equals(TokenPolicy.Change.NONE)) {
+            throw Refusal.malformed("Specify a key policy, or an exemption to allow or forbid.");
+        }
+        return change;
+    }
+
+    private static String words(TokenPolicy.Change change) {
+        return Stream.of(
+                        change.keyPolicy().stream().map(it -> "use the " + it.word() + " key policy"),
+                        change.allow().stream().map(it -> "allow " + it.description()),
+                        change.forbid().stream().map(it -> "forbid " + it.description()))
+                .flatMap(Function.identity())
+                .collect(Collectors.joining("; "));
+    }
+
+    private TokenChanged setPolicy(TokenWords token, ApiCall<TokenApi.PolicyRequest> call) {
+        TokenPolicy.Change change = change(call.request());
+        var command = new TokenCommand.ConfigureToken(token.serial(), change, RecoveryResource.request(node, call));
+        RecoveryResource.require(tokens().configure(token.id(), command, call.deadlineNanos()));
+        return new TokenChanged(
+                token.slot(),
+                token.label(),
+                "Changed the policy of " + token.name() + " on all nodes: " + words(change) + ".");
+    }
+
     private void configure(TokenWords token, ApiCall<?> call, String label, int minPinBytes) {
         RequestId by = RecoveryResource.request(node, call);
-        var command = new TokenCommand.ConfigureToken(token.serial(), label, minPinBytes, by);
+        var command = new TokenCommand.ConfigureToken(token.serial(), label, minPinBytes, TokenPolicy.Change.NONE, by);
         require(tokens().configure(token.id(), command, call.deadlineNanos()), "A new PIN", minPinBytes);
     }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.actors.admin.AdminService;
+import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.actors.token.WholeTokens;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
@@ -290,6 +291,16 @@ class TokenBackupTest {
     }
 
     @Test
+    void aRestoredTokenHasThePolicyOfItsBackup() {
+        byte[] file = file(done(backUp(WITH_PASSPHRASE)));
+        deleteToken();
+
+        assertThat(done(restore(file, SECOND, WITH_PASSPHRASE)).path("words").asText())
+                .contains("Its policy is compatible, allows sha1-signing and weak-rsa.");
+        assertThat(value(admin.token(SECOND, deadline())).view().policy()).isEqualTo(InMemoryNode.LENIENT);
+    }
+
+    @Test
     void aRestoredObjectKeepsItsIdentifierOwnerAndMetadata() {
         Octets group = Octets.ofHex("01");
         Attributes given = Attributes.builder()
@@ -505,7 +516,7 @@ class TokenBackupTest {
         earlier["CRATONBK".length()] = 2;
 
         assertThat(restore(earlier, SECOND, Map.of("passphrase", PASSPHRASE)).toString())
-                .contains("has format 2, but this build reads only format 6");
+                .contains("has format 2, but this build reads only format 7");
     }
 
     @Test

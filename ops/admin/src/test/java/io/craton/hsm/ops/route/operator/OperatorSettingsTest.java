@@ -326,6 +326,7 @@ class OperatorSettingsTest {
                         "key-limit.remove",
                         "key.set-rotation",
                         "key.remove-rotation",
+                        "token.set-policy",
                         "transfer.trust"))
                 .allMatch(rule -> needed(rule, AdminOperation.TOKEN_RESTORE, any) == 2);
         assertThat(needed("transfer.trust", AdminOperation.TOKEN_BACKUP, any)).isEqualTo(2);

@@ -23,6 +23,7 @@ import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.key.GenerateRequest;
 import io.craton.hsm.ops.api.key.Generated;
 import io.craton.hsm.ops.api.token.SlotView;
+import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.api.token.TokenApi.BlankRequest;
 import io.craton.hsm.ops.api.token.TokenApi.CreateRequest;
 import io.craton.hsm.ops.api.token.TokenApi.ForceInitRequest;
@@ -154,6 +155,37 @@ class TokenManagementTest {
 
         value(delete(), Done.class);
         assertThat(token().minPinLength()).isEqualTo(6);
+    }
+
+    @Test
+    void changesOnlyTheNamedPartsOfThePolicyAndKeepsItUntilTheTokenIsDeleted() {
+        assertThat(token().policy().words()).isEqualTo("strict");
+        var loosen = new TokenApi.PolicyRequest("compatible", List.of("weak-rsa", "sha1-signing"), null);
+        assertThat(describe(AdminOperation.TOKEN_SET_POLICY, loosen))
+                .isEqualTo("Change the policy of token \"payments\" (slot 0): use the compatible key policy;"
+                        + " allow verifying with RSA keys below 2048 bits; allow signatures with SHA-1");
+
+        value(setPolicy(loosen), TokenChanged.class);
+        value(setPolicy(new TokenApi.PolicyRequest(null, null, List.of("weak-rsa"))), TokenChanged.class);
+        value(rename("cards"), TokenChanged.class);
+        value(forceInit(token().serial(), "another-pin"), TokenChanged.class);
+        assertThat(token().policy().words()).isEqualTo("compatible, allows sha1-signing");
+
+        value(delete(), Done.class);
+        value(create("payments", null), TokenChanged.class);
+        assertThat(token().policy().words()).isEqualTo("strict");
+    }
+
+    @Test
+    void refusesAPolicyThatIsUnknownEmptyOrContradictory() {
+        assertRefused(setPolicy(new TokenApi.PolicyRequest("lax", null, null)), 400, null);
+        assertRefused(setPolicy(new TokenApi.PolicyRequest(null, List.of("md5"), null)), 400, null);
+        assertRefused(setPolicy(new TokenApi.PolicyRequest(null, List.of(), null)), 400, null);
+        assertRefused(setPolicy(new TokenApi.PolicyRequest(null, List.of("weak-rsa"), List.of("weak-rsa"))), 400, null);
+    }
+
+    private RouteResult<?> setPolicy(TokenApi.PolicyRequest request) {
+        return call(AdminOperation.TOKEN_SET_POLICY, request, "slot", "0");
     }
 
     @Test

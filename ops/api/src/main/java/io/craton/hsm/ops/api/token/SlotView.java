@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.api.token;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,7 @@ public record SlotView(int slot, boolean answers, @Nullable Token token) {
             int maxSessions,
             int logins,
             int minPinLength,
+            Policy policy,
             Pin userPin,
             Pin soPin,
             SlotGrants grants,
@@ -45,6 +47,17 @@ public record SlotView(int slot, boolean answers, @Nullable Token token) {
         /** As {@code contents}, but never empty. */
         public String contentsInWords() {
             return objects == 0 ? "no objects" : contents;
+        }
+    }
+
+    /**
+     * @param keyPolicy {@code strict} or {@code compatible}
+     * @param allow the token's exemptions
+     * @param words both, for people
+     */
+    public record Policy(String keyPolicy, List<String> allow, String words) {
+        public static Policy of(TokenPolicy policy) {
+            return new Policy(policy.keyPolicy().word(), policy.exemptionWords(), policy.words());
         }
     }
 

@@ -1,6 +1,9 @@
 package io.craton.hsm.ops.api.token;
 
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.object.rules.Exemption;
+import io.craton.hsm.core.object.rules.KeyPolicy;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.Nothing;
@@ -8,6 +11,8 @@ import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.ResultOnRecord;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The operations on tokens and their PINs. All but {@link #LIST} and {@link #CREATE} have the path variable {@code slot}. */
@@ -28,6 +33,8 @@ public final class TokenApi {
             new Endpoint<>(AdminOperation.TOKEN_FORCE_INIT, ForceInitRequest.class, TokenChanged.class);
     public static final Endpoint<RenameRequest, TokenChanged> RENAME =
             new Endpoint<>(AdminOperation.TOKEN_RENAME, RenameRequest.class, TokenChanged.class);
+    public static final Endpoint<PolicyRequest, TokenChanged> SET_POLICY =
+            new Endpoint<>(AdminOperation.TOKEN_SET_POLICY, PolicyRequest.class, TokenChanged.class);
     public static final Endpoint<BlankRequest, Done> DESTROY =
             new Endpoint<>(AdminOperation.TOKEN_DESTROY, BlankRequest.class, Done.class);
     public static final Endpoint<UserPinRequest, Done> RESET_PIN =
@@ -66,6 +73,42 @@ public final class TokenApi {
     public record ForceInitRequest(String serial, Pin soPin, Pin userPin) implements OnRecord {}
 
     public record RenameRequest(String label) implements OnRecord {}
+
+    /**
+     * Changes only what it names.
+     *
+     * @param keyPolicy {@code strict} or {@code compatible}
+     * @param allow the words of {@link Exemption}s
+     * @param forbid the same
+     */
+    public record PolicyRequest(
+            @Nullable String keyPolicy,
+            @Nullable List<String> allow,
+            @Nullable List<String> forbid) implements OnRecord {
+        /** @throws IllegalArgumentException with a message for the operator */
+        public TokenPolicy.Change change() {
+            TokenPolicy.Change change = new TokenPolicy.Change(
+                    Optional.ofNullable(keyPolicy)
+                            .map(word -> KeyPolicy.named(word)
+                                    .orElseThrow(() -> new IllegalArgumentException(
+                                            "The key policy must be strict or compatible."))),
+                    exemptions(allow),
+                    exemptions(forbid));
+            if (change.allow().stream().anyMatch(change.forbid()::contains)) {
+                throw new IllegalArgumentException("An exemption cannot be both allowed and forbidden.");
+            }
+            return change;
+        }
+
+        private static List<Exemption> exemptions(@Nullable List<String> words) {
+            return Objects.requireNonNullElse(words, List.<String>of()).stream()
+                    .map(word -> Exemption.named(word)
+                            .orElseThrow(() -> new IllegalArgumentException(
+                                    "An exemption must be one of: " + String.join(", ", Exemption.words()) + ".")))
+                    .distinct()
+                    .toList();
+        }
+    }
 
     /** @param minPinLength in bytes */
     public record PinPolicyRequest(Integer minPinLength) implements OnRecord {}

@@ -14,6 +14,7 @@ import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.ops.api.PeriodText;
 import io.craton.hsm.ops.api.key.LimitRequest;
+import io.craton.hsm.ops.api.token.TokenApi;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,11 +35,18 @@ record DesiredState(
         orEmpty(applications).keySet().forEach(ApplicationMachine::requireName);
     }
 
+    /** @param allow all exemptions of the token; the others are forbidden */
     record Token(
             @Nullable Boolean unattended,
             @Nullable Integer minPinLength,
+            @Nullable String keyPolicy,
+            @Nullable List<String> allow,
             @Nullable String device,
-            @Nullable Map<String, Key> keys) {}
+            @Nullable Map<String, Key> keys) {
+        Token {
+            var _ = new TokenApi.PolicyRequest(keyPolicy, allow, null).change();
+        }
+    }
 
     /** @param limits by operation */
     record Key(

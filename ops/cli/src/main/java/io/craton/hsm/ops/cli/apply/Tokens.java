@@ -2,6 +2,7 @@ package io.craton.hsm.ops.cli.apply;
 
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.token.SlotView;
@@ -23,6 +24,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster's tokens by label, with their PINs and sessions. Closing ends the sessions and wipes the PINs. */
@@ -121,6 +125,8 @@ final class Tokens implements AutoCloseable {
                         () -> client.call(TokenApi.SET_PIN_POLICY, new TokenApi.PinPolicyRequest(length), slot(label)));
             }
         }
+        planPolicy(
+                subject, label, present == null ? SlotView.Policy.of(TokenPolicy.DEFAULT) : present.policy(), wanted);
         Boolean unattended = wanted.unattended();
         if (unattended != null && unattended != (present != null && present.unattended())) {
             neededPins.add(() -> userPin(label));
@@ -133,6 +139,28 @@ final class Tokens implements AutoCloseable {
                             UnattendedApi.SET_MODE,
                             new UnattendedApi.ModeRequest(unattended, userPin(label)),
                             slot(label)));
+        }
+    }
+
+    private void planPolicy(Plan.Subject subject, String label, SlotView.Policy present, DesiredState.Token wanted) {
+        List<String> allowed = Objects.requireNonNullElse(wanted.allow(), present.allow());
+        List<String> allow = allowed.stream()
+                .distinct()
+                .filter(it -> !present.allow().contains(it))
+                .toList();
+        List<String> forbid =
+                present.allow().stream().filter(it -> !allowed.contains(it)).toList();
+        Differences differences = new Differences();
+        String keyPolicy = differences.of("key-policy", present.keyPolicy(), wanted.keyPolicy());
+        String words = Stream.of(
+                        Stream.ofNullable(keyPolicy).map(_ -> differences.toString()),
+                        allow.stream().map(it -> "allow " + it),
+                        forbid.stream().map(it -> "forbid " + it))
+                .flatMap(Function.identity())
+                .collect(Collectors.joining(", "));
+        if (!words.isEmpty()) {
+            var request = new TokenApi.PolicyRequest(keyPolicy, allow, forbid);
+            subject.add(Plan.Action.change, words, () -> client.call(TokenApi.SET_POLICY, request, slot(label)));
         }
     }
 

@@ -12,7 +12,7 @@ enum KeyRequirement {
     SENSITIVE(claims -> claims.at("/key/alwaysSensitive").booleanValue()),
     ACTIVE(claims -> claims.at("/key/state").asText().equals("active")),
     SIGN_ONLY(claims -> claims.at("/key/usages").toString().equals("[\"sign\"]")),
-    STRICT_POLICY(claims -> claims.at("/cluster/keyPolicy").asText().equals("strict")),
+    STRICT_POLICY(claims -> claims.at("/token/keyPolicy").asText().equals("strict")),
     APPROVED_MODE(claims -> claims.at("/cluster/approvedMode").booleanValue()
             && claims.at("/key/createdInApprovedMode").booleanValue()),
     TRANSPORT_KEY(claims -> claims.at("/key/transportKey").booleanValue());

@@ -26,7 +26,9 @@ final class StatementText {
                         + cluster.path("softwareVersion").asText());
         lines.add(
                 "Policy",
-                "key policy " + cluster.path("keyPolicy").asText() + ", approved mode "
+                (claims.has("token")
+                                ? "key policy " + claims.at("/token/keyPolicy").asText() + ", "
+                                : "") + "approved mode "
                         + (cluster.path("approvedMode").asBoolean() ? "on" : "off"));
         lines.add("Nonce", claims.path("nonce").asText());
         lines.add("Document", claims.at("/document/sha256").asText());

@@ -33,6 +33,7 @@ import picocli.CommandLine.Option;
             TokenCommands.Show.class,
             TokenCreateCommand.class,
             TokenCommands.Rename.class,
+            TokenPolicyCommand.class,
             UnattendedCommand.class,
             TokenCommands.ForceInit.class,
             TokenCommands.Unlock.class,

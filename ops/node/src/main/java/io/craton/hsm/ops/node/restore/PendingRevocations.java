@@ -38,6 +38,10 @@ import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.object.rules.Exemption;
+import io.craton.hsm.core.object.rules.KeyPolicy;
+import io.craton.hsm.core.object.rules.TokenPolicy;
+import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.UnattendedChange;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UserAndTime;
@@ -188,6 +192,13 @@ public record PendingRevocations(
             case Revocation.OfJwtIssuer(String name) -> change(new ApplicationCommand.RemoveIssuer(name));
             case Revocation.OfApplicationPin it -> revoke(it, deadlineNanos);
             case Revocation.OfUnattended(int slot) -> restrict(slot, new UnattendedChange.Disabled(), deadlineNanos);
+            case Revocation.OfCompatiblePolicy(int slot) ->
+                tighten(
+                        slot,
+                        new TokenPolicy.Change(Optional.of(KeyPolicy.STRICT), List.of(), List.of()),
+                        deadlineNanos);
+            case Revocation.OfExemption(int slot, Exemption exemption) ->
+                tighten(slot, new TokenPolicy.Change(Optional.empty(), List.of(), List.of(exemption)), deadlineNanos);
             case Revocation.OfBreakGlass _ -> signIns.disableBreakGlass();
             case Revocation.OfSignIns it when it.withSecondFactor() -> signIns.resetSecondFactor(it.operator());
             case Revocation.OfSignIns it -> signIns.endSessions(it.operator());
@@ -264,14 +275,33 @@ public record PendingRevocations(
     /** A token that the backup lacks, or that is attended or full, has no such PIN. */
     private void restrict(int slot, UnattendedChange.Restriction change, long deadlineNanos)
             throws UnavailableException {
-        // The token records no result for the request, so its number only has to differ from those in progress.
-        RequestId by = new RequestId(NO_PROCESS, ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE));
-        if (admin.tokenManager().restrict(new SlotId(slot), change, by, deadlineNanos)
+        if (admin.tokenManager().restrict(new SlotId(slot), change, newRequest(), deadlineNanos)
                         instanceof Outcome.Refused<Outcome.Unit>(Fault fault, var _)
                 && !Set.of(Fault.SLOT_ID_INVALID, Fault.ACTION_PROHIBITED, Fault.DEVICE_MEMORY)
                         .contains(fault)) {
             throw new UnavailableException("slot " + slot + " returned " + fault);
         }
+    }
+
+    private void tighten(int slot, TokenPolicy.Change change, long deadlineNanos) throws UnavailableException {
+        SlotId id = new SlotId(slot);
+        if (admin.token(id, deadlineNanos)
+                                .flatMap(token -> admin.tokenManager()
+                                        .configure(
+                                                id,
+                                                new TokenCommand.ConfigureToken(
+                                                        token.view().serial(), change, newRequest()),
+                                                deadlineNanos))
+                        instanceof Outcome.Refused<Outcome.Unit>(Fault fault, var _)
+                && fault != Fault.SLOT_ID_INVALID
+                && fault != Fault.TOKEN_NOT_INITIALIZED) {
+            throw new UnavailableException("slot " + slot + " returned " + fault);
+        }
+    }
+
+    /** The token records no result for the request, so its number only has to differ from those in progress. */
+    private static RequestId newRequest() {
+        return new RequestId(NO_PROCESS, ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE));
     }
 
     /** A refusal means that the backup does not have the application or the grant. */

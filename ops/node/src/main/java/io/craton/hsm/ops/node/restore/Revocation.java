@@ -11,6 +11,8 @@ import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.rules.Exemption;
+import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.formats.record.AuditRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +53,11 @@ sealed interface Revocation {
 
     /** A token was made attended, which also removed the PINs of its applications. */
     record OfUnattended(int slot) implements Revocation {}
+
+    /** A token was given the strict key policy. */
+    record OfCompatiblePolicy(int slot) implements Revocation {}
+
+    record OfExemption(int slot, Exemption exemption) implements Revocation {}
 
     /** The password that the backup has was replaced or disabled. */
     record OfBreakGlass() implements Revocation {}
@@ -109,6 +116,7 @@ sealed interface Revocation {
             case PIN_SET, PIN_REVOKE, PIN_REMOVE -> pin(record);
             case TOKEN_SET_UNATTENDED ->
                 details.path("unattended").asBoolean() ? List.of() : List.of(new OfUnattended(record.slot()));
+            case TOKEN_SET_POLICY -> policy(record, KeyPolicy.STRICT, "forbid");
             case BREAK_GLASS_ROTATE, BREAK_GLASS_DISABLE -> List.of(new OfBreakGlass());
             case OPERATOR_END_SESSIONS -> signIns(details, false);
             case OPERATOR_RESET_SECOND_FACTOR -> signIns(details, true);
@@ -152,6 +160,7 @@ sealed interface Revocation {
                         ? List.of(new OfUnattended(record.slot()))
                         : List.of();
             case JWT_ISSUER_SET -> isInBackup ? List.of(new OfJwtIssuer(name)) : List.of();
+            case TOKEN_SET_POLICY -> policy(record, KeyPolicy.COMPATIBLE, "allow");
             case ROLE_GRANT -> roles(details);
             case APPLICATION_CREATE ->
                 isInBackup ? List.of(new OfApplication(name, false), new OfApplication(name, true)) : List.of();
@@ -213,6 +222,17 @@ sealed interface Revocation {
         return holds.<Revocation>flatMap(hold -> objects(record, "objects")
                         .limit(hold.isOnWholeKey() ? 1 : Long.MAX_VALUE)
                         .map(main -> new OfHold(record.slot(), main, hold)))
+                .toList();
+    }
+
+    private static List<Revocation> policy(AuditRecord record, KeyPolicy keyPolicy, String exemptions) {
+        JsonNode details = record.details();
+        return Stream.<Revocation>concat(
+                        Stream.of(new OfCompatiblePolicy(record.slot()))
+                                .filter(_ -> details.path("keyPolicy").asText().equals(keyPolicy.word())),
+                        Stream.of(details.path(exemptions).asText().split("[\\[\\], ]+"))
+                                .flatMap(word -> Exemption.named(word).stream())
+                                .map(it -> new OfExemption(record.slot(), it)))
                 .toList();
     }
 

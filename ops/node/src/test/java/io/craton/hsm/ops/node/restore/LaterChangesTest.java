@@ -13,6 +13,7 @@ import io.craton.hsm.core.audit.ChainHead;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStates;
+import io.craton.hsm.core.object.rules.Exemption;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -146,6 +147,17 @@ class LaterChangesTest {
                         new Revocation.OfApplicationPin(1, "replaced"),
                         new Revocation.OfApplicationPin(1, "removed"),
                         new Revocation.OfUnattended(2));
+    }
+
+    @Test
+    void doesNotReviveAWeakerPolicyOfAToken() throws IOException {
+        Act.Detail slot = detail("slot", "1");
+        done(1, "token.set-policy", slot, detail("keyPolicy", "strict"), detail("forbid", "[sha1-signing, weak-rsa]"));
+        done(2, "token.set-policy", slot, detail("allow", "[weak-rsa]"));
+
+        assertThat(pending(read(log.toString())))
+                .containsExactly(
+                        new Revocation.OfCompatiblePolicy(1), new Revocation.OfExemption(1, Exemption.SHA1_SIGNING));
     }
 
     @Test

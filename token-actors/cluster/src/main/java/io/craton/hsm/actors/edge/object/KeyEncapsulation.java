@@ -9,32 +9,27 @@ import io.craton.hsm.core.hsm.EncapsulatedKey;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
-import io.craton.hsm.core.object.rules.KeyPolicy;
-import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.crypto.custody.OpenKey;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** Key encapsulation and decapsulation (PKCS#11 3.2, sections 5.18.8 and 5.18.9). Thread-safe. */
 public final class KeyEncapsulation {
     private final ObjectResolver access;
     private final DataPlane data;
     private final ObjectFactory factory;
-    private final Supplier<KeyPolicy> keyPolicy;
 
-    public KeyEncapsulation(
-            ObjectResolver access, DataPlane data, ObjectFactory factory, Supplier<KeyPolicy> keyPolicy) {
+    public KeyEncapsulation(ObjectResolver access, DataPlane data, ObjectFactory factory) {
         this.access = access;
         this.data = data;
         this.factory = factory;
-        this.keyPolicy = keyPolicy;
     }
 
     /**
@@ -44,7 +39,12 @@ public final class KeyEncapsulation {
     public Outcome<EncapsulatedKey> encapsulate(
             Call call, SessionHandle session, OperationSpec use, Template template) {
         return access.openKey(call, session, use.key(), ObjectResolver.Purpose.of(Operation.ENCAPSULATE, use))
-                .flatMap(key -> ObjectRules.encapsulated(key.object().attributes(), template))
+                .flatMap(key -> access.policies()
+                        .completed(
+                                call,
+                                session,
+                                template,
+                                it -> ObjectRules.encapsulated(key.object().attributes(), it)))
                 .map(attributes -> factory.marked(attributes, use.mechanism(), Operation.ENCAPSULATE))
                 .flatMap(attributes -> KeyTransport.wantedBytes(attributes)
                         .flatMap(bytes -> data.protecting(
@@ -78,8 +78,9 @@ public final class KeyEncapsulation {
             Call call, SessionHandle session, OperationSpec use, byte[] ciphertext, Template template) {
         return KeyTransport.renamed(access.open(call, session, use.key()), KeyTransport::ofUnwrappingKey)
                 .map(privateKey -> privateKey.object().attributes())
-                .flatMap(privateKey -> ObjectRules.encapsulated(privateKey, template)
-                        .flatMap(attributes -> permitted(attributes, privateKey, use.mechanism()))
+                .flatMap(privateKey -> access.policies()
+                        .completed(call, session, template, it -> ObjectRules.encapsulated(privateKey, it))
+                        .flatMap(attributes -> permitted(call, session.slot(), attributes, privateKey, use.mechanism()))
                         .flatMap(attributes -> KeyTransport.mayReceive(access, call, session, use, attributes))
                         .map(attributes -> factory.marked(
                                 attributes, List.of(privateKey), use.mechanism(), Operation.DECAPSULATE)))
@@ -97,13 +98,15 @@ public final class KeyEncapsulation {
     }
 
     /** A mechanism that can also unwrap or derive could recover the same key here, so the same rules apply. */
-    private Outcome<Attributes> permitted(Attributes key, Attributes privateKey, Mechanism mechanism) {
-        Optional<KeyRule> violated = Optional.empty();
+    private Outcome<Attributes> permitted(
+            Call call, SlotId slot, Attributes key, Attributes privateKey, Mechanism mechanism) {
+        Outcome<Outcome.Unit> allowed = Outcome.OK;
         if (mechanism.does(Operation.UNWRAP)) {
-            violated = keyPolicy.get().checkUnwrap(key, privateKey, mechanism);
+            allowed =
+                    access.policies().enforce(call, slot, it -> it.keyPolicy().checkUnwrap(key, privateKey, mechanism));
         } else if (mechanism.does(Operation.DERIVE) && mechanism.does(Operation.DECAPSULATE)) {
-            violated = ObjectRules.checkDerive(mechanism, List.of(privateKey), key);
+            allowed = Outcome.enforce(ObjectRules.checkDerive(mechanism, List.of(privateKey), key));
         }
-        return Outcome.enforce(violated).map(_ -> key);
+        return allowed.map(_ -> key);
     }
 }

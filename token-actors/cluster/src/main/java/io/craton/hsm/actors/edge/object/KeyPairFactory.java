@@ -38,7 +38,13 @@ public final class KeyPairFactory {
     public Outcome<KeyPairHandles> generate(Call call, HsmRequest.GenerateKeyPair request) {
         SessionHandle session = request.session();
         Mechanism mechanism = request.mechanism();
-        return ObjectRules.generatedKeyPair(mechanism, request.publicTemplate(), request.privateTemplate())
+        return access.policies()
+                .completed(
+                        call,
+                        session,
+                        request.privateTemplate(),
+                        it -> ObjectRules.generatedKeyPair(mechanism, request.publicTemplate(), it),
+                        KeyPairAttributes::privateKey)
                 .map(pair -> new KeyPairAttributes(
                         factory.marked(pair.publicKey(), mechanism, Operation.GENERATE_KEY_PAIR),
                         factory.marked(pair.privateKey(), mechanism, Operation.GENERATE_KEY_PAIR),

@@ -23,7 +23,6 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectLimits;
 import io.craton.hsm.core.object.Template;
-import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.crypto.custody.CheckedKey;
 import io.craton.hsm.crypto.custody.KeyMaterial;
@@ -33,7 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -43,19 +42,12 @@ public final class KeyTransport {
     private final DataPlane data;
     private final ObjectFactory factory;
     private final Custodians custodians;
-    private final Supplier<KeyPolicy> keyPolicy;
 
-    public KeyTransport(
-            ObjectResolver access,
-            DataPlane data,
-            ObjectFactory factory,
-            Custodians custodians,
-            Supplier<KeyPolicy> keyPolicy) {
+    public KeyTransport(ObjectResolver access, DataPlane data, ObjectFactory factory, Custodians custodians) {
         this.access = access;
         this.data = data;
         this.factory = factory;
         this.custodians = custodians;
-        this.keyPolicy = keyPolicy;
     }
 
     public Outcome<byte[]> wrap(Call call, SessionHandle session, OperationSpec use, ObjectHandle key) {
@@ -81,9 +73,12 @@ public final class KeyTransport {
                                         Operation.WRAP,
                                         use,
                                         valueBytes(key.object()),
-                                        (usable, _) -> Outcome.enforce(keyPolicy
-                                                        .get()
-                                                        .checkWrap(leaving, wrappingKey, use.mechanism()))
+                                        (usable, _) -> access.policies()
+                                                .enforce(
+                                                        call,
+                                                        session.slot(),
+                                                        it -> it.keyPolicy()
+                                                                .checkWrap(leaving, wrappingKey, use.mechanism()))
                                                 .flatMap(_ -> wrap(usable, use, key))),
                                 KeyTransport::ofWrappingKey)));
     }
@@ -124,7 +119,8 @@ public final class KeyTransport {
             BiFunction<Attributes, KeyMaterial, Outcome<T>> store) {
         return renamed(access.open(call, session, use.key()), KeyTransport::ofUnwrappingKey)
                 .map(unwrappingKey -> unwrappingKey.object().attributes())
-                .flatMap(unwrappingKey -> ObjectRules.unwrapped(unwrappingKey, template)
+                .flatMap(unwrappingKey -> access.policies()
+                        .completed(call, session, template, it -> ObjectRules.unwrapped(unwrappingKey, it))
                         .flatMap(attributes -> mayReceive(access, call, session, use, attributes))
                         .map(attributes ->
                                 factory.marked(attributes, List.of(unwrappingKey), use.mechanism(), Operation.UNWRAP))
@@ -134,10 +130,15 @@ public final class KeyTransport {
                                                 session,
                                                 Operation.UNWRAP,
                                                 use,
-                                                usable -> Outcome.enforce(keyPolicy
-                                                                .get()
-                                                                .checkUnwrap(
-                                                                        attributes, unwrappingKey, use.mechanism()))
+                                                usable -> access.policies()
+                                                        .enforce(
+                                                                call,
+                                                                session.slot(),
+                                                                it -> it.keyPolicy()
+                                                                        .checkUnwrap(
+                                                                                attributes,
+                                                                                unwrappingKey,
+                                                                                use.mechanism()))
                                                         .flatMap(_ -> usable.unwrap(
                                                                 use.mechanism(), use.parameters(), wrapped))),
                                         KeyTransport::ofUnwrappingKey)
@@ -198,9 +199,18 @@ public final class KeyTransport {
         OperationSpec use = request.use();
         Template template = request.template();
         List<Attributes> sources = sources(base, others);
-        return ObjectRules.derived(use.mechanism(), base.object().attributes(), template)
-                .flatMap(attributes -> Outcome.enforce(ObjectRules.checkDerive(use.mechanism(), sources, attributes)
-                                .or(() -> keyPolicy.get().checkDerive(use.mechanism(), sources, attributes)))
+        Function<Template, Outcome<Attributes>> rules =
+                it -> ObjectRules.derived(use.mechanism(), base.object().attributes(), it);
+        // A key that contains its sources is not made extractable by a default.
+        return (use.mechanism().inheritsSensitivity()
+                        ? rules.apply(template)
+                        : access.policies().completed(call, session, template, rules))
+                .flatMap(attributes -> Outcome.enforce(ObjectRules.checkDerive(use.mechanism(), sources, attributes))
+                        .flatMap(_ -> access.policies()
+                                .enforce(
+                                        call,
+                                        session.slot(),
+                                        it -> it.keyPolicy().checkDerive(use.mechanism(), sources, attributes)))
                         .map(_ -> ObjectRules.holding(use.mechanism(), sources, attributes)))
                 .map(attributes -> factory.marked(attributes, sources, use.mechanism(), Operation.DERIVE))
                 .flatMap(attributes ->

@@ -138,7 +138,8 @@ public final class ObjectFactory {
     }
 
     private Outcome<Attributes> completed(Call call, SessionHandle session, Template template) {
-        return ObjectRules.created(template)
+        return access.policies()
+                .completed(call, session, template, ObjectRules::created)
                 .map(this::marked)
                 .flatMap(attributes -> checked(call, session, attributes));
     }
@@ -368,7 +369,8 @@ public final class ObjectFactory {
         SessionHandle session = request.session();
         Mechanism mechanism = request.mechanism();
         Template template = request.template();
-        return ObjectRules.generatedSecretKey(mechanism, template)
+        return access.policies()
+                .completed(call, session, template, it -> ObjectRules.generatedSecretKey(mechanism, it))
                 .map(attributes -> marked(attributes, mechanism, Operation.GENERATE))
                 .flatMap(attributes -> checked(call, session, attributes))
                 .flatMap(attributes -> once(
@@ -405,7 +407,8 @@ public final class ObjectFactory {
             Secret password,
             Template template) {
         Pace pace = Mechanism.PKCS5_PBKD2.pace(Operation.GENERATE);
-        return ObjectRules.passwordKey(Mechanism.PKCS5_PBKD2, template)
+        return access.policies()
+                .completed(call, session, template, it -> ObjectRules.passwordKey(Mechanism.PKCS5_PBKD2, it))
                 .map(this::marked)
                 .flatMap(attributes -> checked(call, session, attributes))
                 .flatMap(attributes -> once(

@@ -71,8 +71,12 @@ public final class ObjectFinder {
             }
             Attributes wanted = template.attributes();
             if (BuiltInObjects.matchesClass(wanted)) {
-                return Outcome.done(builtIn.find(
-                        wanted, custodians.mechanisms(session.token().device()), after, limit));
+                return sessions.policies()
+                        .offered(
+                                call,
+                                handle.slot(),
+                                custodians.mechanisms(session.token().device()))
+                        .map(offered -> builtIn.find(wanted, offered, after, limit));
             }
             boolean inToken = !after.isSessionObject() && !place.equals(Optional.of(AttributeValue.of(false)));
             boolean inSessions = !place.equals(Optional.of(AttributeValue.of(true)));

@@ -121,6 +121,12 @@ public final class DataPlane {
                 use,
                 () -> withGrant(call, session, operation, use, inputBytes, resolved -> {
                     EdgeObject object = resolved.object();
+                    if (input.isPresent()
+                            && (operation == Operation.SIGN || operation == Operation.SIGN_RECOVER)
+                            && access.policies().maySign(call, session.slot(), use, input.get())
+                                    instanceof Outcome.Refused<Outcome.Unit> refused) {
+                        return refused.asRefusal();
+                    }
                     if (use.parameters() instanceof MechanismParameters.Subkey subkey) {
                         return charge.pay(object, use)
                                 .flatMap(_ -> custodians.of(session.slot()))
@@ -187,6 +193,8 @@ public final class DataPlane {
                 resolved -> custodians
                         .of(session.slot())
                         .flatMap(custodian -> allowed(custodian, resolved, operation, use)
+                                .flatMap(_ -> access.policies()
+                                        .permits(call, session.slot(), resolved.object(), operation, use))
                                 .flatMap(_ -> access.states()
                                         .permits(call, session.slot(), resolved.object(), operation, use, inputBytes))
                                 .flatMap(_ -> budget.spend(

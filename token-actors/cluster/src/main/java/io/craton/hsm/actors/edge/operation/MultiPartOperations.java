@@ -13,6 +13,7 @@ import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.mechanism.Pace;
 import io.craton.hsm.core.object.rules.ObjectRules;
@@ -251,12 +252,14 @@ public final class MultiPartOperations {
                 .flatMap(_ -> key.resolved().isValid() ? Outcome.OK : Outcome.refused(Fault.OPERATION_NOT_INITIALIZED));
     }
 
-    /** The end date of a key can pass during an operation. */
+    /** The end date of a key can pass during an operation, and the policy of its token can change. */
     private Outcome<Outcome.Unit> checkState(
             Call call, EdgeSession session, ActiveOperation operation, ActiveOperation.KeyInUse key) {
+        SlotId slot = session.handle().slot();
+        EdgeObject object = key.resolved().object();
         return access.states()
-                .permits(
-                        call, session.handle().slot(), key.resolved().object(), operation.operation(), operation.use());
+                .permits(call, slot, object, operation.operation(), operation.use())
+                .flatMap(_ -> access.policies().permits(call, slot, object, operation.operation(), operation.use()));
     }
 
     /** The grants may have changed since the operation began. */

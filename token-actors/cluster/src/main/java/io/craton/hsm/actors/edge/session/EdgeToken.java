@@ -13,6 +13,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lease.HeldLease;
 import io.craton.hsm.core.lease.HeldLease.Entries;
 import io.craton.hsm.core.lease.SearchCache;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,9 @@ public final class EdgeToken {
 
     /** Once set, nothing is cached and no grant is accepted. Guarded by this. */
     private boolean closed;
+
+    /** Comes with every renewal. A change of the policy revokes everything, which clears it. */
+    private volatile @Nullable TokenPolicy policy;
 
     private volatile long settledStamp;
 
@@ -140,6 +144,9 @@ public final class EdgeToken {
         if (lease != before) {
             grant = reply.grant();
         }
+        if (!closed && lease.covers(reply.term(), reply.stamp())) {
+            policy = reply.policy();
+        }
     }
 
     private void granted(long term, long stamp, long askedNanos) {
@@ -196,6 +203,12 @@ public final class EdgeToken {
         return isLeased() && lease.covers(reply.object().term(), reply.object().stamp());
     }
 
+    /** The token's policy, if this node knows it for certain. The lease is checked first, as in {@link #original}. */
+    @Nullable
+    TokenPolicy policy() {
+        return isLeased() ? policy : null;
+    }
+
     /** The recorded state of a key, if this node knows it for certain. */
     KeyStateGate.@Nullable Original original(ObjectHandle key) {
         // The lease is checked first: a new lease is set only after the entries that it does not cover are dropped.
@@ -242,6 +255,7 @@ public final class EdgeToken {
             objects.clear();
             logins.clear();
             originals.clear();
+            policy = null;
         } else if (revision.entries() == Entries.DROP_NAMED) {
             namedApplications.forEach(logins::remove);
             namedObjects.forEach(originals::remove);

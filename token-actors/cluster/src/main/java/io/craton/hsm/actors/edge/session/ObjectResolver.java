@@ -120,6 +120,10 @@ public final class ObjectResolver {
         return states;
     }
 
+    public PolicyGate policies() {
+        return sessions.policies();
+    }
+
     public GrantChecks grants() {
         return grants;
     }

@@ -26,7 +26,6 @@ import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.memory.Footprint;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.residency.ResidencyMachine.Event;
 import io.craton.hsm.core.secret.Secret;
@@ -43,7 +42,6 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -55,7 +53,7 @@ public final class SessionService {
     private final Residencies residencies;
     private final Sealer transit;
     private final int slots;
-    private final Supplier<KeyPolicy> keyPolicy;
+    private final PolicyGate policies;
     private final NewPinSealer newPins;
 
     public SessionService(
@@ -63,14 +61,14 @@ public final class SessionService {
             SessionRegistry registry,
             Sealer transit,
             int slots,
-            Supplier<KeyPolicy> keyPolicy,
+            PolicyGate policies,
             int minPinBytes) {
         this.tokens = tokens;
         this.registry = registry;
         this.residencies = registry.residencies();
         this.transit = transit;
         this.slots = slots;
-        this.keyPolicy = keyPolicy;
+        this.policies = policies;
         this.newPins = new NewPinSealer(transit, minPinBytes);
     }
 
@@ -377,7 +375,8 @@ public final class SessionService {
     public Outcome<Outcome.Unit> mayBecome(Call call, SessionHandle handle, Attributes before, Attributes after) {
         return entrusted(call, handle, before, after)
                 .flatMap(_ -> Outcome.enforce(KeyDates.checkChange(before, after)))
-                .flatMap(_ -> Outcome.enforce(keyPolicy.get().checkChange(before, after)));
+                .flatMap(_ -> policies.enforce(
+                        call, handle.slot(), it -> it.keyPolicy().checkChange(before, after)));
     }
 
     /** Checks that the application may create this object. */
@@ -400,6 +399,10 @@ public final class SessionService {
         return session.isWellFormed() && registry.isKnownSlot(session.slot())
                 ? next.apply(session.slot())
                 : Outcome.refused(Fault.SESSION_HANDLE_INVALID);
+    }
+
+    public PolicyGate policies() {
+        return policies;
     }
 
     public NewPinSealer newPins() {

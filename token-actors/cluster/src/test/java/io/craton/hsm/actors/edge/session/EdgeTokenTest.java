@@ -15,6 +15,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
 import java.util.List;
@@ -38,7 +39,7 @@ class EdgeTokenTest {
     }
 
     private void learns(Optional<Role> login, long stamp) {
-        token.renewed(new TokenReply.Renewed(TERM, stamp, 1), System.nanoTime());
+        token.renewed(new TokenReply.Renewed(TERM, stamp, 1, TokenPolicy.DEFAULT), System.nanoTime());
         token.store(APPLICATION, new TokenReply.SessionFacts(true, login, TERM, stamp));
     }
 

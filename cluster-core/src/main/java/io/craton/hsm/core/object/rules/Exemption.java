@@ -1,0 +1,58 @@
+package io.craton.hsm.core.object.rules;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Something that a token does only if its {@link TokenPolicy} allows it, because a program needs it. */
+public enum Exemption {
+    /** Has no effect in approved mode. */
+    SHA1_SIGNING("sha1-signing", "signatures with SHA-1"),
+    /** Has no effect in approved mode. */
+    WEAK_RSA("weak-rsa", "verifying with RSA keys below 2048 bits"),
+    /** Standard mode always does this. */
+    PREHASHED_SIGNING("prehashed-signing", "signatures over a supplied hash in approved mode"),
+    EXTRACTABLE_SESSION_KEYS("extractable-session-keys", "session keys that are extractable by default");
+
+    private final String word;
+    private final String description;
+
+    Exemption(String word, String description) {
+        this.word = word;
+        this.description = description;
+    }
+
+    /** The name in commands, files and stored data. It never changes. */
+    public String word() {
+        return word;
+    }
+
+    /** What it allows, to follow "The token allows". */
+    public String description() {
+        return description;
+    }
+
+    public static Optional<Exemption> named(String word) {
+        return Stream.of(values()).filter(it -> it.word.equals(word)).findFirst();
+    }
+
+    public static List<String> words() {
+        return Stream.of(values()).map(Exemption::word).toList();
+    }
+
+    /** The exemption under which the rule does not apply. */
+    public static Optional<Exemption> from(KeyRule rule) {
+        return Optional.ofNullable(
+                switch (rule) {
+                    case SHA1_SIGNATURE, SHA1_HASH_SIGNED -> SHA1_SIGNING;
+                    case WEAK_RSA_KEY -> WEAK_RSA;
+                    case SUPPLIED_HASH -> PREHASHED_SIGNING;
+                    default -> null;
+                });
+    }
+
+    /** A sentence for a caller whose request needs this exemption. */
+    public String advice() {
+        return "An operator can allow " + description + " with 'craton-admin token policy --allow " + word + "'.";
+    }
+}

@@ -1,0 +1,240 @@
+package io.craton.hsm.actors.edge;
+
+import static io.craton.hsm.actors.edge.TestApplication.assertRefused;
+import static io.craton.hsm.actors.edge.TestApplication.done;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.Input;
+import io.craton.hsm.core.hsm.OperationSpec;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.MechanismParameters.None;
+import io.craton.hsm.core.mechanism.NamedCurve;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.AttributeValue;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.rules.Exemption;
+import io.craton.hsm.core.object.rules.KeyPolicy;
+import io.craton.hsm.core.object.rules.TokenPolicy;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The policy of a token, as an application on a follower sees it. */
+@ExtendWith(FakeCluster.Shared.class)
+class PolicyGateTest {
+    private static final byte[] SHA1_HASH = new byte[20];
+    private static final TokenPolicy COMPATIBLE = new TokenPolicy(KeyPolicy.COMPATIBLE, List.of());
+
+    private final FakeCluster cluster;
+    private final SlotId slot;
+    private final TestApplication application;
+    private final SessionHandle session;
+
+    PolicyGateTest(FakeCluster cluster) {
+        this.cluster = cluster;
+        cluster.leadElsewhereThan("n2");
+        slot = cluster.freshSlot();
+        TestApplication.initialize(cluster, slot);
+        application = new TestApplication(cluster, "n2");
+        session = application.openLoggedIn(slot);
+    }
+
+    @AfterEach
+    void heal() {
+        cluster.heal("n2");
+    }
+
+    @Test
+    void signsWithSha1OnlyWhileItsOwnTokenAllowsIt() {
+        ObjectHandle key = application.ecPair(session, true).privateKey();
+        SessionHandle other = application.openLoggedIn(cluster.commonSlot());
+        ObjectHandle otherKey = application.ecPair(other, false).privateKey();
+        assertRefusesSha1(session, key);
+
+        allow(Exemption.SHA1_SIGNING);
+
+        done(application.sign(session, Mechanism.ECDSA_SHA1, key, SHA1_HASH));
+        done(application.sign(session, Mechanism.ECDSA, key, SHA1_HASH));
+        assertThat(offersSha1(application)).isTrue();
+        assertThat(offersSha1(new TestApplication(cluster, "n3"))).isTrue();
+        assertRefusesSha1(other, otherKey);
+
+        allow();
+
+        assertRefusesSha1(session, key);
+        assertThat(offersSha1(application)).isFalse();
+        application.close(other);
+    }
+
+    @Test
+    void aNodeThatMissesAStricterPolicyStopsUsingTheOldOne() {
+        allow(Exemption.SHA1_SIGNING);
+        // A private object would need the lease for its login.
+        Attributes curve = Attributes.builder()
+                .put(AttributeType.EC_PARAMS, NamedCurve.P_256.ecParams())
+                .build();
+        Attributes visible =
+                Attributes.builder().put(AttributeType.PRIVATE, false).build();
+        ObjectHandle key = done(ask(new HsmRequest.GenerateKeyPair(
+                        session, Mechanism.EC_KEY_PAIR_GEN, Template.of(curve), Template.of(visible))))
+                .privateKey();
+        OperationSpec use = new OperationSpec(Mechanism.ECDSA_SHA1, None.NONE, key);
+        done(application.sign(session, Mechanism.ECDSA_SHA1, key, SHA1_HASH));
+        done(ask(new HsmRequest.BeginOperation(session, 1, Operation.SIGN, use)));
+
+        // Nothing but the end of its lease stops a node that does not know that it is cut off.
+        cluster.loseMessagesOf("n2");
+        allow();
+
+        assertRefused(
+                application
+                        .at()
+                        .ask(
+                                application.call(Duration.ofMillis(100)),
+                                new HsmRequest.Sign(session, use, Input.of(SHA1_HASH))),
+                Fault.DEVICE_ERROR);
+        // What every policy allows needs no lease.
+        done(application.sign(session, Mechanism.ECDSA_SHA256, key, SHA1_HASH));
+        cluster.heal("n2");
+        assertRefused(ask(new HsmRequest.FinishOperation(session, 1)), Fault.MECHANISM_INVALID);
+    }
+
+    @Test
+    void appliesTheKeyPolicyToWrappingAndToChangesAtTheLeader() {
+        ObjectHandle wrapping = aes(true, AttributeType.WRAP, AttributeType.DECRYPT);
+        ObjectHandle sensitive = aes(true, AttributeType.EXTRACTABLE);
+        assertRefused(wrap(wrapping, sensitive), Fault.KEY_NOT_WRAPPABLE);
+        assertRefused(gainWrap(sensitive), Fault.ATTRIBUTE_READ_ONLY);
+
+        cluster.setPolicy(slot, COMPATIBLE);
+        done(wrap(wrapping, sensitive));
+        done(gainWrap(sensitive));
+
+        allow();
+        assertRefused(wrap(wrapping, sensitive), Fault.KEY_NOT_WRAPPABLE);
+    }
+
+    @Test
+    void makesOnlySessionKeysExtractableAndOnlyIfTheirTemplateIsSilent() {
+        assertThat(flag(application.aesKey(session, false), AttributeType.EXTRACTABLE))
+                .isFalse();
+
+        allow(Exemption.EXTRACTABLE_SESSION_KEYS);
+
+        ObjectHandle key = application.aesKey(session, false);
+        assertThat(flag(key, AttributeType.EXTRACTABLE)).isTrue();
+        assertThat(flag(key, AttributeType.NEVER_EXTRACTABLE)).isFalse();
+        assertThat(flag(application.ecPair(session, false).privateKey(), AttributeType.EXTRACTABLE))
+                .isTrue();
+        assertThat(flag(application.aesKey(session, true), AttributeType.EXTRACTABLE))
+                .isFalse();
+        assertThat(flag(
+                        generate(TestApplication.aes(false).toBuilder().put(AttributeType.EXTRACTABLE, false)),
+                        AttributeType.EXTRACTABLE))
+                .isFalse();
+    }
+
+    @Test
+    void theTemplateOfAnUnwrappingKeyTakesPrecedenceOverTheDefault() {
+        allow(Exemption.EXTRACTABLE_SESSION_KEYS);
+        Attributes confined =
+                Attributes.builder().put(AttributeType.EXTRACTABLE, false).build();
+        ObjectHandle plain = aes(false, AttributeType.WRAP, AttributeType.UNWRAP);
+        ObjectHandle confining = generate(uses(false, AttributeType.WRAP, AttributeType.UNWRAP)
+                .put(AttributeType.UNWRAP_TEMPLATE, AttributeValue.of(confined)));
+
+        assertThat(flag(unwrappedBy(plain), AttributeType.EXTRACTABLE)).isTrue();
+        assertThat(flag(unwrappedBy(confining), AttributeType.EXTRACTABLE)).isFalse();
+    }
+
+    @Test
+    void theSecurityOfficerDoesNotChangeThePolicyByInitialisingTheToken() {
+        cluster.setPolicy(slot, COMPATIBLE);
+        application.close(session);
+
+        application.initToken(slot);
+
+        assertThat(done(ask(new HsmRequest.GetToken(slot))).policy()).isEqualTo(COMPATIBLE);
+    }
+
+    private void allow(Exemption... exemptions) {
+        cluster.setPolicy(slot, new TokenPolicy(KeyPolicy.STRICT, List.of(exemptions)));
+    }
+
+    private <R> Outcome<R> ask(HsmRequest<R> request) {
+        return application.at().ask(application.call(), request);
+    }
+
+    private void assertRefusesSha1(SessionHandle in, ObjectHandle key) {
+        assertRefused(application.sign(in, Mechanism.ECDSA_SHA1, key, SHA1_HASH), Fault.MECHANISM_INVALID);
+        assertRefused(application.sign(in, Mechanism.ECDSA, key, SHA1_HASH), Fault.DATA_INVALID);
+    }
+
+    private boolean offersSha1(TestApplication to) {
+        return done(to.at().mechanisms(to.call(), slot)).stream()
+                .anyMatch(it -> it.mechanism() == Mechanism.ECDSA_SHA1
+                        && it.operations().contains(Operation.SIGN));
+    }
+
+    /** An unextractable AES key with only these flags. */
+    private static Attributes.Builder uses(boolean onToken, AttributeType... flags) {
+        Attributes.Builder key = TestApplication.aes(onToken).toBuilder();
+        List.of(
+                        AttributeType.ENCRYPT,
+                        AttributeType.DECRYPT,
+                        AttributeType.SIGN,
+                        AttributeType.VERIFY,
+                        AttributeType.DERIVE,
+                        AttributeType.WRAP,
+                        AttributeType.EXTRACTABLE)
+                .forEach(flag -> key.put(flag, false));
+        List.of(flags).forEach(flag -> key.put(flag, true));
+        return key;
+    }
+
+    private ObjectHandle aes(boolean onToken, AttributeType... flags) {
+        return generate(uses(onToken, flags));
+    }
+
+    private ObjectHandle generate(Attributes.Builder key) {
+        return done(ask(new HsmRequest.GenerateKey(session, Mechanism.AES_KEY_GEN, Template.of(key.build()))));
+    }
+
+    private Outcome<byte[]> wrap(ObjectHandle wrapping, ObjectHandle key) {
+        return ask(
+                new HsmRequest.WrapKey(session, new OperationSpec(Mechanism.AES_KEY_WRAP, None.NONE, wrapping), key));
+    }
+
+    private ObjectHandle unwrappedBy(ObjectHandle key) {
+        byte[] wrapped = done(wrap(key, application.aesKey(session, false)));
+        Attributes wanted = Attributes.builder()
+                .put(ObjectClass.SECRET_KEY)
+                .put(KeyType.AES)
+                .build();
+        return done(ask(new HsmRequest.UnwrapKey(
+                session, new OperationSpec(Mechanism.AES_KEY_WRAP, None.NONE, key), wrapped, Template.of(wanted))));
+    }
+
+    private Outcome<Outcome.Unit> gainWrap(ObjectHandle key) {
+        return ask(new HsmRequest.SetAttributes(
+                session,
+                key,
+                Template.of(Attributes.builder().put(AttributeType.WRAP, true).build())));
+    }
+
+    private boolean flag(ObjectHandle key, AttributeType flag) {
+        return done(ask(new HsmRequest.GetPublicAttributes(session, key))).flag(flag);
+    }
+}
