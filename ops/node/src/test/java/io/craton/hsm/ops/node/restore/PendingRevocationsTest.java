@@ -140,7 +140,24 @@ class PendingRevocationsTest {
         assertThat(find("deleted").deletion()).isEmpty();
     }
 
-    private void loseOnAllVersions(String name, KeyChange... changes) {
+    @Test
+void constrainsKeysAgainUnlessTheConstraintWasLifted() throws IOException {
+loseOnAllVersions("old", edit(new KeyEdit.MinEncryptionVersion(3), new KeyEdit.MinDecryptionVersion(2)));
+loseOnAllVersions("lowered", edit(new KeyEdit.MinDecryptionVersion(3)), edit(new KeyEdit.MinDecryptionVersion(1)));
+loseOnAllVersions("expired", edit(new KeyEdit.Expires(1), new KeyEdit.DeletionProtection(true), new KeyEdit.PermittedOperations(List.of(Operation.VERIFY))));
+
+restore();
+
+assertThat(states("old")).containsExactly(KeyState.DISABLED, KeyState.RESTRICTED, KeyState.ACTIVE);
+assertThat(states("lowered")).containsOnly(KeyState.ACTIVE);
+assertThat(states("expired")).containsExactly(KeyState.ACTIVE, KeyState.ACTIVE, KeyState.RESTRICTED);
+assertThat(find("expired").constraints().isDeletionProtected()).isTrue();
+assertThat(find("expired").current().constraints().permitted()).containsExactly(Operation.VERIFY);
+}
+
+private static KeyChange edit(KeyEdit... edits) { return new KeyChange.Edit(List.of(edits), false); }
+
+private void loseOnAllVersions(String name, KeyChange... changes) {
         Key key = withThreeVersions(name);
         for (KeyChange change : changes) {
             lose(
