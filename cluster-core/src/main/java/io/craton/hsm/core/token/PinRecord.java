@@ -1,6 +1,7 @@
 package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.id.OwnerId;
+import io.craton.hsm.core.secret.WrappedSecret;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 

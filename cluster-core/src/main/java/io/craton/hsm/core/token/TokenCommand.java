@@ -10,6 +10,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.object.rules.TokenPolicy;
+import io.craton.hsm.core.secret.WrappedSecret;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.usage.UsageReport;
 import io.craton.hsm.core.usage.UserAndTime;

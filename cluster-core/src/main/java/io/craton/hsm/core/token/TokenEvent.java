@@ -17,6 +17,7 @@ import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.limit.LimitEvent;
 import io.craton.hsm.core.object.rules.TokenPolicy;
+import io.craton.hsm.core.secret.WrappedSecret;
 import io.craton.hsm.core.usage.UsageReport;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.util.List;

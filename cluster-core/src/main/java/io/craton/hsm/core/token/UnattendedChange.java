@@ -2,6 +2,7 @@ package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.OwnerId;
+import io.craton.hsm.core.secret.WrappedSecret;
 
 /** A change of a token's {@link Unattended} state. */
 public sealed interface UnattendedChange {

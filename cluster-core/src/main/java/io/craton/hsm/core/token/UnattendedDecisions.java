@@ -4,6 +4,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.OwnerId;
+import io.craton.hsm.core.secret.WrappedSecret;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.token.Unattended.ApplicationPin;
 import java.nio.charset.StandardCharsets;

@@ -28,6 +28,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.TokenPolicy;
+import io.craton.hsm.core.secret.WrappedSecret;
 import io.craton.hsm.core.token.TokenCommand.PinUse;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.usage.UsageReport;

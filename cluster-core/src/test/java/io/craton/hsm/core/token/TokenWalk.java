@@ -8,6 +8,7 @@ import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.secret.SealedMaterial;
+import io.craton.hsm.core.secret.WrappedSecret;
 import io.craton.hsm.core.token.TokenCommand.PinUse;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import java.util.ArrayList;

@@ -14,6 +14,7 @@ import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.memory.TokenFootprint;
+import io.craton.hsm.core.secret.WrappedSecret;
 import io.craton.hsm.core.token.TokenCommand.PinUse;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

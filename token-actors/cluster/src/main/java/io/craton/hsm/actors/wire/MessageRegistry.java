@@ -367,7 +367,7 @@ public final class MessageRegistry {
     private static final List<Entry> KEYS = List.of(
             new Entry(660, TokenMessage.ChangeKey.class),
             new Entry(661, TokenMessage.AskAboutKeys.class),
-            new Entry(1100, KeyCreation.class),
+            new Entry(1099, KeyCreation.class),
             new Entry(662, KeyRule.class),
             new Entry(663, TokenReply.KeyDone.class),
             new Entry(664, TokenReply.KeysRead.class),

@@ -29,10 +29,12 @@ import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.token.Unattended;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.applications.ApplicationService;
@@ -141,23 +143,31 @@ class PendingRevocationsTest {
     }
 
     @Test
-void constrainsKeysAgainUnlessTheConstraintWasLifted() throws IOException {
-loseOnAllVersions("old", edit(new KeyEdit.MinEncryptionVersion(3), new KeyEdit.MinDecryptionVersion(2)));
-loseOnAllVersions("lowered", edit(new KeyEdit.MinDecryptionVersion(3)), edit(new KeyEdit.MinDecryptionVersion(1)));
-loseOnAllVersions("expired", edit(new KeyEdit.Expires(1), new KeyEdit.DeletionProtection(true), new KeyEdit.PermittedOperations(List.of(Operation.VERIFY))));
+    void constrainsKeysAgainUnlessTheConstraintWasLifted() throws IOException {
+        loseOnAllVersions("old", edit(new KeyEdit.MinEncryptionVersion(3), new KeyEdit.MinDecryptionVersion(2)));
+        loseOnAllVersions(
+                "lowered", edit(new KeyEdit.MinDecryptionVersion(3)), edit(new KeyEdit.MinDecryptionVersion(1)));
+        loseOnAllVersions(
+                "expired",
+                edit(
+                        new KeyEdit.Expires(1),
+                        new KeyEdit.DeletionProtection(true),
+                        new KeyEdit.PermittedOperations(List.of(Operation.VERIFY))));
 
-restore();
+        restore();
 
-assertThat(states("old")).containsExactly(KeyState.DISABLED, KeyState.RESTRICTED, KeyState.ACTIVE);
-assertThat(states("lowered")).containsOnly(KeyState.ACTIVE);
-assertThat(states("expired")).containsExactly(KeyState.ACTIVE, KeyState.ACTIVE, KeyState.RESTRICTED);
-assertThat(find("expired").constraints().isDeletionProtected()).isTrue();
-assertThat(find("expired").current().constraints().permitted()).containsExactly(Operation.VERIFY);
-}
+        assertThat(states("old")).containsExactly(KeyState.DISABLED, KeyState.RESTRICTED, KeyState.ACTIVE);
+        assertThat(states("lowered")).containsOnly(KeyState.ACTIVE);
+        assertThat(states("expired")).containsExactly(KeyState.ACTIVE, KeyState.ACTIVE, KeyState.RESTRICTED);
+        assertThat(find("expired").constraints().isDeletionProtected()).isTrue();
+        assertThat(find("expired").current().constraints().permitted()).containsExactly(Operation.VERIFY);
+    }
 
-private static KeyChange edit(KeyEdit... edits) { return new KeyChange.Edit(List.of(edits), false); }
+    private static KeyChange edit(KeyEdit... edits) {
+        return new KeyChange.Edit(List.of(edits), false);
+    }
 
-private void loseOnAllVersions(String name, KeyChange... changes) {
+    private void loseOnAllVersions(String name, KeyChange... changes) {
         Key key = withThreeVersions(name);
         for (KeyChange change : changes) {
             lose(

@@ -1,4 +1,4 @@
-package io.craton.hsm.core.token;
+package io.craton.hsm.core.secret;
 
 import io.craton.hsm.core.Octets;
 
