@@ -32,6 +32,7 @@
     @template.ui.field(label = "Tags (optional)", name = "tags", hint = TagNotation.HINT)
     @template.ui.field(label = "ID (optional)", name = "id", pattern = "([0-9a-fA-F]{2})*", hint = "Hexadecimal. The key gets a random ID if you leave it empty.")
     @template.ui.check(label = "Extractable", name = "extractable", hint = "The key can be wrapped and transferred to other tokens.")
+    @template.ui.check(label = "Bound to its usage", name = "bound", hint = "The key allows only the mechanisms of its usage, such as AES-GCM.")
   `)
 @endif
 @if(frame.may(AdminOperation.KEY_IMPORT))

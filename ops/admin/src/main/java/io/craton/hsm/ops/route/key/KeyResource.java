@@ -76,7 +76,10 @@ final class KeyResource {
                 () -> {
                     String token = Wording.quote(call.keys().tokenLabel());
                     Key.Version made = call.keys()
-                            .generate(request.label(), spec, properties)
+                            .generate(
+                                    request.label(),
+                                    spec,
+                                    KeyCall.isSet(request.bound()) ? properties.bound() : properties)
                             .selectedVersion();
                     return new Generated(
                             KeyWords.handle(made.handle()),

@@ -224,7 +224,7 @@ class TokenResourcesTest {
         return call(
                 "POST",
                 SESSIONS + "/keys",
-                new GenerateRequest(type, type, null, null, null, null, parameters, null, null, null, null),
+                new GenerateRequest(type, type, null, null, null, null, parameters, null, null, null, null, null),
                 "token-session",
                 session);
     }
@@ -345,7 +345,7 @@ class TokenResourcesTest {
         return call(
                 "POST",
                 SESSIONS + "/keys",
-                new GenerateRequest(type, "key " + ++made, id, bits, curve, null, null, null, null, null, null),
+                new GenerateRequest(type, "key " + ++made, id, bits, curve, null, null, null, null, null, null, null),
                 "token-session",
                 session);
     }

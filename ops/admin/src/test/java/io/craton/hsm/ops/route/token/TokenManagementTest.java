@@ -264,7 +264,7 @@ class TokenManagementTest {
         value(
                 call(
                         AdminOperation.KEY_GENERATE,
-                        new GenerateRequest(type, type, null, null, null, null, null, null, null, null, null),
+                        new GenerateRequest(type, type, null, null, null, null, null, null, null, null, null, null),
                         "token-session",
                         session),
                 Generated.class);

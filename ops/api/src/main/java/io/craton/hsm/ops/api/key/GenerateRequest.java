@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param validFrom the first day of use in UTC, as YYYY-MM-DD
  * @param validUntil the last day of use
  * @param tags for example {@code env=prod,team=shop}
+ * @param bound whether the key allows only the mechanisms of its usage; default false
  */
 public record GenerateRequest(
         String type,
@@ -28,4 +29,4 @@ public record GenerateRequest(
         @Nullable Boolean extractable,
         @Nullable String validFrom,
         @Nullable String validUntil,
-        @Nullable String tags) {}
+        @Nullable String tags, @Nullable Boolean bound) {}

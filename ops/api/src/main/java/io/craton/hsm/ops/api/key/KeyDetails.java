@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param uri the PKCS#11 URI of the main object (RFC 7512)
  * @param keptIn where the value of the main object is: {@code the cluster}, or {@code device NAME}
  * @param protection sentences on whether the key can leave the token, and on its origin
+ * @param mechanisms the only ones that the key allows; empty if it allows all
  * @param publicKey PEM; absent if there is none
  * @param openSshKey the public key as a line of {@code authorized_keys}; absent if OpenSSH does not know its type
  * @param days the last 30 days in UTC, oldest first
@@ -30,6 +31,7 @@ public record KeyDetails(
         List<ObjectView> objects,
         String keptIn,
         List<String> protection,
+        List<String> mechanisms,
         String uniqueId,
         String uri,
         @Nullable String publicKey,

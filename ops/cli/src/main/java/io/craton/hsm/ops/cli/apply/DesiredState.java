@@ -53,6 +53,7 @@ record DesiredState(
             String type,
             @Nullable List<String> usage,
             @Nullable Boolean extractable,
+            @Nullable Boolean bound,
             @Nullable Map<String, String> tags,
             @Nullable Rotation rotation,
             @Nullable Map<String, Limit> limits) {

@@ -93,7 +93,7 @@ final class KeyPlanner {
                         ? null
                         : TagNotation.text(DesiredState.orEmpty(wanted.tags())));
         var request =
-                new GenerateRequest(wanted.type(), name, null, null, null, usage, null, extractable, null, null, tags);
+                new GenerateRequest(wanted.type(), name, null, null, null, usage, null, extractable, null, null, tags, settings.of("bound", null, wanted.bound()));
         subject.add(
                         Plan.Action.add,
                         settings.after("generate " + KeySpec.named(wanted.type())),
@@ -102,7 +102,7 @@ final class KeyPlanner {
         subject.barrier();
     }
 
-    private boolean matchesFixedProperties(KeyEntry present, DesiredState.Key wanted) {
+    private boolean matchesFixedProperties(KeyEntry present, DesiredState.Key wanted) throws CliException {
         Differences fixed = new Differences();
         boolean hasSecret = List.of("key-pair", "private-key", "secret-key").contains(present.kind());
         fixed.of("name", present.name(), name);
@@ -111,6 +111,9 @@ final class KeyPlanner {
                 hasSecret ? present.algorithm() : present.kind(),
                 KeySpec.named(wanted.type()).toString());
         fixed.of("extractable", present.extractable() != null, wanted.extractable());
+        if (wanted.bound() != null) {
+            fixed.of("bound", !read(KeyApi.SHOW).mechanisms().isEmpty(), wanted.bound());
+        }
         if (wanted.usage() != null) {
             fixed.of(
                     "usage",

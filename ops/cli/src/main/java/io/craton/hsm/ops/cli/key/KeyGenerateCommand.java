@@ -62,6 +62,9 @@ final class KeyGenerateCommand extends AdminCommand {
     @Option(names = "--extractable", description = "Allow the key to be wrapped and transferred to other tokens.")
     private boolean extractable;
 
+    @Option(names = "--bound", description = "Allow only the mechanisms of its usage, such as AES-GCM for encrypt.")
+    private boolean bound;
+
     @Option(names = "--valid-from", paramLabel = "DATE", description = "First day of use in UTC, as YYYY-MM-DD.")
     private @Nullable String validFrom;
 
@@ -96,7 +99,7 @@ final class KeyGenerateCommand extends AdminCommand {
             throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
         }
         GenerateRequest request = new GenerateRequest(
-                type, label, id, bits, curve, usage, parameters, extractable, validFrom, validUntil, tags);
+                type, label, id, bits, curve, usage, parameters, extractable, validFrom, validUntil, tags, bound);
         return login.within(client(), (client, session) -> {
             progress("Generating...");
             return report(client.call(KeyApi.GENERATE, request, session), Generated::words);
