@@ -2,6 +2,7 @@ package io.craton.hsm.core.hsm;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
@@ -42,7 +43,8 @@ public record OperationSpec(
 
     /** The operation that the constraints of the key must permit. */
     public Operation constrainedAs(Operation operation) {
-        if (!wrapsData || (operation != Operation.ENCRYPT && operation != Operation.DECRYPT)) {
+        boolean isKeyWrap = mechanism.algorithm() == Algorithm.AES_KW || mechanism.algorithm() == Algorithm.AES_KWP;
+        if (!(wrapsData || isKeyWrap) || (operation != Operation.ENCRYPT && operation != Operation.DECRYPT)) {
             return operation;
         }
         return operation == Operation.ENCRYPT ? Operation.WRAP : Operation.UNWRAP;

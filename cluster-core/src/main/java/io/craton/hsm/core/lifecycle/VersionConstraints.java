@@ -4,6 +4,7 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.rules.KeyRule;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What applications have set for one version of a key or secret. Unlike a change of state, each of these can be undone.
@@ -130,6 +131,22 @@ public record VersionConstraints(
             return Optional.of(KeyRule.BELOW_MINIMUM_VERSION);
         }
         return isInPeriodAt(millis) ? checkEnabled(millis) : Optional.of(KeyRule.KEY_OUTSIDE_PERIOD);
+    }
+
+    /**
+     * The rule that forbids one of the further operations that a use amounts to, if any. The end of the period does not,
+     * because the use may be the only way to read existing data.
+     */
+    public Optional<KeyRule> checkEffects(Set<Operation> operations, long millis) {
+        for (Operation operation : operations) {
+            if (!permits(operation)) {
+                return Optional.of(KeyRule.OPERATION_NOT_PERMITTED);
+            }
+            if (millis < processStartMillis && KeyState.RESTRICTED.permits(operation)) {
+                return Optional.of(KeyRule.KEY_OUTSIDE_PERIOD);
+            }
+        }
+        return Optional.empty();
     }
 
     /** The rule that forbids the operation, if any. */

@@ -60,6 +60,13 @@ public record KeyDescription(Key.Version version) {
                 .toList();
     }
 
+    /** The names of the only mechanisms that it allows. Empty if it allows all. */
+    public List<String> mechanisms() {
+        return attributes().mechanisms(AttributeType.ALLOWED_MECHANISMS).stream()
+                .map(Mechanism::name)
+                .toList();
+    }
+
     public Optional<LocalDate> validFrom() {
         return days(AttributeType.START_DATE, AttributeType.VENDOR_START_TIME).max(Comparator.naturalOrder());
     }
@@ -126,10 +133,10 @@ public record KeyDescription(Key.Version version) {
         } else if (!main().isPrivate()) {
             sentences.add("Can be used without a PIN.");
         }
-        List<Mechanism> allowed = key.mechanisms(AttributeType.ALLOWED_MECHANISMS);
+        List<String> allowed = mechanisms();
         if (!allowed.isEmpty()) {
             sentences.add("Allows only the " + (allowed.size() == 1 ? "mechanism " : "mechanisms ")
-                    + KeyWords.list(allowed.stream().map(Mechanism::name).toList()) + ".");
+                    + KeyWords.list(allowed) + ".");
         } else {
             sentences.add("Allows every mechanism of its type and usages.");
         }

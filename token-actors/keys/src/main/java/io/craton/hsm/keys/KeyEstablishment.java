@@ -128,8 +128,7 @@ public final class KeyEstablishment {
 
     /**
      * Wraps a key that the caller holds, with AES-KWP, AES-KW or RSA-OAEP. To the token this is an encryption, with that
-     * usage, right and limit. Secret keys that can wrap keys of the token are refused under every key policy, so that
-     * {@link #unwrapData} cannot reveal those.
+     * usage, right and limit.
      */
     public Result wrapData(String name, byte[] value) {
         KeyOperations.checkLength("key to wrap", value, MAX_DATA_KEY_BYTES);

@@ -6,7 +6,6 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -83,17 +82,11 @@ public record VersionDetails(Key.Version version) {
 
     private boolean hasUsage(Operation operation) {
         return switch (operation) {
-            case WRAP -> !wrapsKeys() && hasUsage(Operation.ENCRYPT);
-            case UNWRAP -> !wrapsKeys() && hasUsage(Operation.DECRYPT);
+            case WRAP -> hasUsage(Operation.ENCRYPT);
+            case UNWRAP -> hasUsage(Operation.DECRYPT);
             default ->
                 version.parts().stream()
                         .anyMatch(part -> part.attributes().flag(AttributeType.valueOf(operation.name())));
         };
-    }
-
-    /** Whether it is a secret key that may protect keys of the token. */
-    public boolean wrapsKeys() {
-        return version.main().is(ObjectClass.SECRET_KEY)
-                && (attributes().flag(AttributeType.WRAP) || attributes().flag(AttributeType.UNWRAP));
     }
 }

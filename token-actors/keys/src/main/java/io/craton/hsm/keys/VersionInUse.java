@@ -68,12 +68,6 @@ public final class VersionInUse {
         this.subkey = SubkeyUse.of(attributes, purpose, choice, context, this::subject);
         this.scheme = scheme(purpose, subkey.attributes(attributes));
         this.wrapsData = purpose == Scheme.Purpose.DATA_WRAPPING;
-        if (wrapsData && details.wrapsKeys()) {
-            throw Refusal.of(
-                    Fault.KEY_FUNCTION_NOT_PERMITTED,
-                    subject()
-                            + " can wrap keys of the token, so it does not wrap or unwrap data. Use a key whose only usage is encrypt.");
-        }
     }
 
     /** If the key allows no mechanism that fits, the token gets the usual one, and refuses and records the use. */

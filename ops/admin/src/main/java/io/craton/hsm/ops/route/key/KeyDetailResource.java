@@ -5,8 +5,6 @@ import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.Pkcs11Uri;
-import io.craton.hsm.core.mechanism.Mechanism;
-import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.usage.KeyHistory;
 import io.craton.hsm.core.usage.KeyUser;
@@ -79,9 +77,7 @@ final class KeyDetailResource {
                 objects.stream().map(KeyRecords::whole).toList(),
                 device.map(it -> "device " + it).orElse("the cluster"),
                 new KeyDescription(version).protection(),
-                main.attributes().mechanisms(AttributeType.ALLOWED_MECHANISMS).stream()
-                        .map(Mechanism::name)
-                        .toList(),
+                new KeyDescription(version).mechanisms(),
                 ManagedObject.uniqueId(key.selecting(version)),
                 Pkcs11Uri.of(
                         keys.tokenLabel(), main.attributes(), version.main().isKey() && !hasOwnLabel(keys, main)),

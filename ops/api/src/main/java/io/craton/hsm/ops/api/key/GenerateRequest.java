@@ -29,4 +29,5 @@ public record GenerateRequest(
         @Nullable Boolean extractable,
         @Nullable String validFrom,
         @Nullable String validUntil,
-        @Nullable String tags, @Nullable Boolean bound) {}
+        @Nullable String tags,
+        @Nullable Boolean bound) {}

@@ -92,8 +92,19 @@ final class KeyPlanner {
                 DesiredState.orEmpty(wanted.tags()).isEmpty()
                         ? null
                         : TagNotation.text(DesiredState.orEmpty(wanted.tags())));
-        var request =
-                new GenerateRequest(wanted.type(), name, null, null, null, usage, null, extractable, null, null, tags, settings.of("bound", null, wanted.bound()));
+        var request = new GenerateRequest(
+                wanted.type(),
+                name,
+                null,
+                null,
+                null,
+                usage,
+                null,
+                extractable,
+                null,
+                null,
+                tags,
+                settings.of("bound", null, wanted.bound()));
         subject.add(
                         Plan.Action.add,
                         settings.after("generate " + KeySpec.named(wanted.type())),

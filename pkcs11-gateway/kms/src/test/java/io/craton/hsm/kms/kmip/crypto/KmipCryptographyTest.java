@@ -285,6 +285,8 @@ class KmipCryptographyTest {
                 .isNotEmpty();
         assertThatThrownBy(() -> kmip.call(Operation.ENCRYPT, key, GCM, DATA, NONCE))
                 .hasMessageContaining("key_ops");
+        assertThatThrownBy(() -> kmip.call(Operation.ENCRYPT, key, with(BlockCipherMode.NIST_KEY_WRAP), DATA))
+                .hasMessageContaining("key_ops");
     }
 
     @Test

@@ -76,7 +76,9 @@ public final class KeyStateGate {
                     UseEffects effects = UseTable.effects(
                             key.attributes(), operation, use.mechanism(), use.parameters(), inputBytes);
                     return Outcome.enforce(validity.checkUse(key.attributes(), operation, effects, now)
-                            .or(() -> validity.constraints().checkUse(use.constrainedAs(operation), now)));
+                            .or(() -> validity.constraints().checkUse(use.constrainedAs(operation), now))
+                            .or(() -> validity.constraints()
+                                    .checkEffects(effects.needPermission(key.attributes()), now)));
                 });
     }
 
