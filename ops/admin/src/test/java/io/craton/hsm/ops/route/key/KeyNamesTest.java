@@ -55,6 +55,18 @@ class KeyNamesTest {
     }
 
     @Test
+    void bindsAKeyToItsPurposeOnlyOnRequest() {
+        generate(Map.of("type", "aes", "bound", true));
+        generate(Map.of("type", "aes", "label", "open"));
+
+        assertThat(keys.show("web").path("mechanisms"))
+                .extracting(JsonNode::asText)
+                .containsExactly("AES_GCM");
+        assertThat(keys.show("web").path("protection").toString()).contains("Allows only the mechanism AES_GCM.");
+        assertThat(keys.show("open").path("protection").toString()).contains("Allows every mechanism");
+    }
+
+    @Test
     void generatesAKeyWithDates() {
         generate(Map.of("validFrom", "2999-01-01", "validUntil", "2999-12-31"));
 
