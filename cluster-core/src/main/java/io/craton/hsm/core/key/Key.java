@@ -11,9 +11,9 @@ import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyIdentity;
 import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.core.usage.KeyTotals;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UserAndTime;
@@ -230,12 +230,12 @@ public record Key(
 
     /** Identifies the key whatever its name and versions, also after a restore. Empty if the token cannot read the key. */
     public String uid() {
-        return new String(KeyIdentity.uidOf(main().attributes()).toByteArray(), StandardCharsets.US_ASCII);
+        return new String(StableIdentity.uidOf(main().attributes()).toByteArray(), StandardCharsets.US_ASCII);
     }
 
-    /** See {@link KeyIdentity#permanentNameOf}. */
+    /** See {@link StableIdentity#permanentNameOf}. */
     public Optional<String> permanentName() {
-        return KeyIdentity.permanentNameOf(main().attributes())
+        return StableIdentity.permanentNameOf(main().attributes())
                 .map(it -> new String(it.toByteArray(), StandardCharsets.UTF_8));
     }
 

@@ -18,7 +18,7 @@ public sealed interface KeySelector {
     /** The current version of the key with this {@link Key#uid}. */
     record WithUid(String uid) implements KeySelector {}
 
-    /** The current version of the key with this {@link Key#permanentName}. */
+    /** The current version of the key with this {@link Key#permanentName}. If there is none, as {@link Named}. */
     record WithPermanentName(String name) implements KeySelector {}
 
     /** The version that has this object as a part. Only this selector can tell keys with the same name apart. */

@@ -4,8 +4,8 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.key.Key.Part;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyIdentity;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.core.object.VersionLabels;
 import java.util.List;
 import java.util.Optional;
@@ -61,18 +61,18 @@ public record Rotation(List<Part> objects, List<VersionRecord> versions) {
                             .build()));
         }
 
-        /** This version with the {@link KeyIdentity} of another one in its main part, and in no other part. */
+        /** This version with the {@link StableIdentity} of another one in its main part, and in no other part. */
         public Member identifiedAs(Member other) {
             Part main = parts.getFirst();
             return new Member(
                     version,
                     Stream.concat(
-                                    Stream.of(main.with(KeyIdentity.inherited(
+                                    Stream.of(main.with(StableIdentity.inherited(
                                             main.attributes(),
                                             other.parts.getFirst().attributes()))),
                                     parts.stream()
                                             .skip(1)
-                                            .map(part -> part.with(KeyIdentity.without(part.attributes()))))
+                                            .map(part -> part.with(StableIdentity.without(part.attributes()))))
                             .toList());
         }
 

@@ -13,9 +13,9 @@ import io.craton.hsm.core.mechanism.NamedCurve;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyIdentity;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectMetadata;
+import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.AttributeRule;
 import io.craton.hsm.core.object.rules.KeyGeneration;
@@ -129,7 +129,7 @@ public record Successor(Mechanism mechanism, Attributes key, Attributes publicKe
     private static Attributes template(Attributes key, Octets id) {
         ObjectSchema schema = ObjectSchema.of(key);
         Attributes.Builder template = Attributes.builder();
-        KeyIdentity.without(ObjectMetadata.withoutOwn(key)).forEach((type, value) -> {
+        StableIdentity.without(ObjectMetadata.withoutOwn(key)).forEach((type, value) -> {
             if (schema.rule(type)
                     .filter(rule -> rule.generated() != AttributeRule.Presence.FORBIDDEN)
                     .isPresent()) {

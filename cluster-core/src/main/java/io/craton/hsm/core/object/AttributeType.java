@@ -132,9 +132,9 @@ public enum AttributeType {
 
     /** Vendor-defined: the number of a version of a rotated key, from 1. Keys that were never rotated do not have it. */
     VENDOR_KEY_VERSION(140, Kind.NUMBER),
-    /** Vendor-defined: see {@link KeyIdentity#uidOf}. */
+    /** Vendor-defined: see {@link StableIdentity#uidOf}. */
     VENDOR_KEY_UID(141, Kind.BYTES),
-    /** Vendor-defined: see {@link KeyIdentity#permanentNameOf}. */
+    /** Vendor-defined: see {@link StableIdentity#permanentNameOf}. */
     VENDOR_PERMANENT_NAME(142, Kind.BYTES),
     /** Vendor-defined: the key's {@link KeyTags}. */
     VENDOR_TAGS(150, Kind.BYTES),

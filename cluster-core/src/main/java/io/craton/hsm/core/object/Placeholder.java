@@ -7,7 +7,7 @@ import java.util.Optional;
  * and backups cover it like any other object.
  */
 public enum Placeholder {
-    /** Another name of a key. Its subject is the name of that key. */
+    /** Another name of a key. Its subject is the {@linkplain StableIdentity#uidOf UID} of that key, with which it ends. */
     ALIAS(1),
     /** A key whose value is still to be imported. Its subject is its type and purpose. */
     IMPORT(2),
@@ -15,6 +15,9 @@ public enum Placeholder {
     UNWRITTEN_SECRET(3),
     /** The destroyed current version of a secret, so that its number is not used again. */
     DESTROYED_SECRET(4);
+
+    /** The label of an {@link #IMPORT} is the name of its key with this suffix. */
+    public static final String IMPORT_SUFFIX = ".import";
 
     /** The value of CKA_VENDOR_PLACEHOLDER, which never changes. */
     private final int id;

@@ -28,7 +28,8 @@ public final class SearchTerms {
         METADATA,
         SUBJECT,
         KEY_UID,
-        PERMANENT_NAME
+        PERMANENT_NAME,
+        PLACEHOLDER_SUBJECT
     }
 
     /** Of the terms of one object: one of each kind, and those of its metadata. */
@@ -72,6 +73,8 @@ public final class SearchTerms {
         value(wanted, AttributeType.VENDOR_KEY_UID).ifPresent(it -> choices.add(List.of(term(Kind.KEY_UID, 0, it))));
         value(wanted, AttributeType.VENDOR_PERMANENT_NAME)
                 .ifPresent(it -> choices.add(List.of(term(Kind.PERMANENT_NAME, 0, it))));
+        value(wanted, AttributeType.VENDOR_SUBJECT)
+                .ifPresent(it -> choices.add(List.of(term(Kind.PLACEHOLDER_SUBJECT, 0, it))));
         value(wanted, AttributeType.ID).ifPresent(it -> choices.add(List.of(term(Kind.ID, 0, it))));
         value(wanted, AttributeType.LABEL)
                 .ifPresent(it -> choices.add(

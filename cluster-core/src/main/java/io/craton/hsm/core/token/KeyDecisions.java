@@ -308,8 +308,15 @@ final class KeyDecisions {
                 .or(() -> protection(mains))
                 .or(() -> obstacle.map(Decision::<TokenEvent>refused))
                 .orElseGet(() -> areDestroyable(objects)
-                        ? Decision.accepted(new TokenEvent.PartsDestroyed(objects), new Result.Objects(objects))
+                        ? destroyedWithAliases(objects)
                         : Decision.refused(KeyRefusal.NOT_DESTROYABLE));
+    }
+
+    private Decision<TokenEvent> destroyedWithAliases(List<ObjectHandle> parts) {
+        List<ObjectHandle> all = Stream.concat(
+                        parts.stream(), new NameDecisions(keys).aliasesEndingWith(parts).stream())
+                .toList();
+        return Decision.accepted(new TokenEvent.PartsDestroyed(all), new Result.Objects(all));
     }
 
     private List<ObjectHandle> partsOf(List<ObjectHandle> mains) {

@@ -107,8 +107,7 @@ public final class KeyViews {
             case KeySelector.WithHandle it -> Stream.of(it.handle());
             case KeySelector.WithId it -> keys.having(AttributeType.ID, it.id()).map(Part::handle);
             case KeySelector.WithUid it -> currentOf(keys.withUid(utf8(it.uid())));
-            case KeySelector.WithPermanentName it ->
-                currentOf(keys.having(AttributeType.VENDOR_PERMANENT_NAME, utf8(it.name())));
+            case KeySelector.WithPermanentName it -> permanentlyNamed(utf8(it.name()));
             case KeySelector.Named it ->
                 keys.having(AttributeType.LABEL, utf8(it.name())).map(Part::handle);
         };
@@ -138,6 +137,12 @@ public final class KeyViews {
 
     private static Octets utf8(String text) {
         return Octets.wrap(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Stream<ObjectHandle> permanentlyNamed(Octets name) {
+        List<ObjectHandle> holder = currentOf(keys.having(AttributeType.VENDOR_PERMANENT_NAME, name))
+                .toList();
+        return holder.isEmpty() ? keys.having(AttributeType.LABEL, name).map(Part::handle) : holder.stream();
     }
 
     /** The current version of the key that these versions belong to. An imported key hides the data that stood for it. */

@@ -13,19 +13,22 @@ import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.SearchTerms;
+import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
  * Decides who may have a name. PKCS#11 lets objects share a label, but the name of a key with several versions and a
- * {@linkplain KeyIdentity#permanentNameOf permanent name} mean one key in every interface. Pure.
+ * {@linkplain StableIdentity#permanentNameOf permanent name} mean one key in every interface. Pure.
  */
 record NameDecisions(TokenKeys keys) {
     /** Bounds the work if very many objects have the same label. A key is older than those that try to take its name. */
@@ -38,51 +41,100 @@ record NameDecisions(TokenKeys keys) {
      */
     Optional<KeyRefusal> creationRefusal(Part created, Predicate<Part> mayDestroy) {
         Attributes claims = created.attributes();
-        if (claims.has(AttributeType.VENDOR_KEY_UID) && !takesOver(created, mayDestroy)) {
+        Optional<Part> predecessor = predecessorOf(created).filter(mayDestroy);
+        if (claims.has(AttributeType.VENDOR_KEY_UID) && predecessor.isEmpty()) {
             return Optional.of(KeyRefusal.OTHER_IDENTITY);
         }
-        if (!claims.has(AttributeType.VENDOR_PERMANENT_NAME)) {
+        Octets name = StableIdentity.permanentNameOf(claims).orElse(null);
+        if (name == null) {
             // A copy stands for its original, and programs make one to change attributes.
-            return claims.has(AttributeType.VENDOR_COPY_OF) ? Optional.empty() : labelRefusal(created);
+            return claims.has(AttributeType.VENDOR_COPY_OF)
+                    ? Optional.empty()
+                    : labelRefusal(created).or(() -> aliasRefusal(created));
         }
-        if (!holdsValue(created)
-                || !created.bytes(AttributeType.VENDOR_PERMANENT_NAME).equals(created.label())) {
+        boolean isNamedSo = Placeholder.IMPORT.marks(claims)
+                ? claims.text(AttributeType.LABEL)
+                        .equals(claims.text(AttributeType.VENDOR_PERMANENT_NAME) + Placeholder.IMPORT_SUFFIX)
+                : isSecretOrPrivateKey(created) && created.label().equals(name);
+        if (!isNamedSo) {
             return Optional.of(KeyRefusal.OTHER_IDENTITY);
         }
         return keys.state().hasDataKey()
-                ? namesakes(created.label()).findAny().map(_ -> KeyRefusal.NAME_TAKEN)
+                ? namesakes(name)
+                        .filter(other ->
+                                predecessor.filter(it -> isOfSameKey(it, other)).isEmpty())
+                        .findAny()
+                        .map(_ -> KeyRefusal.NAME_TAKEN)
                 : Optional.of(KeyRefusal.NO_LOGIN);
     }
 
-    /** A key whose value is imported later shares its UID with the data object that stands for it until then. */
-    private boolean takesOver(Part created, Predicate<Part> mayDestroy) {
+    /** A key whose value is imported later takes its identity from its placeholder, and can pass it back to one. */
+    private Optional<Part> predecessorOf(Part created) {
         List<Part> holders = keys.withUid(created.bytes(AttributeType.VENDOR_KEY_UID))
                 .limit(2)
                 .toList();
-        return holders.size() == 1
-                && mayDestroy.test(holders.getFirst())
-                && (standsFor(holders.getFirst(), created) || standsFor(created, holders.getFirst()));
+        return holders.stream()
+                .filter(it -> holders.size() == 1 && (standsFor(it, created) || standsFor(created, it)))
+                .filter(it -> StableIdentity.permanentNameOf(it.attributes())
+                        .equals(StableIdentity.permanentNameOf(created.attributes())))
+                .findFirst();
     }
 
     private static boolean standsFor(Part placeholder, Part key) {
-        return placeholder.is(ObjectClass.DATA)
-                && placeholder.bytes(AttributeType.VALUE).isEmpty()
-                && key.isKey()
-                && holdsValue(key);
+        return Placeholder.IMPORT.marks(placeholder.attributes()) && isSecretOrPrivateKey(key);
     }
 
-    /** Why an object cannot have the label that C_SetAttributeValue gives it. */
+    private static boolean isSecretOrPrivateKey(Part object) {
+        return object.is(ObjectClass.PRIVATE_KEY) || object.is(ObjectClass.SECRET_KEY);
+    }
+
+    /** An alias must not come too late to end with its key. */
+    private Optional<KeyRefusal> aliasRefusal(Part object) {
+        return Placeholder.ALIAS.marks(object.attributes())
+                        && keys.withUid(object.bytes(AttributeType.VENDOR_SUBJECT))
+                                .findAny()
+                                .isEmpty()
+                ? Optional.of(KeyRefusal.NO_SUCH_KEY)
+                : Optional.empty();
+    }
+
+    Decision<TokenEvent> destroyedWithAliases(TokenCommand.DestroyObject command) {
+        TokenEvent destroyed = new TokenEvent.ObjectDestroyed(command.cause(), command.object());
+        List<ObjectHandle> aliases = aliasesEndingWith(List.of(command.object()));
+        return new Decision.Accepted<>(
+                aliases.isEmpty() ? List.of(destroyed) : List.of(destroyed, new TokenEvent.PartsDestroyed(aliases)),
+                Result.NOTHING);
+    }
+
+    /** The aliases of the key that ends with these objects; none if another version or a placeholder keeps its UID. */
+    List<ObjectHandle> aliasesEndingWith(List<ObjectHandle> destroyed) {
+        Set<ObjectHandle> gone = Set.copyOf(destroyed);
+        Octets uid = keys.part(destroyed.getFirst())
+                .map(main -> StableIdentity.uidOf(main.attributes()))
+                .orElse(Octets.EMPTY);
+        List<ObjectHandle> aliases = keys.having(AttributeType.VENDOR_SUBJECT, uid)
+                .limit(TokenKeys.MAX_MATCHES)
+                .filter(it -> Placeholder.ALIAS.marks(it.attributes()) && !gone.contains(it.handle()))
+                .map(Part::handle)
+                .toList();
+        return aliases.isEmpty() || keys.withUid(uid).allMatch(it -> gone.contains(it.handle())) ? aliases : List.of();
+    }
+
+    /** Why an object cannot have the label or target that C_SetAttributeValue gives it. */
     Optional<KeyRefusal> changeRefusal(StoredObject changed) {
         Part before = keys.part(changed.handle()).orElse(null);
         Part after = keys.read(List.of(changed)).stream().findFirst().orElse(null);
-        if (before == null || after == null || before.label().equals(after.label())) {
+        if (before == null || after == null) {
             return Optional.empty();
+        }
+        if (before.label().equals(after.label())) {
+            return aliasRefusal(after);
         }
         boolean namesKey = keys.hasSeveralVersions(before.handle())
                 || before.attributes().has(AttributeType.VENDOR_PERMANENT_NAME);
         return namesKey && !before.is(ObjectClass.CERTIFICATE)
                 ? Optional.of(KeyRefusal.RENAME_WHOLE_KEY)
-                : labelRefusal(after);
+                : labelRefusal(after).or(() -> aliasRefusal(after));
     }
 
     /** Public keys and certificates get the label of their key, before or after they are recorded as its parts. */
@@ -99,7 +151,7 @@ record NameDecisions(TokenKeys keys) {
     }
 
     private static boolean holdsValue(Part object) {
-        return object.is(ObjectClass.PRIVATE_KEY) || object.is(ObjectClass.SECRET_KEY) || object.is(ObjectClass.DATA);
+        return isSecretOrPrivateKey(object) || object.is(ObjectClass.DATA);
     }
 
     private boolean isOfSameKey(Part one, Part other) {
@@ -146,6 +198,7 @@ record NameDecisions(TokenKeys keys) {
         }
         Part main = current.parts().getFirst();
         if (!main.attributes().flag(AttributeType.MODIFIABLE)
+                || Placeholder.IMPORT.marks(main.attributes())
                 || NameRules.isReserved(new String(former.toByteArray(), StandardCharsets.UTF_8))) {
             return Decision.refused(KeyRefusal.NOT_RENAMABLE);
         }

@@ -29,8 +29,8 @@ import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyIdentity;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.time.Instant;
@@ -101,7 +101,7 @@ final class RotationDecisions {
     /** Only an operator changes the value behind a permanent name, at once or through a schedule. */
     private Optional<KeyRefusal> fixed(VersionRecord version) {
         return keys.part(version.key())
-                .filter(main -> KeyIdentity.hasFixedValue(main.attributes())
+                .filter(main -> StableIdentity.hasFixedValue(main.attributes())
                         && !access.by().user().isOperator())
                 .map(_ -> KeyRefusal.FIXED_VALUE);
     }

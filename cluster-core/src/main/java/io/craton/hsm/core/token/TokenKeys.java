@@ -16,9 +16,9 @@ import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyIdentity;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.SearchTerms;
+import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.usage.KeyUser;
@@ -251,12 +251,12 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
                 .isPresent();
     }
 
-    /** The readable main parts with this {@link KeyIdentity#uidOf UID}. */
+    /** The readable main parts with this {@link StableIdentity#uidOf UID}. */
     Stream<Part> withUid(Octets uid) {
         return Stream.of(AttributeType.VENDOR_KEY_UID, AttributeType.UNIQUE_ID)
                 .flatMap(type -> having(type, uid))
                 .filter(part -> recordOf(part.handle()).isEmpty()
-                        && KeyIdentity.uidOf(part.attributes()).equals(uid));
+                        && StableIdentity.uidOf(part.attributes()).equals(uid));
     }
 
     /** Why a deletion that is due is not carried out. */

@@ -449,8 +449,7 @@ public final class TokenMachine {
                 ? Decision.refused(fault.get())
                 : keys.lossOfObject(it.object())
                         .map(Decision::<TokenEvent>refused)
-                        .orElseGet(() -> Decision.accepted(
-                                new TokenEvent.ObjectDestroyed(it.cause(), it.object()), Result.NOTHING));
+                        .orElseGet(() -> new NameDecisions(keys).destroyedWithAliases(it));
     }
 
     /** A private object does not exist for an application whose user is not logged in (PKCS#11 3.2, section 5.6). */

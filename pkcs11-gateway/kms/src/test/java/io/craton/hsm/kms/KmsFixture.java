@@ -25,7 +25,10 @@ import io.craton.hsm.core.hsm.IndicatorMark;
 import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.hsm.Principal;
+import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.id.Role;
+import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.secret.Secret;
@@ -43,7 +46,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -178,6 +183,30 @@ public final class KmsFixture {
             public <T> T call(Function<Call, T> request) {
                 return request.apply(new Call(
                         Principal.operator("anne"), node.service().admit(anne).application(), 1, 1, deadline(), 0));
+            }
+        });
+    }
+
+    /** An operator's view of {@link #TOKEN} after a login, which rotating, renaming and destroying need. */
+    public KeyService loggedInOperator() {
+        ApplicationId application =
+                node.service().admit(new Peer.Operator("anne")).application();
+        AtomicLong sequence = new AtomicLong();
+        Supplier<Call> calls = () -> new Call(
+                Principal.operator("anne"), application, sequence.incrementAndGet(), sequence.get(), deadline(), 0);
+        SessionHandle session =
+                Refusal.valueOf(node.service().ask(calls.get(), new HsmRequest.OpenSession(new SlotId(0), true)));
+        Secret pin = node.service().secrets().take("1234".getBytes(StandardCharsets.UTF_8));
+        Refusal.valueOf(node.service().ask(calls.get(), new HsmRequest.Login(session, Role.USER, pin)));
+        return new KeyService(node.service(), access.time(), new KeyGrants(this::policies), new KeyCaller() {
+            @Override
+            public KeyScope scope() {
+                return KeyScope.of(session);
+            }
+
+            @Override
+            public <T> T call(Function<Call, T> request) {
+                return request.apply(calls.get());
             }
         });
     }

@@ -4,6 +4,7 @@ import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.SearchPage;
 import java.util.Optional;
 import java.util.function.Function;
@@ -26,7 +27,7 @@ public interface KeyCaller {
     }
 
     /** The result of {@code lookUp}, or an earlier one that the token has not changed since. */
-    default Key key(String name, Supplier<Key> lookUp) {
+    default Optional<Key> key(KeySelector selector, Supplier<Optional<Key>> lookUp) {
         return lookUp.get();
     }
 

@@ -10,6 +10,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -36,6 +37,9 @@ public record KeyDescription(Key.Version version) {
 
     /** {@code key-pair}, or the class of the main object. */
     public String kind() {
+        if (Placeholder.standsForKey(attributes())) {
+            return Placeholder.ALIAS.marks(attributes()) ? "alias" : "pending-import";
+        }
         return main().is(ObjectClass.PRIVATE_KEY)
                         && version.first(ObjectClass.PUBLIC_KEY).isPresent()
                 ? "key-pair"

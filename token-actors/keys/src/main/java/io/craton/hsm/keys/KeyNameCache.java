@@ -3,6 +3,7 @@ package io.craton.hsm.keys;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
@@ -25,7 +26,7 @@ final class KeyNameCache {
     private static final int VERSION_BYTES = 768;
     private static final int ATTRIBUTE_BYTES = 48;
 
-    private record Name(Class<?> type, String text) {}
+    private record Name(Class<?> type, KeySelector selector) {}
 
     private record Entry(Object found, long stamp, AccessPolicy policy, int bytes) {}
 
@@ -45,7 +46,7 @@ final class KeyNameCache {
         this.maxBytes = maxBytes;
     }
 
-    <T> Optional<T> get(Class<T> type, String name, long leasedStamp, AccessPolicy policy) {
+    <T> Optional<T> get(Class<T> type, KeySelector name, long leasedStamp, AccessPolicy policy) {
         Entry entry = entries.get(new Name(type, name));
         return entry != null && entry.stamp() == leasedStamp && entry.policy().equals(policy)
                 ? Optional.of(type.cast(entry.found()))
@@ -53,13 +54,13 @@ final class KeyNameCache {
     }
 
     /** Without room, this displaces the oldest entries of this cache, but never those of another application. */
-    synchronized void put(String text, Object found, long leasedStamp, AccessPolicy policy) {
+    synchronized void put(KeySelector selector, Object found, long leasedStamp, AccessPolicy policy) {
         if (found instanceof SearchPage page && (page.hits().isEmpty() || !page.isLast())) {
             return;
         }
-        Name name = new Name(found.getClass(), text);
+        Name name = new Name(found.getClass(), selector);
         long size = ENTRY_BYTES
-                + 2L * text.length()
+                + 2L * selector.text().length()
                 + (found instanceof SearchPage page
                         ? page.hits().stream().mapToLong(KeyNameCache::sizeOf).sum()
                         : sizeOf((Key) found));

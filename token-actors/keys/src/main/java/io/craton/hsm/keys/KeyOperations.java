@@ -18,13 +18,16 @@ import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.keys.Scheme.Purpose;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Signs, encrypts and computes MACs with the current or a chosen version of a named key, and verifies and decrypts with
@@ -83,11 +86,16 @@ public final class KeyOperations {
     private final int chosenVersion;
     private final Octets context;
 
+    /** The key that every name stands for; null to look names up. */
+    private final @Nullable Key bound;
+
     KeyOperations(KeyService keys, MechanismChoice choice, int chosenVersion) {
-        this(keys, choice, chosenVersion, Octets.EMPTY);
+        this(keys, choice, chosenVersion, Octets.EMPTY, null);
     }
 
-    private KeyOperations(KeyService keys, MechanismChoice choice, int chosenVersion, Octets context) {
+    private KeyOperations(
+            KeyService keys, MechanismChoice choice, int chosenVersion, Octets context, @Nullable Key bound) {
+        this.bound = bound;
         this.keys = keys;
         this.choice = choice;
         this.chosenVersion = chosenVersion;
@@ -96,12 +104,17 @@ public final class KeyOperations {
 
     /** The same operations with another algorithm or hash. Verification and decryption need the same choice again. */
     public KeyOperations using(MechanismChoice chosen) {
-        return new KeyOperations(keys, chosen, chosenVersion, context);
+        return new KeyOperations(keys, chosen, chosenVersion, context, bound);
     }
 
     /** Uses this version in place of the current one. Its state must permit the operation. */
     public KeyOperations withVersion(int number) {
-        return new KeyOperations(keys, choice, number, context);
+        return new KeyOperations(keys, choice, number, context, bound);
+    }
+
+    /** Uses this key, even if it is renamed and another one takes its name. The name then only appears in messages. */
+    public KeyOperations on(Key key) {
+        return new KeyOperations(keys, choice, chosenVersion, context, key.selecting(key.current()));
     }
 
     /**
@@ -112,7 +125,7 @@ public final class KeyOperations {
      */
     public KeyOperations withContext(byte[] chosen) {
         checkLength("context", chosen, MechanismParameters.Derived.MAX_CONTEXT_BYTES);
-        return new KeyOperations(keys, choice, chosenVersion, Octets.copyOf(chosen));
+        return new KeyOperations(keys, choice, chosenVersion, Octets.copyOf(chosen), bound);
     }
 
     public KeyEstablishment establishment() {
@@ -124,15 +137,17 @@ public final class KeyOperations {
      * every acknowledged change. Its counts, schedules and the states that follow from dates can be out of date.
      */
     public Key key(String name) {
-        TokenAccess token = keys.token();
-        return token.key(
-                name,
-                () -> keys.lookUp(KeySelector.name(name))
-                        .orElseThrow(() -> Refusal.of(
-                                Fault.OBJECT_HANDLE_INVALID,
-                                "Token " + token.name() + " has no key named "
-                                        + Wording.quote(Printable.shortened(name))
-                                        + ", or the application has no grant for it.")));
+        Optional<Key> found = bound == null ? lookUp(KeySelector.name(name)) : Optional.of(bound);
+        return found.filter(it -> !Placeholder.standsForKey(it.main().attributes()))
+                .orElseThrow(() -> Refusal.of(
+                        Fault.OBJECT_HANDLE_INVALID,
+                        "Token " + keys.token().name() + " has no key named " + Wording.quote(Printable.shortened(name))
+                                + ", or the application has no grant for it."));
+    }
+
+    /** As {@link #key}, with any selector. It also finds aliases and other placeholders. */
+    public Optional<Key> lookUp(KeySelector selector) {
+        return keys.token().key(selector, () -> keys.lookUp(selector));
     }
 
     /**
@@ -312,12 +327,19 @@ public final class KeyOperations {
         try {
             return work.apply(seen);
         } catch (Refusal refusal) {
-            Key.Version now = refusal.is(Fault.KEY_FUNCTION_NOT_PERMITTED) ? current(name) : seen;
+            Key.Version now =
+                    refusal.is(Fault.KEY_FUNCTION_NOT_PERMITTED) ? refreshed().current(name) : seen;
             if (now.number() == seen.number()) {
                 throw refusal;
             }
             return work.apply(now);
         }
+    }
+
+    private KeyOperations refreshed() {
+        return bound == null
+                ? this
+                : on(lookUp(new KeySelector.WithHandle(bound.selected())).orElse(bound));
     }
 
     private Key.Version current(String name) {

@@ -15,6 +15,7 @@ import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.SearchPage;
 import java.time.Duration;
 import java.util.NavigableSet;
@@ -99,14 +100,14 @@ final class ResidentSession {
         return true;
     }
 
-    private <T> T cached(Class<T> type, String name, Principal principal, Supplier<T> lookUp) {
+    private <T> Optional<T> cached(Class<T> type, KeySelector name, Principal principal, Supplier<Optional<T>> lookUp) {
         OptionalLong leased = hsm.leasedStamp(handle.slot());
         if (leased.isEmpty()) {
             return lookUp.get();
         }
-        return names.get(type, name, leased.getAsLong(), principal.policy()).orElseGet(() -> {
-            T found = lookUp.get();
-            names.put(name, found, leased.getAsLong(), principal.policy());
+        return names.get(type, name, leased.getAsLong(), principal.policy()).or(() -> {
+            Optional<T> found = lookUp.get();
+            found.ifPresent(it -> names.put(name, it, leased.getAsLong(), principal.policy()));
             return found;
         });
     }
@@ -124,13 +125,14 @@ final class ResidentSession {
             }
 
             @Override
-            public Key key(String name, Supplier<Key> lookUp) {
-                return cached(Key.class, name, principal, lookUp);
+            public Optional<Key> key(KeySelector selector, Supplier<Optional<Key>> lookUp) {
+                return cached(Key.class, selector, principal, lookUp);
             }
 
             @Override
             public SearchPage found(String term, Supplier<SearchPage> search) {
-                return cached(SearchPage.class, term, principal, search);
+                return cached(SearchPage.class, KeySelector.name(term), principal, () -> Optional.of(search.get()))
+                        .orElseThrow();
             }
 
             @Override

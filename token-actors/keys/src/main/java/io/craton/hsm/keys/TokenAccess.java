@@ -23,6 +23,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.TokenPage;
 import io.craton.hsm.core.object.AttributeType;
@@ -110,9 +111,9 @@ public final class TokenAccess {
         return caller.call(call -> call.principal().policy());
     }
 
-    /** A key by its name, from the caller's cache if it has one. */
-    Key key(String name, Supplier<Key> lookUp) {
-        return caller.key(name, lookUp);
+    /** From the caller's cache if it has one. */
+    Optional<Key> key(KeySelector selector, Supplier<Optional<Key>> lookUp) {
+        return caller.key(selector, lookUp);
     }
 
     /** See {@link KeyCaller#found}. */

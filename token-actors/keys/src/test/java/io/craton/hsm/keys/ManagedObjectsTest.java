@@ -11,6 +11,7 @@ import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyDates;
@@ -136,10 +137,10 @@ class ManagedObjectsTest {
         List<String> names =
                 IntStream.range(0, 5000).mapToObj(it -> "key-" + it).toList();
 
-        names.forEach(it -> cache.put(it, waiting.key(), 1, AccessPolicy.NONE));
+        names.forEach(it -> cache.put(KeySelector.name(it), waiting.key(), 1, AccessPolicy.NONE));
 
-        Predicate<String> isCached =
-                it -> cache.get(Key.class, it, 1, AccessPolicy.NONE).isPresent();
+        Predicate<String> isCached = it ->
+                cache.get(Key.class, KeySelector.name(it), 1, AccessPolicy.NONE).isPresent();
         assertThat(names.subList(4990, 5000)).allMatch(isCached);
         assertThat(names.subList(0, 4000)).noneMatch(isCached);
     }

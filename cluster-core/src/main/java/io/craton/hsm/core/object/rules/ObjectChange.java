@@ -7,8 +7,8 @@ import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyIdentity;
 import io.craton.hsm.core.object.ObjectMetadata;
+import io.craton.hsm.core.object.StableIdentity;
 import java.util.Map;
 import java.util.Optional;
 
@@ -35,7 +35,7 @@ final class ObjectChange {
         }
         // The copy is a new object and a key of its own.
         return applied(source, changes, true)
-                .map(copy -> KeyIdentity.without(ObjectMetadata.withoutOwn(copy)).toBuilder()
+                .map(copy -> StableIdentity.without(ObjectMetadata.withoutOwn(copy)).toBuilder()
                         .remove(AttributeType.UNIQUE_ID)
                         .remove(AttributeType.CIPHERTEXT)
                         .build());

@@ -247,7 +247,7 @@ public final class ObjectSchema {
                 .with(AttributeType.SENSITIVE, optional(TO_TRUE))
                 .with(AttributeType.EXTRACTABLE, optional(TO_FALSE))
                 .with(AttributeType.DERIVE, optional(NEVER))
-                .with(AttributeType.VENDOR_KEY_UID, optional(NEVER))
+                .with(optional(NEVER), AttributeType.VENDOR_KEY_UID, AttributeType.VENDOR_PERMANENT_NAME)
                 .with(
                         optional(FREE),
                         AttributeType.VENDOR_TAGS,

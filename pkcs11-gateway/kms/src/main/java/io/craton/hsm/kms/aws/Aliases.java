@@ -29,8 +29,9 @@ final class Aliases {
             @Nullable Integer limit,
             @Nullable String marker) implements Page.Wanted {}
 
-    private record Entry(String aliasName, String aliasArn, String targetKeyId, long creationDate)
-            implements AwsMessage {}
+    /** @param targetKeyId null if the application has no grant for the key */
+    private record Entry(
+            String aliasName, String aliasArn, @Nullable String targetKeyId, long creationDate) implements AwsMessage {}
 
     private record Listed(List<Entry> aliases, @Nullable String nextMarker, boolean truncated) implements AwsMessage {}
 
@@ -44,7 +45,10 @@ final class Aliases {
         String name = name(request.aliasName());
         AwsKey target = call.managed(request.targetKeyId()).notDeleted();
         call.requireFree(name);
-        call.keys().secrets().createPlaceholder(name, Placeholder.ALIAS.attributes(target.id()), List.of());
+        call.keys()
+                .secrets()
+                .createPlaceholder(
+                        name, Placeholder.ALIAS.attributes(target.key().uid()), List.of());
     }
 
     static void update(AwsCall call, Assign request) {
@@ -52,7 +56,7 @@ final class Aliases {
         AwsKey target = call.managed(request.targetKeyId()).notDeleted();
         AwsKey before = Placeholder.ALIAS
                 .subject(alias.main().attributes())
-                .flatMap(call::object)
+                .flatMap(call::withUid)
                 .flatMap(AwsKey::of)
                 .orElse(target);
         if (!target.usages().contains(before.usage())
@@ -61,7 +65,7 @@ final class Aliases {
             throw Refusal.malformed(
                     "The old and the new key of an alias must have the same usage, and both be symmetric or asymmetric.");
         }
-        call.keys().secrets().setSubject(alias, target.id());
+        call.keys().secrets().setSubject(alias, target.key().uid());
     }
 
     static void delete(AwsCall call, Delete request) {
@@ -74,23 +78,26 @@ final class Aliases {
         Page<Entry> page = Page.ofKeys(
                 call.keys(),
                 request,
-                key -> entry(call, key)
-                        .filter(it -> only == null || it.targetKeyId().equals(only)));
+                key -> entry(call, key).filter(it -> only == null || only.equals(it.targetKeyId())));
         return new Listed(page.items(), page.next(), page.isTruncated());
     }
 
     /** A name that somebody has chosen for a key is listed as its alias. */
     private static Optional<Entry> entry(AwsCall call, Key object) {
-        Optional<String> chosen = AwsKey.of(object)
+        Optional<AwsKey> key = AwsKey.of(object);
+        Optional<String> uid = Placeholder.ALIAS.subject(object.main().attributes());
+        String name = key.filter(AwsKey::isPendingImport).map(AwsKey::id).orElseGet(object::name);
+        if (uid.isEmpty() && (key.isEmpty() || RANDOM_NAME.matcher(name).find())) {
+            return Optional.empty();
+        }
+        String target = key.or(() -> uid.flatMap(call::withUid).flatMap(AwsKey::of))
                 .map(AwsKey::id)
-                .filter(id -> !RANDOM_NAME.matcher(id).find());
-        String name = chosen.orElseGet(object::name);
-        return chosen.or(() -> Placeholder.ALIAS.subject(object.main().attributes()))
-                .map(target -> new Entry(
-                        AwsCall.ALIAS + name,
-                        call.aliasArn(name),
-                        target,
-                        AwsKey.createdSeconds(object.versions().getFirst())));
+                .orElse(null);
+        return Optional.of(new Entry(
+                AwsCall.ALIAS + name,
+                call.aliasArn(name),
+                target,
+                AwsKey.createdSeconds(object.versions().getFirst())));
     }
 
     private static Key find(AwsCall call, String aliasName) {

@@ -3,8 +3,6 @@ package io.craton.hsm.kms.aws;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.Wording;
-import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -51,8 +49,8 @@ final class AwsCall implements AutoCloseable {
         return keys;
     }
 
-    KeyOperations using(AwsAlgorithm algorithm) {
-        return keys.operations().using(algorithm.choice);
+    KeyOperations using(Key key, AwsAlgorithm algorithm) {
+        return keys.operations().on(key).using(algorithm.choice);
     }
 
     String arn(AwsKey key) {
@@ -75,7 +73,8 @@ final class AwsCall implements AutoCloseable {
         if (target.isPresent() && named.state() == KeyState.DISABLED) {
             throw AwsError.DISABLED.because("The alias is disabled.");
         }
-        return target.map(this::withId).orElseGet(() -> described(named, name));
+        return described(
+                target.isEmpty() ? named : target.flatMap(this::withUid).orElseThrow(() -> missing(name)), name);
     }
 
     /** With its present state and schedules. As at AWS, an alias cannot direct a change to another key. */
@@ -94,20 +93,21 @@ final class AwsCall implements AutoCloseable {
         return described(object(id).orElseThrow(() -> missing(id)), id);
     }
 
-    /** Whatever has this name, or waits to be imported under it. The label of a single version is no name. */
+    /** Whatever has this name now, or has it as its permanent name. The label of a single version is no name. */
     Optional<Key> object(String name) {
-        try {
-            return Optional.of(keys.operations().key(name))
-                    .filter(key -> key.name().equals(name));
-        } catch (Refusal refusal) {
-            if (!refusal.is(Fault.OBJECT_HANDLE_INVALID)) {
-                throw refusal;
-            }
-            return new DeferredImport(keys, name).placeholder();
-        }
+        return keys.operations()
+                .lookUp(new KeySelector.WithPermanentName(name))
+                .filter(key -> key.permanentName().equals(Optional.of(name))
+                        || (key.name().equals(name)
+                                && DeferredImport.Announced.of(key).isEmpty()));
     }
 
-    /** The token checks this again, except for the names of keys that wait for their import. */
+    /** The key that an alias or a ciphertext refers to. */
+    Optional<Key> withUid(String uid) {
+        return keys.operations().lookUp(new KeySelector.WithUid(uid));
+    }
+
+    /** The token checks this again. */
     void requireFree(String name) {
         if (object(name).isPresent()) {
             throw AwsError.ALREADY_EXISTS.because(
@@ -115,9 +115,8 @@ final class AwsCall implements AutoCloseable {
         }
     }
 
-    private AwsKey described(Key object, String name) {
+    AwsKey described(Key object, String name) {
         return AwsKey.of(object)
-                .filter(key -> key.id().equals(name))
                 .orElseThrow(() -> object.main().isKey()
                         ? AwsError.INVALID_KEY_USAGE.because("AWS KMS has no keys with the type and usage of this key.")
                         : missing(name));

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A key in the terms of the KMS API.
  *
- * @param id the name of the key
+ * @param id the permanent name of the key, or else its present one
  * @param key its placeholder while it waits for its import
  * @param usages not empty; only other interfaces make keys with several
  */
@@ -32,7 +32,12 @@ record AwsKey(String id, Key key, AwsKeySpec spec, List<Usage> usages) {
     static Optional<AwsKey> of(Key key) {
         Attributes main = key.main().attributes();
         return key.main().isKey()
-                ? AwsKeySpec.of(main).flatMap(spec -> of(key.name(), key, spec, purpose -> purpose.isAllowedBy(main)))
+                ? AwsKeySpec.of(main)
+                        .flatMap(spec -> of(
+                                key.permanentName().orElseGet(key::name),
+                                key,
+                                spec,
+                                purpose -> purpose.isAllowedBy(main)))
                 : DeferredImport.Announced.of(key)
                         .flatMap(it -> AwsKeySpec.of(it.spec())
                                 .flatMap(spec -> of(it.name(), key, spec, it.purposes()::contains)));

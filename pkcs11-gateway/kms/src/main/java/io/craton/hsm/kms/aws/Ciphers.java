@@ -81,28 +81,30 @@ final class Ciphers {
         }
 
         byte[] encrypt(byte[] plaintext) {
-            KeyOperations.Result result =
-                    call.using(algorithm).encrypt(key.id(), plaintext, version -> headed(version, context));
-            return headed(result.version(), result.value().toByteArray());
+            String uid = key.key().uid();
+            KeyOperations.Result result = call.using(key.key(), algorithm)
+                    .encrypt(key.id(), plaintext, version -> headed(uid, version, context));
+            return headed(uid, result.version(), result.value().toByteArray());
         }
 
-        private Decrypted decrypt(List<Integer> versions, byte[] ciphertext) {
+        /** Empty if no version decrypts it. */
+        private Optional<Decrypted> decrypt(String uid, List<Integer> versions, byte[] ciphertext) {
             for (int version : versions) {
                 try {
-                    byte[] plaintext =
-                            call.using(algorithm).decrypt(key.id(), version, ciphertext, headed(version, context));
-                    return new Decrypted(arn(), call.secret(plaintext), algorithm);
+                    byte[] plaintext = call.using(key.key(), algorithm)
+                            .decrypt(key.id(), version, ciphertext, headed(uid, version, context));
+                    return Optional.of(new Decrypted(arn(), call.secret(plaintext), algorithm));
                 } catch (Refusal refusal) {
                     if (!refusal.is(Fault.ENCRYPTED_DATA_INVALID)) {
                         throw refusal;
                     }
                 }
             }
-            throw AwsError.undecryptable();
+            return Optional.empty();
         }
 
-        private byte[] headed(int version, byte[] rest) {
-            return isSymmetric(algorithm) ? new CiphertextHeader(key.id(), version).followedBy(rest) : rest;
+        private byte[] headed(String uid, int version, byte[] rest) {
+            return isSymmetric(algorithm) ? new CiphertextHeader(uid, version).followedBy(rest) : rest;
         }
     }
 
@@ -128,18 +130,27 @@ final class Ciphers {
         if (!isSymmetric(request.encryptionAlgorithm())) {
             Cipher cipher =
                     named.orElseThrow(() -> Refusal.malformed("A ciphertext of an RSA key needs the ID of that key."));
-            return cipher.decrypt(KeyOperations.candidates(cipher.key().key(), Operation.DECRYPT), blob);
+            return cipher.decrypt("", KeyOperations.candidates(cipher.key().key(), Operation.DECRYPT), blob)
+                    .orElseThrow(AwsError::undecryptable);
         }
         ByteBuffer rest = ByteBuffer.wrap(blob);
         CiphertextHeader header = CiphertextHeader.read(rest);
-        Cipher cipher = named.orElseGet(() -> with.apply(call.withId(header.keyId())));
-        if (!cipher.key().id().equals(header.keyId())) {
-            throw AwsError.INCORRECT_KEY.because("The ciphertext was made with another key.");
-        }
-        if (cipher.key().key().version(header.version()).isEmpty()) {
-            throw AwsError.undecryptable();
-        }
-        return cipher.decrypt(List.of(header.version()), Arrays.copyOfRange(blob, rest.position(), blob.length));
+        String uid = header.keyUid();
+        Cipher cipher = named.orElseGet(() -> with.apply(call.withUid(uid)
+                .map(key -> call.described(key, key.name()))
+                .orElseThrow(() -> AwsError.NOT_FOUND.because(
+                        "The key of this ciphertext is not in this token, or the application has no grant for it."))));
+        // A key that was transferred from another token has a new UID, so the named key gets a try if no other has this
+        // one.
+        boolean isSameKey = cipher.key().key().uid().equals(uid);
+        return Optional.of(header.version())
+                .filter(version -> cipher.key().key().version(version).isPresent()
+                        && (isSameKey || call.withUid(uid).isEmpty()))
+                .flatMap(version ->
+                        cipher.decrypt(uid, List.of(version), Arrays.copyOfRange(blob, rest.position(), blob.length)))
+                .orElseThrow(() -> isSameKey
+                        ? AwsError.undecryptable()
+                        : AwsError.INCORRECT_KEY.because("The ciphertext was made with another key."));
     }
 
     static AwsMessage reEncrypt(AwsCall call, ReEncrypt request) {

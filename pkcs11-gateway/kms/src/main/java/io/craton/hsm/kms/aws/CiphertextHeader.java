@@ -1,10 +1,11 @@
 package io.craton.hsm.kms.aws;
 
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.object.StableIdentity;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -13,42 +14,34 @@ import org.jspecify.annotations.Nullable;
  * The start of a symmetric ciphertext, which lets Decrypt work without a key ID. Applications store ciphertexts, so the
  * format in docs/reference/aws-api.md must stay readable.
  */
-record CiphertextHeader(String keyId, int version) {
+record CiphertextHeader(String keyUid, int version) {
     /** In its encoded form. */
     static final int MAX_CONTEXT_BYTES = 8_192;
 
     /** No associated data of XKS begins with this byte, so neither API decrypts the ciphertexts of the other. */
     private static final byte FORMAT = (byte) 0xC1;
 
-    private static final int FIXED_BYTES = 1 + Integer.BYTES + Short.BYTES;
+    private static final int UID_BYTES = StableIdentity.UID_CHARS / 2;
+
+    private static final int BYTES = 1 + Integer.BYTES + UID_BYTES;
 
     /** Leaves the buffer at the end of the header. */
     static CiphertextHeader read(ByteBuffer blob) {
-        if (blob.remaining() < FIXED_BYTES || blob.get() != FORMAT) {
+        if (blob.remaining() < BYTES || blob.get() != FORMAT) {
             throw AwsError.undecryptable();
         }
         int version = blob.getInt();
-        int length = blob.getShort();
-        if (length < 1 || length > blob.remaining()) {
-            throw AwsError.undecryptable();
-        }
-        byte[] name = new byte[length];
-        blob.get(name);
-        String keyId = new String(name, StandardCharsets.UTF_8);
-        if (!MessageDigest.isEqual(name, keyId.getBytes(StandardCharsets.UTF_8))) {
-            throw AwsError.undecryptable();
-        }
-        return new CiphertextHeader(keyId, version);
+        byte[] uid = new byte[UID_BYTES];
+        blob.get(uid);
+        return new CiphertextHeader(HexFormat.of().formatHex(uid), version);
     }
 
     /** With the result of AES-GCM, this is the ciphertext. With the encoded context, it is the associated data. */
     byte[] followedBy(byte[] rest) {
-        byte[] name = keyId.getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.allocate(FIXED_BYTES + name.length + rest.length)
+        return ByteBuffer.allocate(BYTES + rest.length)
                 .put(FORMAT)
                 .putInt(version)
-                .putShort((short) name.length)
-                .put(name)
+                .put(HexFormat.of().parseHex(keyUid))
                 .put(rest)
                 .array();
     }

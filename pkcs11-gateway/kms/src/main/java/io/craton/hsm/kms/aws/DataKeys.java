@@ -112,8 +112,10 @@ final class DataKeys {
         Octets peer = Octets.wrap(AwsMessage.sized("PublicKey", request.publicKey(), MAX_PUBLIC_KEY_BYTES));
         AwsKey key = call.key(request.keyId()).usedFor(Usage.KEY_AGREEMENT, algorithm);
         var how = new KeyEstablishment.Derivation(peer, Octets.EMPTY, Octets.EMPTY);
-        byte[] secret =
-                call.using(algorithm).establishment().derive(key.id(), how, 0).secret();
+        byte[] secret = call.using(key.key(), algorithm)
+                .establishment()
+                .derive(key.id(), how, 0)
+                .secret();
         return new Derived(call.arn(key), call.secret(secret), algorithm, key.origin());
     }
 

@@ -11,6 +11,8 @@ import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.keys.KeyOperations;
 import io.craton.hsm.keys.transfer.DeferredImport;
 import io.craton.hsm.kms.aws.AwsAlgorithm.Usage;
@@ -120,6 +122,11 @@ final class KeyManagement {
                                 spec.spec,
                                 KeyProperties.DEFAULT
                                         .withPurposes(Set.of(usage.purpose))
+                                        .withPart(
+                                                spec.spec.type().isSecret()
+                                                        ? ObjectClass.SECRET_KEY
+                                                        : ObjectClass.PRIVATE_KEY,
+                                                StableIdentity.permanentlyNamed(name))
                                         .bound()
                                         .with(texts));
         return described(call, new AwsKey(name, key, spec, List.of(usage)));

@@ -69,7 +69,7 @@ final class Signatures {
     static AwsMessage sign(AwsCall call, Sign request) {
         byte[] message = message(call, request.message());
         AwsKey key = call.key(request.keyId()).usedFor(Usage.SIGN_VERIFY, request.signingAlgorithm());
-        KeyOperations operations = call.using(request.signingAlgorithm());
+        KeyOperations operations = call.using(key.key(), request.signingAlgorithm());
         KeyOperations.Result signature = request.messageType() == MessageType.DIGEST
                 ? operations.signDigest(key.id(), message)
                 : operations.sign(key.id(), message);
@@ -80,7 +80,7 @@ final class Signatures {
         byte[] message = message(call, request.message());
         byte[] signature = AwsMessage.sized("Signature", request.signature(), MAX_SIGNATURE_BYTES);
         AwsKey key = call.key(request.keyId()).usedFor(Usage.SIGN_VERIFY, request.signingAlgorithm());
-        KeyOperations operations = call.using(request.signingAlgorithm());
+        KeyOperations operations = call.using(key.key(), request.signingAlgorithm());
         requireValid(
                 key,
                 AwsError.INVALID_SIGNATURE,
@@ -93,7 +93,9 @@ final class Signatures {
     static AwsMessage mac(AwsCall call, GenerateMac request) {
         byte[] message = message(call, request.message());
         AwsKey key = call.key(request.keyId()).usedFor(Usage.GENERATE_VERIFY_MAC, request.macAlgorithm());
-        Octets mac = call.using(request.macAlgorithm()).mac(key.id(), message).value();
+        Octets mac = call.using(key.key(), request.macAlgorithm())
+                .mac(key.id(), message)
+                .value();
         return new GeneratedMac(call.arn(key), mac.toByteArray(), request.macAlgorithm());
     }
 
@@ -101,7 +103,7 @@ final class Signatures {
         byte[] message = message(call, request.message());
         byte[] mac = AwsMessage.sized("Mac", request.mac(), MAX_SIGNATURE_BYTES);
         AwsKey key = call.key(request.keyId()).usedFor(Usage.GENERATE_VERIFY_MAC, request.macAlgorithm());
-        KeyOperations operations = call.using(request.macAlgorithm());
+        KeyOperations operations = call.using(key.key(), request.macAlgorithm());
         requireValid(key, AwsError.INVALID_MAC, version -> operations.verifyMac(key.id(), version, message, mac));
         return new VerifiedMac(call.arn(key), true, request.macAlgorithm());
     }

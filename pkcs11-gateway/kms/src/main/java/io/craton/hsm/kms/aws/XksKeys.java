@@ -82,8 +82,8 @@ final class XksKeys {
     static Encrypted encrypt(AwsCall call, String name, Encrypt request) {
         byte[] plaintext = bounded(call.secret(request.plaintext()));
         byte[] additional = bounded(request.additionalAuthenticatedData());
-        cipherKey(call, name, Key.Part::encrypts);
-        KeyOperations.Result result = call.using(AwsAlgorithm.SYMMETRIC_DEFAULT)
+        Key key = cipherKey(call, name, Key.Part::encrypts);
+        KeyOperations.Result result = call.using(key, AwsAlgorithm.SYMMETRIC_DEFAULT)
                 .encrypt(name, plaintext, version -> associatedData(additional, version));
         byte[] metadata =
                 ByteBuffer.allocate(Integer.BYTES).putInt(result.version()).array();
@@ -113,7 +113,8 @@ final class XksKeys {
         byte[] metadata = bounded(request.ciphertextMetadata());
         int version =
                 metadata.length == Integer.BYTES ? ByteBuffer.wrap(metadata).getInt() : -1;
-        if (cipherKey(call, name, Key.Part::decrypts).version(version).isEmpty()
+        Key key = cipherKey(call, name, Key.Part::decrypts);
+        if (key.version(version).isEmpty()
                 || request.initializationVector().length != IV_BYTES
                 || request.authenticationTag().length != TAG_BYTES) {
             throw AwsError.undecryptable();
@@ -123,7 +124,7 @@ final class XksKeys {
                 .put(ciphertext)
                 .put(request.authenticationTag())
                 .array();
-        return new Decrypted(call.secret(call.using(AwsAlgorithm.SYMMETRIC_DEFAULT)
+        return new Decrypted(call.secret(call.using(key, AwsAlgorithm.SYMMETRIC_DEFAULT)
                 .decrypt(name, version, whole, associatedData(additional, version))));
     }
 

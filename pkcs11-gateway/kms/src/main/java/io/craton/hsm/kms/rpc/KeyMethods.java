@@ -11,6 +11,7 @@ import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.PublishedKey;
@@ -106,7 +107,9 @@ final class KeyMethods {
         KeyPage page = call.keys().page(request.getSearch(), after(request.getPageToken()), size);
         ListKeysResponse.Builder response =
                 ListKeysResponse.newBuilder().setNextPageToken(page.isLast() ? "" : KeyWords.handle(page.reached()));
-        page.keys().forEach(key -> response.addKeys(KeyMessages.summary(call.keys(), key)));
+        page.keys().stream()
+                .filter(key -> !Placeholder.standsForKey(key.main().attributes()))
+                .forEach(key -> response.addKeys(KeyMessages.summary(call.keys(), key)));
         return response.build();
     }
 

@@ -7,6 +7,7 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.keys.KeyOperations;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.KeyWords;
@@ -30,6 +31,11 @@ record RpcCall(KeyService keys, SecretArrays arrays, long deadlineNanos) {
     /** Asks the token's leader. The label of an old version is refused, so that it never stands for the whole key. */
     Key find(String name) {
         Key key = keys.find(KeySelector.name(name));
+        if (Placeholder.standsForKey(key.main().attributes())) {
+            throw new Refusal(
+                    ProblemKind.NOT_FOUND,
+                    Wording.quote(name) + " is an alias or a pending import of the AWS API, and no key.");
+        }
         if (!key.name().equals(name)) {
             throw Refusal.conflict(Wording.quote(Printable.shortened(name))
                     + " is the label of one version. Give the name of the key, and the version separately.");

@@ -175,10 +175,9 @@ public record AwsClient(KmsFixture fixture, String application, String region, D
     }
 
     /** The documented format, written independently of the adapter. */
-    public static byte[] headed(String key, int version, byte[] rest) {
+    public byte[] headed(String key, int version, byte[] rest) {
         HexFormat hex = HexFormat.of();
-        return hex.parseHex("c1%08x%04x".formatted(version, key.length())
-                + hex.formatHex(key.getBytes(UTF_8))
-                + hex.formatHex(rest));
+        String uid = fixture.keys().lookUp(KeySelector.name(key)).map(Key::uid).orElse("0".repeat(32));
+        return hex.parseHex("c1%08x".formatted(version) + uid + hex.formatHex(rest));
     }
 }

@@ -86,7 +86,7 @@ class AwsCryptographyTest {
     void reEncryptsWhatThePublicKeyOfAnEarlierVersionHasEncrypted() throws GeneralSecurityException {
         String rsa = client.create("RSA_2048", "ENCRYPT_DECRYPT");
         byte[] blob = oaep(client.on(rsa, "GetPublicKey"), DATA);
-        fixture.keys().rotate(client.stored(rsa), Duration.ZERO, Staging.NEVER);
+        fixture.loggedInOperator().rotate(client.stored(rsa), Duration.ZERO, Staging.NEVER);
         String encrypt = "'KeyId':'%s','Plaintext':'%s','EncryptionAlgorithm':'RSAES_OAEP_SHA_1'";
 
         Reply moved = client.call(
@@ -142,7 +142,7 @@ class AwsCryptographyTest {
                             key,
                             Sha256.newDigest().digest(DATA))
                     .bytes("Signature"));
-            fixture.keys().rotate(client.stored(key), Duration.ZERO, Staging.NEVER);
+            fixture.loggedInOperator().rotate(client.stored(key), Duration.ZERO, Staging.NEVER);
         }
 
         client.verify(key, "ECDSA_SHA_256", signatures.get(0)).fails("KMSInvalidSignature");

@@ -9,9 +9,11 @@ import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
-import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.Placeholder;
+import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.keys.KeyEstablishment;
 import io.craton.hsm.keys.transfer.DeferredImport;
 import io.craton.hsm.kms.KmsFixture;
@@ -77,6 +79,8 @@ class AwsImportTest {
         client.alias("CreateAlias", "k-alias", "k").ok();
         client.encrypt("alias/k-alias").fails("KMSInvalidState", "pending import");
         client.named("k", "").fails("AlreadyExists");
+        assertThatThrownBy(() -> fixture.keys().generate("k", KeySpec.named("aes"), KeyProperties.DEFAULT))
+                .hasMessageContaining("already has");
         send(client, parameters, new byte[256]).fails("InvalidCiphertext");
         importValue(parameters, new byte[16]).fails("IncorrectKeyMaterial");
 
@@ -93,6 +97,7 @@ class AwsImportTest {
         importValue(parameters, VALUE).ok();
 
         assertThat(client.decrypt(blob).bytes("Plaintext")).isEqualTo(DATA);
+        client.encrypt("alias/k-alias").ok();
         assertThat(client.on("k", "DescribeKey").body()).contains("\"mine\"", "\"EXTERNAL\"");
         assertThat(client.call("ListKeys", "").all("KeyId")).containsExactly("k");
     }
@@ -102,7 +107,11 @@ class AwsImportTest {
         Reply parameters = announce(client, "k", "'KeySpec':'HMAC_256','KeyUsage':'GENERATE_VERIFY_MAC',", OAEP);
         importValue(parameters, VALUE).ok();
         DeferredImport steps = new DeferredImport(fixture.keys(), "k");
-        steps.announce(AwsKeySpec.HMAC_256.spec, KeyPurpose.SIGN, List.of());
+        Attributes left = StableIdentity.inherited(
+                Placeholder.IMPORT.attributes(AwsKeySpec.HMAC_256.spec.name() + " sign"),
+                client.stored("k").main().attributes());
+        fixture.keys().secrets().createPlaceholder("k.import", left, List.of());
+        assertThat(steps.placeholder()).isPresent();
         Mac mac = Mac.getInstance("HmacSHA256");
         mac.init(new SecretKeySpec(VALUE, "HmacSHA256"));
 
@@ -155,7 +164,7 @@ class AwsImportTest {
         client.on("k", "CancelKeyDeletion").ok();
         assertThat(prepare(client, "k", OAEP).text("PublicKey")).isEqualTo(parameters.text("PublicKey"));
         assertThat(wrappingKey.deletion()).isPresent();
-        fixture.keys().destroy(wrappingKey, true);
+        fixture.loggedInOperator().destroy(wrappingKey, true);
         importValue(parameters, VALUE).fails("ExpiredImportToken");
         // A planted key that can decrypt would reveal the material.
         fixture.keys().generate(wrappingKey.name(), KeySpec.named("rsa-2048"), KeyProperties.DEFAULT);

@@ -4,12 +4,17 @@ import static io.craton.hsm.kms.aws.AwsClient.ALL_RIGHTS;
 import static io.craton.hsm.kms.aws.AwsClient.ARN;
 import static io.craton.hsm.kms.aws.AwsClient.DATA;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.keys.KeyConfiguration;
+import io.craton.hsm.keys.SuppliedKey;
 import io.craton.hsm.keys.VersionedSecrets;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.aws.AwsClient.Reply;
@@ -119,8 +124,68 @@ class AwsKeysTest {
         client.on("a", "ScheduleKeyDeletion").fails("NotFound");
         fixture.keys().destroy(client.stored(second), true);
         client.encrypt("alias/a").fails("NotFound");
-        client.call("DeleteAlias", "'AliasName':'alias/a'").ok();
         assertThat(client.call("ListAliases", "").all("AliasName")).isEmpty();
+        client.alias("CreateAlias", "a", first).ok();
+        client.call("DeleteAlias", "'AliasName':'alias/a'").ok();
+        client.encrypt("alias/a").fails("NotFound");
+    }
+
+    @Test
+    void keepsArnsAliasesAndCiphertextsWhenAKeyIsRenamed() {
+        client.named("orders", "").ok();
+        client.alias("CreateAlias", "a", "orders").ok();
+        client.on("orders", "RotateKeyOnDemand").ok();
+        byte[] blob = client.encrypt("alias/a").bytes("CiphertextBlob");
+        Key key = client.stored("orders");
+        fixture.keys().destroy(key.selecting(key.versions().getFirst()), false);
+
+        fixture.loggedInOperator().rename(key, "invoices");
+
+        assertThat(List.of(
+                        client.decrypt(blob),
+                        client.encrypt("alias/a"),
+                        client.encrypt("alias/invoices"),
+                        client.encrypt(ARN + "key/orders")))
+                .extracting(it -> it.text("KeyId"))
+                .containsOnly(ARN + "key/orders");
+        assertThatThrownBy(() -> fixture.keys().generate("orders", KeySpec.named("aes"), KeyProperties.DEFAULT))
+                .hasMessageContaining("already has");
+    }
+
+    @Test
+    void followsAKeyOfAnotherInterfaceAndNotItsName() {
+        Key key = fixture.keys().generate("web", KeySpec.named("aes"), KeyProperties.DEFAULT);
+        client.alias("CreateAlias", "a", "web").ok();
+        byte[] blob = client.encrypt("web").bytes("CiphertextBlob");
+
+        fixture.loggedInOperator().rename(key, "old");
+        fixture.keys().generate("web", KeySpec.named("aes"), KeyProperties.DEFAULT);
+
+        assertThat(List.of(client.decrypt(blob), client.encrypt("alias/a")))
+                .extracting(it -> it.text("KeyId"))
+                .containsOnly(ARN + "key/old");
+        fixture.keys().destroyObjects(fixture.keys().destroyable(key.handles()));
+        client.encrypt("alias/a").fails("NotFound");
+        assertThat(fixture.keys().lookUp(KeySelector.name("a"))).isEmpty();
+    }
+
+    @Test
+    void decryptsWithTheSameValueInAnotherKeyOnlyIfThatIsNamed() {
+        Supplier<Key> imported = () -> {
+            try (SuppliedKey value = SuppliedKey.ofSecretKey(
+                    KeyType.AES, fixture.keys().token().secrets().take(new byte[32]))) {
+                return fixture.keys().importKey("moved", value, KeyProperties.DEFAULT);
+            }
+        };
+        Key source = imported.get();
+        byte[] blob = client.encrypt("moved").bytes("CiphertextBlob");
+        fixture.keys().destroy(source, true);
+        imported.get();
+
+        client.decrypt(blob).fails("NotFound");
+        assertThat(client.call("Decrypt", "'KeyId':'moved','CiphertextBlob':'%s'", blob)
+                        .bytes("Plaintext"))
+                .isEqualTo(DATA);
     }
 
     @Test
@@ -139,7 +204,8 @@ class AwsKeysTest {
         assertThat(client.call("ListAliases", "").all("AliasName")).containsExactly("alias/web", "alias/a");
         for (Protocol other : Protocol.values()) {
             ProtocolClient protocol = other.client(fixture, KmsFixture.OWNER, KmsFixture.TOKEN);
-            assertThat(List.of(protocol.getSecret("a"), protocol.putSecret("a", "x", 1)))
+            assertThat(protocol.list().value().split(",")).doesNotContain("a");
+            assertThat(List.of(protocol.getSecret("a"), protocol.putSecret("a", "x", 1), protocol.rotate("a", 1)))
                     .extracting(ProtocolClient.Answer::status)
                     .containsOnly(ProtocolClient.Status.REFUSED);
         }

@@ -55,7 +55,7 @@ record AwsProtocol(AwsClient client) implements ProtocolClient {
         if (!reply.body().contains("asymmetric")) {
             return answer(reply, "KeyId");
         }
-        client.fixture().keys().configuration().rotate(client.stored(name));
+        client.fixture().loggedInOperator().configuration().rotate(client.stored(name));
         return describe(name);
     }
 
@@ -63,7 +63,10 @@ record AwsProtocol(AwsClient client) implements ProtocolClient {
     public Answer destroy(String name) {
         return answer(
                 client.on(name, "ScheduleKeyDeletion"),
-                _ -> client.fixture().keys().destroy(client.stored(name), true).toString());
+                _ -> client.fixture()
+                        .loggedInOperator()
+                        .destroy(client.stored(name), true)
+                        .toString());
     }
 
     @Override
@@ -122,12 +125,12 @@ record AwsProtocol(AwsClient client) implements ProtocolClient {
     @Override
     public byte[] associatedData(String name, int version, byte[] given) {
         String value = HexFormat.of().formatHex(given);
-        return AwsClient.headed(name, version, ("\0\3row\0" + (char) value.length() + value).getBytes(UTF_8));
+        return client.headed(name, version, ("\0\3row\0" + (char) value.length() + value).getBytes(UTF_8));
     }
 
     @Override
     public String ciphertext(String name, int version, byte[] value) {
-        return Base64.getEncoder().encodeToString(AwsClient.headed(name, version, value));
+        return Base64.getEncoder().encodeToString(client.headed(name, version, value));
     }
 
     @Override

@@ -23,9 +23,11 @@ import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Placeholder;
+import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.keys.KeyEstablishment;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.NewObjects;
+import io.craton.hsm.keys.TokenAccess;
 import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.WrappedImport;
 import io.craton.hsm.keys.exchange.SessionKeys;
@@ -37,14 +39,14 @@ import java.util.function.Predicate;
 
 /**
  * The import of a key that is announced before its value arrives. Until then, a {@link Placeholder} named
- * {@code NAME.import} holds its type and tags. The key hides the placeholder, so that a single change completes the
+ * {@code NAME.import} holds its identity, type and tags. The key hides the placeholder, so that a single change completes the
  * import. Methods block, throw a {@link Refusal}, and can be repeated after an unknown outcome.
  */
 public record DeferredImport(KeyService keys, String name) {
     /** Leaves room for the suffixes of the placeholder and the wrapping keys. */
     public static final int MAX_NAME_BYTES = 200;
 
-    private static final String SUFFIX = ".import";
+    private static final String SUFFIX = Placeholder.IMPORT_SUFFIX;
     private static final Duration WRAPPING_KEY_LIFETIME = Duration.ofDays(1);
 
     /** What a placeholder says about its key. */
@@ -68,10 +70,10 @@ public record DeferredImport(KeyService keys, String name) {
 
     /** @param texts the tags and the description of the key */
     public Key announce(KeySpec spec, KeyPurpose purpose, List<KeyEdit> texts) {
-        return announce(spec, purpose, KeyEdits.applied(texts, Attributes.NONE));
+        return announce(spec, purpose, KeyEdits.applied(texts, StableIdentity.permanentlyNamed(name)));
     }
 
-    /** @param like has the texts of the key, and the check of its value if that was imported before */
+    /** @param like has the identity and the texts of the key, and the check of its value if that was imported before */
     private Key announce(KeySpec spec, KeyPurpose purpose, Attributes like) {
         NameRules.check(name);
         Attributes.Builder placeholder =
@@ -79,7 +81,8 @@ public record DeferredImport(KeyService keys, String name) {
                         .toBuilder();
         like.bytes(AttributeType.VENDOR_IMPORT_CHECK)
                 .ifPresent(it -> placeholder.put(AttributeType.VENDOR_IMPORT_CHECK, it));
-        return keys.secrets().createPlaceholder(name + SUFFIX, placeholder.build(), List.of());
+        return keys.secrets()
+                .createPlaceholder(name + SUFFIX, StableIdentity.inherited(placeholder.build(), like), List.of());
     }
 
     /** It counts only while no key has the name. */
@@ -161,7 +164,9 @@ public record DeferredImport(KeyService keys, String name) {
             KeyProperties properties = KeyProperties.DEFAULT
                     .withPurposes(announced.purposes())
                     .bound()
-                    .withPart(spec.type().isSecret() ? ObjectClass.SECRET_KEY : ObjectClass.PRIVATE_KEY, own)
+                    .withPart(
+                            spec.type().isSecret() ? ObjectClass.SECRET_KEY : ObjectClass.PRIVATE_KEY,
+                            StableIdentity.inherited(own, present.main().attributes()))
                     .with(List.of(new KeyEdit.ImportOnly(true)));
             new WrappedImport(keys, wrappingKey::handle)
                     .importKey(new KeyEstablishment.NewKey(name, spec, properties), Duration.ZERO, wrapped);
@@ -181,6 +186,9 @@ public record DeferredImport(KeyService keys, String name) {
         if (!key.current().constraints().equals(VersionConstraints.NONE)) {
             throw Refusal.conflict(
                     "The key has dates or permitted operations, which a second import would undo. Schedule its deletion instead.");
+        }
+        if (key.deletion().isPresent()) {
+            throw TokenAccess.refusal(KeyRefusal.WAITING_PERIOD);
         }
         if (!keys.token().permits(Right.DESTROY, key.main().attributes())) {
             throw new Refusal(ProblemKind.NOT_ALLOWED, "The application needs the right destroy on the key.");

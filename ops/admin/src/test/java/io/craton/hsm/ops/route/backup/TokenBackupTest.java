@@ -31,8 +31,10 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyLifecycles;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.KeyDates;
@@ -238,6 +240,10 @@ class TokenBackupTest {
                     .handle();
         }
 
+        Key find(KeySelector selector) {
+            return value(ask(new KeyRequest.Find(KeyScope.of(session), selector)));
+        }
+
         Attributes found(Octets term) {
             return value(ask(new KeyRequest.Search(KeyScope.of(session), term, new ObjectHandle(0))))
                     .hits()
@@ -381,6 +387,7 @@ class TokenBackupTest {
         done(keys.call(AdminOperation.KEY_ROTATION_SET, first, Map.of("every", "90d")));
         done(keys.call(AdminOperation.KEY_ROTATE, first, Map.of("overlap", "2d")));
         List<VersionRecord> before = new User(DEMO).versions();
+        String uid = new User(DEMO).find(KeySelector.name("key")).uid();
         byte[] file = file(done(backUp(WITH_PASSPHRASE)));
         deleteToken();
 
@@ -390,6 +397,7 @@ class TokenBackupTest {
         List<VersionRecord> after = user.versions();
         assertThat(after).extracting(VersionRecord::key).containsExactly(user.key("key.v1"), user.key("key"));
         assertThat(after).extracting(VersionRecord::series).containsOnly(user.key("key.v1"));
+        assertThat(user.find(new KeySelector.WithUid(uid)).selected()).isEqualTo(user.key("key"));
         assertThat(after.getLast().schedule())
                 .isPresent()
                 .isEqualTo(before.getLast().schedule());

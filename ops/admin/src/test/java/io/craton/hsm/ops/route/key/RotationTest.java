@@ -32,8 +32,8 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.KeyIdentity;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.core.object.rules.KeyRule;
@@ -548,7 +548,7 @@ class RotationTest {
     @Test
     void renamesAllVersionsAndPartsAndKeepsTheUid() {
         String first = keys.generate("ec", "web");
-        Octets uid = KeyIdentity.uidOf(attributes(first));
+        Octets uid = StableIdentity.uidOf(attributes(first));
         certify(first, "web");
         ObjectHandle ownLabel = certify(first, "chain");
         String second = rotate(first, Map.of("stage", "false"));
@@ -592,14 +592,14 @@ class RotationTest {
         Attributes claim = Attributes.builder()
                 .put(AttributeType.TOKEN, true)
                 .put(AttributeType.VALUE_LEN, 32)
-                .put(AttributeType.VENDOR_KEY_UID, KeyIdentity.uidOf(attributes(key)))
+                .put(AttributeType.VENDOR_KEY_UID, StableIdentity.uidOf(attributes(key)))
                 .build();
 
         ObjectHandle copy = value(
                 keys.ask(session -> new HsmRequest.CopyObject(session, handle(key), Template.of(Attributes.NONE))));
 
-        assertThat(KeyIdentity.uidOf(attributes(KeyWords.handle(copy))))
-                .isNotEqualTo(KeyIdentity.uidOf(attributes(key)));
+        assertThat(StableIdentity.uidOf(attributes(KeyWords.handle(copy))))
+                .isNotEqualTo(StableIdentity.uidOf(attributes(key)));
         assertThat(keys.ask(session -> new HsmRequest.GenerateKey(session, Mechanism.AES_KEY_GEN, Template.of(claim)))
                         .isDone())
                 .isFalse();

@@ -51,8 +51,8 @@ public record KeyEntry(
         long uses) {
 
     /** The kinds that a list can be filtered by. */
-    public static final List<String> KINDS =
-            List.of("key-pair", "private-key", "public-key", "secret-key", "certificate", "data");
+    public static final List<String> KINDS = List.of(
+            "key-pair", "private-key", "public-key", "secret-key", "certificate", "data", "alias", "pending-import");
 
     /** The tags as people write them; empty if the key has none. */
     public String tagsInWords() {

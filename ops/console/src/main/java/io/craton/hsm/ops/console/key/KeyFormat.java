@@ -142,7 +142,8 @@ public final class KeyFormat {
     public static boolean mayBecome(KeyDetails details, KeyState next) {
         String state = details.key().state();
         return details.stateRecord() != null
-                && !details.key().kind().equals("data")
+                && !List.of("data", "alias", "pending-import")
+                        .contains(details.key().kind())
                 && Stream.of(KeyState.values()).anyMatch(from -> from.word().equals(state) && from.mayBecome(next));
     }
 

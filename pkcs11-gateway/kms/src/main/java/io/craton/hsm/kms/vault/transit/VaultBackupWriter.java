@@ -44,6 +44,10 @@ record VaultBackupWriter(VaultCall call, Key key, TransitKeyType type) {
                 .filter(it -> it.stage() != Key.Stage.STAGED)
                 .toList();
         int oldest = key.versions().getFirst().number();
+        if (versions.getLast().number() != key.current().number()) {
+            throw Refusal.conflict(
+                    "In a backup, the newest version must be current, but a rotation was undone. Rotate the key first.");
+        }
         if (versions.size() != key.current().number() - oldest + 1) {
             throw Refusal.conflict("A backup cannot skip a destroyed version. Trim the older ones, or use \"export\".");
         }

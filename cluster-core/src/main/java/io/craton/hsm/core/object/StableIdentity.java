@@ -5,11 +5,11 @@ import io.craton.hsm.core.mechanism.KeyType;
 import java.util.Optional;
 
 /** The attributes of a key's main parts that stay the same when the key is rotated, renamed or restored. */
-public final class KeyIdentity {
+public final class StableIdentity {
     /** The length of a UID, which consists of hexadecimal digits. */
     public static final int UID_CHARS = 32;
 
-    private KeyIdentity() {}
+    private StableIdentity() {}
 
     /**
      * The CKA_UNIQUE_ID of the key's first version, which may have been destroyed. A rotation writes it into both
@@ -35,6 +35,13 @@ public final class KeyIdentity {
      */
     public static boolean hasFixedValue(Attributes main) {
         return permanentNameOf(main).isPresent() && !main.keyType().equals(Optional.of(KeyType.AES));
+    }
+
+    /** The attributes that make the name of a new key its permanent name. */
+    public static Attributes permanentlyNamed(String name) {
+        return Attributes.builder()
+                .putText(AttributeType.VENDOR_PERMANENT_NAME, name)
+                .build();
     }
 
     /** The attributes of an object with the identity of another one, whatever it claimed before. */
