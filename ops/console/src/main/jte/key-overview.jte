@@ -62,6 +62,7 @@
     @template.ui.fact(name = "Last used", content = @`@template.ui.time(frame = frame, at = key.lastUsedAt(), none = "no use recorded")@if(key.lastUsedBy() != null) by ${Format.operator(key.lastUsedBy())}@endif`)
   @endif
 </dl>
+@template.key-constraints(frame = frame, shown = shown)
 @if(key.keyType() != null)
   @if(!shown.details().recentUsers().isEmpty())
     @template.ui.chart(frame = frame, chart = KeyFormat.chart(shown.details().days()), figure = Format.count(key.uses()) + " in total")

@@ -721,6 +721,13 @@ public enum AdminOperation {
             MANAGE_OBJECTS,
             "Enable a key or secret that an operator or application has disabled",
             Trait.APPROVAL),
+    KEY_CONSTRAINT_REMOVE(
+            "key.remove-constraint",
+            POST,
+            "/api/v1/slots/{slot}/keys/{key}/remove-constraint",
+            MANAGE_OBJECTS,
+            "Remove a constraint that an application has set on a key or secret",
+            Trait.APPROVAL),
     KEY_DEACTIVATE(
             "key.deactivate",
             POST,

@@ -15,7 +15,7 @@ public record Availability(Level level, List<Obstacle> obstacles, List<LimitedOp
     public enum Level {
         /** It can protect new data, or nothing restricts it. A secret can be read. */
         ENABLED,
-        /** It can at most verify, decrypt, unwrap and decapsulate. */
+        /** It can at most verify, decrypt, unwrap and decapsulate. A secret is not active, but can be read. */
         DECRYPT_ONLY,
         /** Nothing works that needs its private or secret value. */
         DISABLED;

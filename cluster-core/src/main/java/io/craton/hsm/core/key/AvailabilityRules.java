@@ -10,11 +10,15 @@ import io.craton.hsm.core.limit.Limit;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -37,6 +41,13 @@ public record AvailabilityRules(
 
     /** The operations that only an active key performs. */
     private static final Set<LimitedOperation> PROTECTING = countedBy(LimitedOperation.PROTECT);
+
+    private static final Set<LimitedOperation> PROCESSING =
+            ALL.stream().filter(it -> !PROTECTING.contains(it)).collect(Collectors.toUnmodifiableSet());
+
+    /** See {@link OperationSpec#constrainedAs}. */
+    private static final Map<LimitedOperation, LimitedOperation> AS_WRAPPING =
+            Map.of(LimitedOperation.ENCRYPT, LimitedOperation.WRAP, LimitedOperation.DECRYPT, LimitedOperation.UNWRAP);
 
     /** The obstacles of one part, with the operations that they stop. */
     private static final class Stops {
@@ -65,28 +76,66 @@ public record AvailabilityRules(
 
     public Availability of(Key.Version version) {
         Stops main = ofMainPart(version);
-        Set<Obstacle> obstacles = EnumSet.copyOf(main.obstacles);
-        Set<LimitedOperation> allowed = EnumSet.noneOf(LimitedOperation.class);
+        if (!version.main().isKey()) {
+            return withoutUsages(version, main);
+        }
+        Set<Obstacle> obstacles = EnumSet.noneOf(Obstacle.class);
+        Set<LimitedOperation> refused = EnumSet.noneOf(LimitedOperation.class);
         Set<LimitedOperation> working = EnumSet.noneOf(LimitedOperation.class);
         for (Key.Part part : version.parts()) {
             if (part.isKey()) {
                 Stops stops = part.handle().equals(version.handle()) ? main : ofPublicKey(version, part);
                 obstacles.addAll(stops.obstacles);
-                allowed.addAll(usages(part));
-                usages(part).stream()
-                        .filter(it -> !stops.operations.contains(it))
-                        .forEach(working::add);
+                for (LimitedOperation usage : usages(part)) {
+                    boolean isStopped = stops.operations.contains(usage);
+                    if (!permits(version, usage)) {
+                        obstacles.add(Obstacle.OPERATION_FORBIDDEN);
+                        // Wrapping the caller's own bytes needs only the usage to encrypt.
+                        Optional.ofNullable(AS_WRAPPING.get(usage))
+                                .filter(it -> !isStopped && permits(version, it))
+                                .ifPresent(working::add);
+                    }
+                    (isStopped || !permits(version, usage) ? refused : working).add(usage);
+                }
             }
         }
-        if (version.main().isKey() && allowed.isEmpty()) {
+        if (refused.isEmpty() && working.isEmpty()) {
             obstacles.add(Obstacle.NO_USAGE);
         }
-        allowed.removeAll(working);
-        if (!version.main().isKey()) {
-            // A secret, a certificate or a locked object has no usages to go by.
-            ALL.stream().filter(it -> !main.operations.contains(it)).forEach(working::add);
+        refused.removeAll(working);
+        return new Availability(level(main, obstacles, working), List.copyOf(obstacles), List.copyOf(refused));
+    }
+
+    /** The reasons that follow from the state, the dates and the constraints of one object. */
+    public static Set<Obstacle> ofValidity(KeyValidity validity, long nowMillis) {
+        Stops stops = new Stops();
+        addValidity(stops, validity, nowMillis);
+        return stops.obstacles;
+    }
+
+    /** A secret is used by reading it, which the states of SP 800-57 allow even when they stop a key. */
+    private Availability withoutUsages(Key.Version version, Stops stops) {
+        Attributes object = version.main().attributes();
+        boolean isStopped = stops.operations.containsAll(ALL);
+        if (version.main().is(ObjectClass.DATA)) {
+            stops.addIf(object.has(AttributeType.VENDOR_PLACEHOLDER), Obstacle.NO_VALUE, ALL);
+            stops.addIf(
+                    object.has(AttributeType.EXTRACTABLE) && !object.flag(AttributeType.EXTRACTABLE),
+                    Obstacle.UNEXTRACTABLE,
+                    ALL);
+            isStopped = !version.holds().isEmpty()
+                    || !version.status().validity().revealsValueAt(nowMillis, true)
+                    || !Collections.disjoint(
+                            stops.obstacles, Set.of(Obstacle.NO_VALUE, Obstacle.UNEXTRACTABLE, Obstacle.TIME_UNKNOWN));
         }
-        return new Availability(level(main, obstacles, working), List.copyOf(obstacles), List.copyOf(allowed));
+        Availability.Level level =
+                stops.operations.containsAll(PROTECTING) ? Availability.Level.DECRYPT_ONLY : Availability.Level.ENABLED;
+        return new Availability(
+                isStopped ? Availability.Level.DISABLED : level, List.copyOf(stops.obstacles), List.of());
+    }
+
+    private static boolean permits(Key.Version version, LimitedOperation usage) {
+        return version.constraints().permits(Operation.valueOf(usage.name()));
     }
 
     private static Availability.Level level(Stops main, Set<Obstacle> obstacles, Set<LimitedOperation> working) {
@@ -139,10 +188,14 @@ public record AvailabilityRules(
     private Stops ofPublicKey(Key.Version version, Key.Part part) {
         Stops stops = new Stops();
         if (part.attributes().has(AttributeType.TOKEN)) {
-            KeyValidity validity = KeyValidity.of(part.attributes());
+            KeyValidity validity = KeyValidity.of(part.attributes()).with(version.constraints());
             addState(stops, validity);
             // Only Archive disables a public key without its private key.
-            stops.addIf(validity.isDisabled() && version.state() != KeyState.DISABLED, Obstacle.ARCHIVED, ALL);
+            stops.addIf(
+                    validity.isDisabled()
+                            && !KeyValidity.of(version.main().attributes()).isDisabled(),
+                    Obstacle.ARCHIVED,
+                    ALL);
             stops.operations.addAll(validity.isDisabled() ? ALL : Set.of());
         } else {
             addState(stops, version.status().validity());
@@ -153,18 +206,26 @@ public record AvailabilityRules(
     }
 
     private void addState(Stops stops, KeyValidity validity) {
+        addValidity(stops, validity, nowMillis);
+        stops.addIf(validity.dependsOnTime() && !isTimeAgreed, Obstacle.TIME_UNKNOWN, ALL);
+    }
+
+    private static void addValidity(Stops stops, KeyValidity validity, long now) {
         stops.addIf(validity.recorded() == KeyState.COMPROMISED, Obstacle.COMPROMISED, PROTECTING);
         stops.addIf(validity.recorded() == KeyState.DEACTIVATED, Obstacle.DEACTIVATED, PROTECTING);
         stops.addIf(validity.recorded() == KeyState.SUSPENDED, Obstacle.SUSPENDED, PROTECTING);
-        stops.addIf(nowMillis >= validity.endMillis(), Obstacle.EXPIRED, PROTECTING);
-        stops.addIf(nowMillis < validity.startMillis(), Obstacle.PRE_ACTIVE, ALL);
+        stops.addIf(now < validity.startMillis(), Obstacle.PRE_ACTIVE, ALL);
+
         VersionConstraints constraints = validity.constraints();
+        stops.addIf(now >= Math.min(validity.endMillis(), constraints.expiresMillis()), Obstacle.EXPIRED, PROTECTING);
+        stops.addIf(now < constraints.notBeforeMillis(), Obstacle.NOT_YET_VALID, PROTECTING);
+        stops.addIf(now < constraints.processStartMillis(), Obstacle.BEFORE_PROCESS_START, PROCESSING);
+        stops.addIf(constraints.isDeletedAt(now), Obstacle.SOFT_DELETED, ALL);
+        stops.addIf(constraints.minimum().isOutOfUse(), Obstacle.BELOW_MINIMUM_VERSION, ALL);
         stops.addIf(
-                constraints.minimum() != VersionConstraints.Minimum.MET,
-                Obstacle.BELOW_MINIMUM_VERSION,
-                constraints.minimum().isOutOfUse() ? ALL : PROTECTING);
-        stops.addIf(nowMillis >= constraints.expiresMillis(), Obstacle.EXPIRED, PROTECTING);
-        stops.addIf(validity.dependsOnTime() && !isTimeAgreed, Obstacle.TIME_UNKNOWN, ALL);
+                constraints.minimum() == VersionConstraints.Minimum.BELOW_ENCRYPTION,
+                Obstacle.BELOW_ENCRYPTION_VERSION,
+                PROTECTING);
     }
 
     private void addLimits(Stops stops, Key.Part part) {

@@ -302,6 +302,11 @@ public record Key(
         return current().holds().contains(KeyHold.DELETION);
     }
 
+    /** Whether the current version has usage limits. Their counts are old in a cached key. */
+    public boolean hasLimits() {
+        return current().parts().stream().anyMatch(it -> it.limits().isPresent());
+    }
+
     /** The overlap of a rotation whose caller chooses none. */
     public Duration defaultOverlap() {
         return overlapOr(Duration.ofDays(7));

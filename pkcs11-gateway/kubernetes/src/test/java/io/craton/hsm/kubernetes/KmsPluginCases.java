@@ -101,7 +101,7 @@ abstract class KmsPluginCases {
         ask(plugin::encrypt, SEED);
 
         assertThatThrownBy(() -> ask(plugin::encrypt, SEED)).hasMessageContaining("usage limit");
-        assertThatThrownBy(() -> keyId(plugin)).hasMessageContaining("usage limit");
+        assertThatThrownBy(() -> keyId(plugin)).hasMessageContaining("decrypt-only (exhausted)");
     }
 
     @Test

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.actors.edge.FakeCluster;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySelector;
@@ -19,8 +21,11 @@ import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.mechanism.Operation;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -35,12 +40,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class AvailabilityTest {
     private static final byte[] DATA = utf8("a message");
 
-    /** Each applies to version 1. They can be combined in this order. */
+    /** Each applies to version 1. */
     private enum Restriction {
         ROTATED(Obstacle.EXPIRED),
         SUSPENDED(Obstacle.SUSPENDED),
         DEACTIVATED(Obstacle.DEACTIVATED),
         COMPROMISED(Obstacle.COMPROMISED),
+        BELOW_ENCRYPTION(Obstacle.BELOW_ENCRYPTION_VERSION),
+        BELOW_DECRYPTION(Obstacle.BELOW_MINIMUM_VERSION),
+        EXPIRED(Obstacle.EXPIRED),
+        NOT_YET_VALID(Obstacle.NOT_YET_VALID),
+        BEFORE_PROCESS_START(Obstacle.BEFORE_PROCESS_START),
+        ONLY_PROCESSES(Obstacle.OPERATION_FORBIDDEN),
+        SOFT_DELETED(Obstacle.SOFT_DELETED),
         LIMIT_REACHED(Obstacle.EXHAUSTED),
         BYTES_USED_UP(Obstacle.EXHAUSTED),
         LIMIT_OF_ZERO(Obstacle.OPERATION_FORBIDDEN),
@@ -110,6 +122,14 @@ final class AvailabilityTest {
                 case SUSPENDED -> keys().states().set(key, KeyState.SUSPENDED, "test");
                 case DEACTIVATED -> keys().states().set(key, KeyState.DEACTIVATED, "test");
                 case COMPROMISED -> keys().states().set(key, KeyState.COMPROMISED, "test");
+                case BELOW_ENCRYPTION -> edit(rotated(key), new KeyEdit.MinEncryptionVersion(2));
+                case BELOW_DECRYPTION -> edit(rotated(key), new KeyEdit.MinDecryptionVersion(2));
+                case EXPIRED -> edit(key, new KeyEdit.Expires(0));
+                case NOT_YET_VALID -> edit(key, new KeyEdit.NotBefore(KeyEdit.MAX_MILLIS));
+                case BEFORE_PROCESS_START -> edit(key, new KeyEdit.ProcessStart(KeyEdit.MAX_MILLIS));
+                case ONLY_PROCESSES ->
+                    edit(key, new KeyEdit.PermittedOperations(List.of(Operation.VERIFY, Operation.DECRYPT)));
+                case SOFT_DELETED -> edit(key, new KeyEdit.SoftDeletion(true));
                 case LIMIT_REACHED -> limit(key.selectedVersion().main(), protecting(), 5, 5);
                 case BYTES_USED_UP -> limit(key.selectedVersion().main(), LimitedOperation.PROTECT_BYTES, 50, 50);
                 case LIMIT_OF_ZERO -> limit(key.selectedVersion().parts().getLast(), processing(), 0, 0);
@@ -117,6 +137,10 @@ final class AvailabilityTest {
                 case DISABLED -> keys().setEnabled(key, false);
                 case DELETED -> keys().softDelete(key, Duration.ofDays(7));
             }
+        }
+
+        private Key rotated(Key key) {
+            return keys().rotate(key, Duration.ofDays(1), Staging.IF_NEEDED);
         }
 
         private void limit(Key.Part part, LimitedOperation operation, long total, long used) {
@@ -154,6 +178,10 @@ final class AvailabilityTest {
         }
     }
 
+    private Key edit(Key key, KeyEdit edit) {
+        return keys().edit(key, List.of(edit));
+    }
+
     private static boolean works(Supplier<Object> operation) {
         try {
             return !operation.get().equals(false);
@@ -178,8 +206,12 @@ final class AvailabilityTest {
     void namesEveryReason() {
         Used key = new Used(false);
         Set<Obstacle> expected = EnumSet.noneOf(Obstacle.class);
-        for (Restriction restriction :
-                EnumSet.complementOf(EnumSet.of(Restriction.SUSPENDED, Restriction.DEACTIVATED))) {
+        for (Restriction restriction : EnumSet.complementOf(EnumSet.of(
+                Restriction.SUSPENDED,
+                Restriction.DEACTIVATED,
+                Restriction.BELOW_ENCRYPTION,
+                Restriction.BELOW_DECRYPTION,
+                Restriction.NOT_YET_VALID))) {
             key.restrict(restriction);
             expected.add(restriction.shown);
             assertThat(key.checkedAnswer().obstacles()).containsExactlyElementsOf(expected);
@@ -214,5 +246,36 @@ final class AvailabilityTest {
 
         assertThat(works(() -> keys().operations().sign("firmware", DATA))).isFalse();
         assertThat(keys().availability(key).inWords()).isEqualTo("decrypt-only (stateful-signing-off)");
+    }
+
+    @Test
+    void callsAKeyEnabledIfItMayOnlyWrap() {
+        Key key = edit(
+                token.generate("kek", "aes", KeyPurpose.ENCRYPT),
+                new KeyEdit.PermittedOperations(List.of(Operation.WRAP, Operation.UNWRAP)));
+
+        assertThat(works(() -> keys().operations().establishment().wrapData("kek", new byte[32])))
+                .isTrue();
+        assertThat(works(() -> keys().operations().encrypt("kek", DATA, DATA))).isFalse();
+        assertThat(keys().availability(key))
+                .isEqualTo(new Availability(
+                        Availability.Level.ENABLED,
+                        List.of(Obstacle.OPERATION_FORBIDDEN),
+                        List.of(LimitedOperation.ENCRYPT, LimitedOperation.DECRYPT)));
+    }
+
+    @Test
+    void callsASecretDisabledExactlyIfItCannotBeRead() {
+        Map<KeyEdit, String> answers = Map.of(
+                new KeyEdit.Expires(KeyEdit.MAX_MILLIS), "enabled",
+                new KeyEdit.Expires(0), "disabled (expired)",
+                new KeyEdit.NotBefore(KeyEdit.MAX_MILLIS), "disabled (not-yet-valid)",
+                new KeyEdit.SoftDeletion(true), "disabled (soft-deleted)");
+        answers.forEach((edit, answer) -> {
+            Key secret = edit(keys().secrets().create("secret-" + ++names, Octets.copyOf(DATA)), edit);
+
+            assertThat(keys().availability(secret).inWords()).isEqualTo(answer);
+            assertThat(works(() -> keys().secrets().read(secret.current()))).isEqualTo(answer.equals("enabled"));
+        });
     }
 }

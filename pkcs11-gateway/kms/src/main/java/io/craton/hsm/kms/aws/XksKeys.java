@@ -66,8 +66,8 @@ final class XksKeys {
     private XksKeys() {}
 
     static Metadata metadata(AwsCall call, String name) {
-        // A cached key has old counts of its limits.
-        Key found = call.keys().find(new KeySelector.WithHandle(key(call, name).selected()));
+        Key cached = key(call, name);
+        Key found = cached.hasLimits() ? call.keys().find(new KeySelector.WithHandle(cached.selected())) : cached;
         KeyDescription key = new KeyDescription(found.current());
         return new Metadata(
                 constant(key.algorithm()),

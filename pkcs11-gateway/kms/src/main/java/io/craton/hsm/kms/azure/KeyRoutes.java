@@ -5,11 +5,13 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.Obstacle;
 import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.keys.KeyService;
@@ -131,10 +133,11 @@ final class KeyRoutes {
     /** The SDKs would encrypt and verify with the public key of a disabled version by themselves. */
     static Item get(AzureCall call) {
         Key cached = call.cached();
-        // The counts of limits change without notice to the cache.
-        Key key = cached.current().parts().stream().anyMatch(it -> it.limits().isPresent()) ? call.live() : cached;
+
+        Key key = cached.hasLimits() ? call.live() : cached;
         VersionDetails version = call.version(key);
-        if (!Item.isEnabled(call.keys().availability(version.version()))) {
+        Availability now = call.keys().availability(version.version());
+        if (!Item.isEnabled(now) || now.has(Obstacle.BELOW_MINIMUM_VERSION) || now.has(Obstacle.SOFT_DELETED)) {
             throw new Refusal(ProblemKind.KEY_DISABLED, "The key or this version is disabled.");
         }
         return Item.of(call, key, version);

@@ -3,12 +3,14 @@ package io.craton.hsm.kms.vault;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
 import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.Obstacle;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.kms.KmsRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What a handler knows about its request. Not thread-safe. */
@@ -85,7 +87,8 @@ public final class VaultCall {
     /** Vault's descriptions have no field for this, so a restricted key or secret gets a warning. */
     public void warnIfRestricted(Key key) {
         Availability now = keys().availability(key);
-        if (!now.obstacles().isEmpty()) {
+        // KV has fields for deleted and destroyed versions.
+        if (!Set.of(Obstacle.SOFT_DELETED, Obstacle.NO_VALUE).containsAll(now.obstacles())) {
             warn((key.main().isKey() ? "The key is " : "The secret is ") + now.inWords() + ".");
         }
     }

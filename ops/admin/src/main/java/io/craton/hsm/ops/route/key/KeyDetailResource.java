@@ -74,6 +74,7 @@ final class KeyDetailResource {
                         entry.availability(),
                         keys.time().millis(),
                         null),
+                KeyConstraintResource.of(key),
                 objects.stream().map(KeyRecords::whole).toList(),
                 device.map(it -> "device " + it).orElse("the cluster"),
                 new KeyDescription(version).protection(),

@@ -58,6 +58,7 @@ public final class KeyRoutes {
                         new KeyDetailResource(routes).routes(),
                         new KeyFileResource(routes).routes(),
                         new KeyStateResource(routes).routes(),
+                        new KeyConstraintResource(routes).routes(),
                         new RotationResource(routes).routes(),
                         new RenameResource(routes).routes(),
                         new MigrationResource(routes).routes(),

@@ -23,6 +23,7 @@ import static io.craton.hsm.core.admin.AdminOperation.JWT_ISSUER_REMOVE;
 import static io.craton.hsm.core.admin.AdminOperation.JWT_ISSUER_SET;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_ACTIVATE;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_COMPROMISE;
+import static io.craton.hsm.core.admin.AdminOperation.KEY_CONSTRAINT_REMOVE;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_CSR;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_DEACTIVATE;
 import static io.craton.hsm.core.admin.AdminOperation.KEY_DELETION_CANCEL;
@@ -202,7 +203,11 @@ final class ApprovalGuards {
             like(KEY_IMPORT, ROTATION).when(Proposal::importsVersion),
             like(KEY_DISABLE, KEY_SUSPEND),
             like(KEY_ENABLE, KEY_ACTIVATE),
-            like(TOKEN_RESTORE, KEY_ENABLE, TOKEN_SET_POLICY),
+            like(TOKEN_RESTORE, KEY_ENABLE, KEY_CONSTRAINT_REMOVE, TOKEN_SET_POLICY),
+            like(DEVICE_ADOPT, KEY_CONSTRAINT_REMOVE),
+            // Without a constraint, a stopped or deleted version works again, or an application can destroy the key.
+            like(KEY_CONSTRAINT_REMOVE, KEY_ENABLE, KEY_ACTIVATE, KEY_DELETION_CANCEL),
+            like(KEY_CONSTRAINT_REMOVE, DESTRUCTION),
             like(KEY_DEACTIVATE, KEY_SUSPEND, KEY_COMPROMISE),
             like(KEY_COMPROMISE, KEY_SUSPEND, KEY_DEACTIVATE),
             // A limit that is used up stops a key.

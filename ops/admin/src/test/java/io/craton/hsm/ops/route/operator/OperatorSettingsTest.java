@@ -301,6 +301,11 @@ class OperatorSettingsTest {
         assertThat(needed("key.import", AdminOperation.MIGRATION_START, any)).isEqualTo(2);
         assertThat(needed("role.revoke", PROVIDER_REMOVE, any)).isEqualTo(2);
         assertThat(needed("key.suspend", AdminOperation.KEY_LIMIT_SET, any)).isEqualTo(2);
+        for (String ruled : List.of("key.enable", "key.activate", "key.destroy", "key.cancel-deletion")) {
+            assertThat(needed(ruled, AdminOperation.KEY_CONSTRAINT_REMOVE, any))
+                    .as(ruled)
+                    .isEqualTo(2);
+        }
         assertThat(needed("backup.expire", AdminOperation.CLUSTER_KEY_FINISH, any))
                 .isEqualTo(2);
         assertThat(List.of(AdminOperation.TOKEN_INIT, AdminOperation.TOKEN_FORCE_INIT, AdminOperation.TOKEN_DESTROY))

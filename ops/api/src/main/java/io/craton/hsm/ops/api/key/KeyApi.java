@@ -42,6 +42,8 @@ public final class KeyApi {
     public static final Endpoint<StateRequest, StateChanged> COMPROMISE = state(AdminOperation.KEY_COMPROMISE);
     public static final Endpoint<StateRequest, StateChanged> DISABLE = state(AdminOperation.KEY_DISABLE);
     public static final Endpoint<StateRequest, StateChanged> ENABLE = state(AdminOperation.KEY_ENABLE);
+    public static final Endpoint<ConstraintRemoval, KeyChanged> REMOVE_CONSTRAINT =
+            new Endpoint<>(AdminOperation.KEY_CONSTRAINT_REMOVE, ConstraintRemoval.class, KeyChanged.class);
 
     public static final Endpoint<Nothing, KeyLimitView> SHOW_LIMITS =
             new Endpoint<>(AdminOperation.KEY_LIMIT_SHOW, Nothing.class, KeyLimitView.class);

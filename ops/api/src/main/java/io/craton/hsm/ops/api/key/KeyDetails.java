@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param token the label of its token
  * @param stateRecord absent for a built-in object
+ * @param constraints what applications have set for the key and for this version
  * @param objects the main object first, each with all its public attributes
  * @param uniqueId the CKA_UNIQUE_ID of the main object, which is its identifier in KMIP
  * @param uri the PKCS#11 URI of the main object (RFC 7512)
@@ -28,6 +29,7 @@ public record KeyDetails(
         String token,
         KeyEntry key,
         @Nullable KeyStateView stateRecord,
+        List<Constraint> constraints,
         List<ObjectView> objects,
         String keptIn,
         List<String> protection,
@@ -41,6 +43,12 @@ public record KeyDetails(
         List<RecentUser> recentUsers,
         @Nullable List<String> permittedUsers,
         String loss) {
+
+    /**
+     * @param kind for example {@code deletion-protection}
+     * @param effect a sentence with its value
+     */
+    public record Constraint(String kind, boolean allVersions, String effect) {}
 
     public record UsesOfDay(String date, long uses) {}
 

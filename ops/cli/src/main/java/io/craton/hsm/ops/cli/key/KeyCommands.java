@@ -52,6 +52,7 @@ import picocli.CommandLine.Option;
             KeyStateCommands.Compromise.class,
             KeyStateCommands.Disable.class,
             KeyStateCommands.Enable.class,
+            KeyConstraintCommands.class,
             KeyDeletionCommands.Destroy.class,
             KeyDeletionCommands.class,
             RotationCommands.Rotate.class,

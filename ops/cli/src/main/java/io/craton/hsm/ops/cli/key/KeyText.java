@@ -140,6 +140,7 @@ final class KeyText {
             boolean isLimited = now.has(Obstacle.EXHAUSTED) || now.has(Obstacle.BLOCKED);
             table.row("Reason", now.explanation() + (isLimited ? " See 'key limit show'." : ""));
         }
+        details.constraints().forEach(it -> table.row("Constraint", it.kind() + ": " + it.effect()));
         table.row(
                         "Validity",
                         key.validFrom() == null && key.validUntil() == null

@@ -72,6 +72,7 @@ public final class KeyForms implements Area {
             Change.of(KEY + "/activate", KeyApi.ACTIVATE, KEY, "Key activated."),
             Change.of(KEY + "/disable", KeyApi.DISABLE, KEY, ""),
             Change.of(KEY + "/enable", KeyApi.ENABLE, KEY, ""),
+            Change.of(KEY + "/remove-constraint", KeyApi.REMOVE_CONSTRAINT, KEY, ""),
             Change.of(KEY + "/deactivate", KeyApi.DEACTIVATE, KEY, "Key deactivated."),
             Change.of(KEY + "/compromise", KeyApi.COMPROMISE, KEY, "Key marked as compromised."));
 

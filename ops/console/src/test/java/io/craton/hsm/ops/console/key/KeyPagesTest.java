@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.Input;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.KeyType;
@@ -517,5 +521,27 @@ class KeyPagesTest {
 
     private static Map<String, String> parameters(String slot, String key) {
         return key.isEmpty() ? Map.of("slot", slot) : Map.of("slot", slot, "key", key);
+    }
+
+    @Test
+    void showsAndRemovesAConstraint() {
+        String key = keys.generate("ec", "web");
+        keys.as(
+                "shop",
+                1,
+                session -> new KeyRequest.Change(
+                        KeyScope.of(session),
+                        new ObjectHandle(Long.parseLong(key)),
+                        new KeyChange.Edit(List.of(new KeyEdit.Expires(0)), false)));
+        open();
+        assertThat(page("/slots/{slot}/keys/{key}", key, Map.of()))
+                .contains(">Decrypt-only<", "From 1970-01-01T00:00:00Z", "--kind expiry");
+
+        assertThat(post("/slots/{slot}/keys/{key}/remove-constraint", "0", key, "kind=expiry"))
+                .isInstanceOf(FormResult.Done.class);
+
+        assertThat(page("/slots/{slot}/keys/{key}", key, Map.of()))
+                .contains(">Enabled<")
+                .doesNotContain("Constraints");
     }
 }

@@ -3,8 +3,10 @@ package io.craton.hsm.kms.kmip.object;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.AvailabilityRules;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.Obstacle;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.keys.KeyWords;
@@ -147,6 +149,14 @@ public final class KmipObject {
             case COMPROMISED -> State.COMPROMISED;
             case DESTROYED -> State.DESTROYED;
         };
+    }
+
+    /** The State that clients see. A key that has expired is not Active, although its expiry can still be moved. */
+    State shownState() {
+        boolean isExpired = AvailabilityRules.ofValidity(
+                        stored.status().validity(), call.keys().time().millis())
+                .contains(Obstacle.EXPIRED);
+        return isExpired && state() == State.ACTIVE ? State.DEACTIVATED : state();
     }
 
     /** @param action the end of a sentence, such as {@code be activated} */

@@ -49,7 +49,7 @@ record ServerAttributes(KeyService keys, KmipObject object) {
                 object.identifier(),
                 Tag.SHORT_UNIQUE_IDENTIFIER.of(HexFormat.of().parseHex(stored.uniqueId())),
                 object.type().item(),
-                object.state().item(),
+                object.shownState().item(),
                 date(Tag.INITIAL_DATE, stored.hit().createdMillis()),
                 date(Tag.LAST_CHANGE_DATE, lastChangeMillis()),
                 Tag.FRESH.of(object.isFresh()),

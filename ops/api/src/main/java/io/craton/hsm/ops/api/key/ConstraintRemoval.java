@@ -1,0 +1,10 @@
+package io.craton.hsm.ops.api.key;
+
+import io.craton.hsm.ops.api.OnRecord;
+
+/**
+ * Removes a constraint that an application has set.
+ *
+ * @param kind as in the details of the key, such as {@code deletion-protection}
+ */
+public record ConstraintRemoval(String kind) implements OnRecord {}
