@@ -31,9 +31,13 @@ public final class HeldUses {
 
     /** Takes all of these uses, or none. */
     public boolean take(long units, long nowNanos) {
-        boolean has = hasUses(nowNanos) && units <= size - used;
+        boolean has = has(units, nowNanos);
         used += has ? units : 0;
         return has;
+    }
+
+    public boolean has(long units, long nowNanos) {
+        return hasUses(nowNanos) && units <= size - used;
     }
 
     public boolean hasUses(long nowNanos) {

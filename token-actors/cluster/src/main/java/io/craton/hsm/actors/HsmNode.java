@@ -225,8 +225,8 @@ public final class HsmNode implements AutoCloseable {
     }
 
     /** The cryptographic work that is running or waiting on this node. */
-    public CryptoDispatcher.Load load() {
-        return dispatcher.load();
+    public CryptoDispatcher dispatcher() {
+        return dispatcher;
     }
 
     /** Whether every token answers this node within {@code timeout}. Blocks. */

@@ -465,7 +465,9 @@ final class ServingParts implements AutoCloseable {
     /** The counters of the gateway and of the KMS listener. Empty while they are closed. */
     List<Counter> gatewayCounts() {
         List<Counter> counts = new ArrayList<>();
-        Optional.ofNullable(gateway).ifPresent(open -> counts.addAll(GatewayCounts.of(open.metrics(), node.load())));
+        Optional.ofNullable(gateway)
+                .ifPresent(open -> counts.addAll(
+                        GatewayCounts.of(open.metrics(), node.dispatcher().load())));
         for (KmsListener.Count it :
                 Optional.ofNullable(kms).map(KmsListener::counts).orElseGet(List::of)) {
             counts.add(new Counter(KmsMetrics.REQUESTS, List.of(it.protocol(), it.outcome()), it.requests()));

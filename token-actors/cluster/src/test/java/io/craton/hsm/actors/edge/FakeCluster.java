@@ -9,6 +9,7 @@ import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.agreed.AgreedKind;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedStates;
+import io.craton.hsm.actors.crypto.CryptoDispatcher;
 import io.craton.hsm.actors.device.DeviceReport;
 import io.craton.hsm.actors.downing.LeaseSetup;
 import io.craton.hsm.actors.journal.MemoryLog;
@@ -26,12 +27,14 @@ import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.system.TestCluster;
 import io.craton.hsm.actors.token.WholeTokens;
 import io.craton.hsm.core.device.DeviceBinding;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
+import io.craton.hsm.core.mechanism.Pace;
 import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenLimits;
@@ -63,6 +66,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
@@ -286,6 +290,22 @@ public final class FakeCluster implements AutoCloseable {
             throw new IllegalArgumentException("no node " + node);
         }
         return found.service();
+    }
+
+    /** Takes all permits of a node for quick work while {@code action} runs. */
+    public void whileBusy(String node, Runnable action) {
+        Call call = Call.withoutSession(
+                Principal.NODE, System.nanoTime() + Duration.ofMinutes(1).toNanos());
+        CryptoDispatcher dispatcher = Objects.requireNonNull(nodes.get(node)).dispatcher();
+        Supplier<Outcome<Outcome.Unit>> work = () -> {
+            action.run();
+            return Outcome.OK;
+        };
+        for (int i = 0; i < CRYPTO_THREADS; i++) {
+            Supplier<Outcome<Outcome.Unit>> inner = work;
+            work = () -> dispatcher.onCallerThread(call, Pace.QUICK, inner);
+        }
+        TestApplication.done(work.get());
     }
 
     /** Commits the key uses so far. Otherwise a timer adds them to the tokens' journals at any moment. */

@@ -5,6 +5,7 @@ import static io.craton.hsm.actors.edge.TestApplication.done;
 import static io.craton.hsm.actors.edge.TestApplication.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.actors.edge.session.EdgeSession;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.Octets;
@@ -150,6 +151,41 @@ final class UsageLimitTest {
 
     private void changeLeader() {
         cluster.leadElsewhereThan(cluster.consensus().leader());
+    }
+
+    @Test
+    void countsNoUseForACallThatGetsNoPermit() {
+        ObjectHandle key = key("sign=3");
+        OperationSpec use = new OperationSpec(Mechanism.SHA256_HMAC, MechanismParameters.None.NONE, key);
+        done(sign(key));
+
+        cluster.whileBusy("n2", () -> {
+            for (HsmRequest<?> request : List.of(
+                    new HsmRequest.Sign(session, use, Input.of(DATA)),
+                    new HsmRequest.BeginOperation(session, 1, Operation.SIGN, use))) {
+                assertThat(application
+                                .at()
+                                .ask(application.call(Duration.ofMillis(200)), request)
+                                .isDone())
+                        .isFalse();
+            }
+        });
+
+        assertThat(signUntilExhausted(key)).isEqualTo(2);
+    }
+
+    @Test
+    void countsNoUseForAnOperationThatTheSessionHasNoPlaceFor() {
+        ObjectHandle key = key("sign=3");
+        OperationSpec digest = new OperationSpec(Mechanism.SHA256, MechanismParameters.None.NONE, OperationSpec.NO_KEY);
+        for (int number = 1; number <= EdgeSession.MAX_OPERATIONS; number++) {
+            done(ask(new HsmRequest.BeginOperation(session, number, Operation.DIGEST, digest)));
+        }
+        OperationSpec use = new OperationSpec(Mechanism.SHA256_HMAC, MechanismParameters.None.NONE, key);
+
+        assertRefused(ask(new HsmRequest.BeginOperation(session, 99, Operation.SIGN, use)), Fault.OPERATION_ACTIVE);
+
+        assertThat(signUntilExhausted(key)).isEqualTo(3);
     }
 
     @Test

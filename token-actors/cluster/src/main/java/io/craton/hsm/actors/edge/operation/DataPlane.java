@@ -20,9 +20,11 @@ import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.custody.KeyCustodian;
 import io.craton.hsm.crypto.custody.OpenKey;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Runs cryptography for this node's sessions on the caller's thread, with a permit from the crypto dispatcher. A result
@@ -69,6 +71,20 @@ public final class DataPlane {
         Outcome<T> apply(OpenKey key, MechanismParameters parameters);
     }
 
+    /** The caller's last check. It runs after those of the key, without a permit, and before the use is counted. */
+    public interface Check {
+        Check NONE = _ -> Outcome.OK;
+
+        Outcome<?> apply(EdgeObject key);
+    }
+
+    /** One use of a key by one call. */
+    record Use(Call call, SessionHandle session, Operation operation, OperationSpec spec, UsageBudget.Charge charge) {
+        SlotId slot() {
+            return session.slot();
+        }
+    }
+
     /**
      * Applies {@code work} to the key if the session may use it this way. A key with CKA_ALWAYS_AUTHENTICATE is refused
      * with USER_NOT_LOGGED_IN.
@@ -85,13 +101,25 @@ public final class DataPlane {
     /** The same for work that can also be done with a {@link MechanismParameters.Subkey}. */
     public <T> Outcome<T> withKey(
             Call call, SessionHandle session, Operation operation, OperationSpec use, Computation<T> work) {
-        return withKey(call, session, operation, use, Optional.empty(), 0, work);
+        return protecting(call, session, operation, use, 0, work);
     }
 
     /** The same for work that protects {@code bytes} of data, which a usage limit may count. */
     public <T> Outcome<T> protecting(
             Call call, SessionHandle session, Operation operation, OperationSpec use, long bytes, Computation<T> work) {
-        return withKey(call, session, operation, use, Optional.empty(), bytes, work);
+        return checked(call, session, operation, use, bytes, Check.NONE, work);
+    }
+
+    /** The same for work that something else may still forbid, such as the rules for the key that it makes. */
+    public <T> Outcome<T> checked(
+            Call call,
+            SessionHandle session,
+            Operation operation,
+            OperationSpec use,
+            long bytes,
+            Check check,
+            Computation<T> work) {
+        return metered(use(call, session, operation, use, bytes), Optional.empty(), check, work);
     }
 
     /** The same for an operation that accepts a context-specific login, which is bound to the whole {@code input}. */
@@ -102,66 +130,98 @@ public final class DataPlane {
             OperationSpec use,
             Input input,
             Computation<T> work) {
-        return withKey(call, session, operation, use, Optional.of(input), input.length(), work);
+        return metered(use(call, session, operation, use, input.length()), Optional.of(input), Check.NONE, work);
     }
 
-    private <T> Outcome<T> withKey(
-            Call call,
-            SessionHandle session,
-            Operation operation,
-            OperationSpec use,
-            Optional<Input> input,
-            long bytes,
-            Computation<T> work) {
-        UsageBudget.Charge charge = limits.charge(call, session.slot(), use.key(), operation, bytes);
-        int inputBytes = input.map(Input::length).orElse(0);
-
-        return metered(
-                operation,
-                use,
-                () -> withGrant(call, session, operation, use, inputBytes, resolved -> {
-                    EdgeObject object = resolved.object();
-                    if (input.isPresent()
-                            && (operation == Operation.SIGN || operation == Operation.SIGN_RECOVER)
-                            && access.policies().maySign(call, session.slot(), use, input.get())
-                                    instanceof Outcome.Refused<Outcome.Unit> refused) {
-                        return refused.asRefusal();
-                    }
-                    if (use.parameters() instanceof MechanismParameters.Subkey subkey) {
-                        return charge.pay(object, use)
-                                .flatMap(_ -> custodians.of(session.slot()))
-                                .flatMap(custodian -> custodians.run(
-                                        call,
-                                        session.slot(),
-                                        Pace.QUICK,
-                                        () -> object.withSubkey(custodian, operation, subkey, work::apply)));
-                    }
-                    Function<OpenKey, Outcome<T>> inPlace = counted(
-                            call,
-                            session.slot(),
-                            charge,
-                            object,
-                            use.mechanism().pace(operation),
-                            use,
-                            work);
-                    return object.needsPinPerUse() && input.isPresent()
-                            ? loans.once(call, session, operation, use, object, input.get(), inPlace)
-                            : key(session.slot(), object).flatMap(inPlace);
-                }));
+    Use use(Call call, SessionHandle session, Operation operation, OperationSpec spec, long bytes) {
+        return new Use(
+                call, session, operation, spec, limits.charge(call, session.slot(), spec.key(), operation, bytes));
     }
 
-    /** Counts the use against the key's limits when nothing else can refuse it, and then computes with a permit. */
-    <T> Function<OpenKey, Outcome<T>> counted(
-            Call call,
-            SlotId slot,
-            UsageBudget.Charge charge,
-            EdgeObject object,
-            Pace pace,
-            OperationSpec use,
-            Computation<T> work) {
-        return key -> charge.pay(object, use)
-                .flatMap(_ -> charge.parameters(use, key))
-                .flatMap(parameters -> custodians.run(call, slot, pace, () -> work.apply(key, parameters)));
+    private <T> Outcome<T> metered(Use use, Optional<Input> input, Check check, Computation<T> work) {
+        long from = System.nanoTime();
+        int inputBytes = input.isPresent() ? input.get().length() : 0;
+        Outcome<T> result = withGrant(use, inputBytes, key -> compute(use, key.object(), input, check, work));
+        meter.record(use.spec().mechanism(), use.operation(), result.isDone(), System.nanoTime() - from);
+        return result;
+    }
+
+    private <T> Outcome<T> compute(
+            Use use, EdgeObject object, Optional<Input> input, Check check, Computation<T> work) {
+        OperationSpec spec = use.spec();
+if (input.isPresent() && (use.operation() == Operation.SIGN || use.operation() == Operation.SIGN_RECOVER)) {
+Outcome<Outcome.Unit> allowed = access.policies().maySign(use.call(), use.slot(), spec, input.get());
+if (!allowed.isDone()) { return allowed.asRefusal(); }
+}
+if (spec.parameters() instanceof MechanismParameters.Subkey subkey) {
+            return check.apply(object).flatMap(_ -> withSubkey(use, object, subkey, work));
+        }
+        Function<OpenKey, Outcome<T>> inPlace = key -> check.apply(object)
+                .flatMap(_ -> counted(use, object, key, spec.mechanism().pace(use.operation()), work));
+        return object.needsPinPerUse() && input.isPresent()
+                ? loans.once(use.call(), use.session(), use.operation(), spec, object, input.get(), inPlace)
+                : key(use.slot(), object).flatMap(inPlace);
+    }
+
+    private <T> Outcome<T> withSubkey(
+            Use use, EdgeObject object, MechanismParameters.Subkey subkey, Computation<T> work) {
+        Outcome<KeyCustodian> found = custodians.of(use.slot());
+        if (!(found instanceof Outcome.Done<KeyCustodian>(KeyCustodian custodian))) {
+            return found.asRefusal();
+        }
+        return run(
+                use.call(),
+                use.slot(),
+                Pace.QUICK,
+                due(use, custodian, object),
+                () -> object.withSubkey(custodian, use.operation(), subkey, work::apply));
+    }
+
+    /** Computes with a permit, and counts the use when nothing else can refuse it. */
+    <T> Outcome<T> counted(Use use, EdgeObject object, OpenKey key, Pace pace, Computation<T> work) {
+        Outcome<KeyCustodian> found = custodians.of(use.slot());
+        if (!(found instanceof Outcome.Done<KeyCustodian>(KeyCustodian custodian))) {
+            return found.asRefusal();
+        }
+        List<UseCount> counts = due(use, custodian, object);
+        UsageBudget.Index index = use.charge().index(key).orElse(null);
+        if (index == null) {
+            return run(
+                    use.call(),
+                    use.slot(),
+                    pace,
+                    counts,
+                    () -> work.apply(key, use.spec().parameters()));
+        }
+        List<UseCount> withIndex =
+                Stream.concat(counts.stream(), Stream.of(index)).toList();
+        return run(use.call(), use.slot(), pace, withIndex, () -> work.apply(key, index.leaf()));
+    }
+
+    /** The budget for encryptions comes first, because it may turn out to be used up only when it is taken. */
+    private List<UseCount> due(Use use, KeyCustodian custodian, EdgeObject object) {
+        List<UseCount> uses = use.charge().due(object, use.spec());
+        UseCount encryption = budget.due(
+                        use.call(),
+                        use.slot(),
+                        custodian,
+                        object,
+                        use.operation(),
+                        use.spec().mechanism())
+                .orElse(null);
+        if (encryption == null) {
+            return uses;
+        }
+        return uses.isEmpty()
+                ? List.of(encryption)
+                : Stream.concat(Stream.of(encryption), uses.stream()).toList();
+    }
+
+    /** See {@link UseCount#compute}. */
+    <T> Outcome<T> run(Call call, SlotId slot, Pace pace, List<UseCount> counts, Supplier<Outcome<T>> work) {
+        return counts.isEmpty()
+                ? custodians.run(call, slot, pace, work)
+                : UseCount.compute(call, counts, it -> custodians.run(call, slot, pace, it), work);
     }
 
     Outcome<OpenKey> key(SlotId slot, EdgeObject object) {
@@ -170,41 +230,25 @@ public final class DataPlane {
                 : custodians.of(slot).flatMap(object::key);
     }
 
-    private <T> Outcome<T> metered(Operation operation, OperationSpec use, Supplier<Outcome<T>> work) {
-        long from = System.nanoTime();
-        Outcome<T> result = work.get();
-        meter.record(use.mechanism(), operation, result.isDone(), System.nanoTime() - from);
-        return result;
+    /** @param inputBytes 0 unless the operation has its whole input */
+    <T> Outcome<T> withGrant(Use use, int inputBytes, Function<ObjectResolver.Resolved, Outcome<T>> work) {
+        return access.withKey(
+                use.call(),
+                use.session(),
+                use.spec().key(),
+                ObjectResolver.Purpose.of(use.operation(), use.spec(), inputBytes),
+                key -> {
+                    Outcome<Outcome.Unit> permitted = permits(use, key, inputBytes);
+                    return permitted.isDone() ? work.apply(key) : permitted.asRefusal();
+                });
     }
 
-    /** @param inputBytes 0 unless the operation has its whole input */
-    <T> Outcome<T> withGrant(
-            Call call,
-            SessionHandle session,
-            Operation operation,
-            OperationSpec use,
-            int inputBytes,
-            Function<ObjectResolver.Resolved, Outcome<T>> work) {
-        return access.withKey(
-                call,
-                session,
-                use.key(),
-                ObjectResolver.Purpose.of(operation, use, inputBytes),
-                resolved -> custodians
-                        .of(session.slot())
-                        .flatMap(custodian -> allowed(custodian, resolved, operation, use)
-                                .flatMap(_ -> access.policies()
-                                        .permits(call, session.slot(), resolved.object(), operation, use))
-                                .flatMap(_ -> access.states()
-                                        .permits(call, session.slot(), resolved.object(), operation, use, inputBytes))
-                                .flatMap(_ -> budget.spend(
-                                        call,
-                                        session.slot(),
-                                        custodian,
-                                        resolved.object(),
-                                        operation,
-                                        use.mechanism())))
-                        .flatMap(_ -> work.apply(resolved)));
+    private Outcome<Outcome.Unit> permits(Use use, ObjectResolver.Resolved key, int inputBytes) {
+        return custodians
+                .of(use.slot())
+                .flatMap(custodian -> allowed(custodian, key, use.operation(), use.spec()))
+                .flatMap(_ -> access.policies().permits(use.call(), use.slot(), key.object(), use.operation(), use.spec())).flatMap(_ -> access.states()
+                        .permits(use.call(), use.slot(), key.object(), use.operation(), use.spec(), inputBytes));
     }
 
     private static Outcome<Outcome.Unit> allowed(

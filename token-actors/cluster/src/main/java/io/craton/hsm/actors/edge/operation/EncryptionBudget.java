@@ -19,6 +19,7 @@ import io.craton.hsm.crypto.custody.KeyCustodian;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -61,21 +62,47 @@ public final class EncryptionBudget {
         this.tokens = tokens;
     }
 
-    /**
-     * Counts a use of the key if it is an AES-GCM or ChaCha20 encryption. Returns KEY_EXHAUSTED once the key has reached its limit.
-     */
-    Outcome<Outcome.Unit> spend(
+    /** Present for an AES-GCM or ChaCha20 encryption. Refused later: KEY_EXHAUSTED, once the key has reached its limit. */
+    Optional<UseCount> due(
             Call call, SlotId slot, KeyCustodian custodian, EdgeObject key, Operation operation, Mechanism mechanism) {
         if (!EncryptionLedger.isCounted(operation, mechanism)
                 || key.attributes().keyType().filter(mechanism::accepts).isEmpty()) {
-            return Outcome.OK;
+            return Optional.empty();
         }
-        if (mayShare(key) && takeShared(new CountedKey(slot, key.fingerprint(custodian)))) {
-            return Outcome.OK;
+        return Optional.of(new Encryption(call, new CountedKey(slot, key.fingerprint(custodian)), custodian, key));
+    }
+
+    /** It waits only after an attempt has failed, because a session key usually needs no block of its own. */
+    private final class Encryption implements UseCount {
+        private final Call call;
+        private final CountedKey counted;
+        private final KeyCustodian custodian;
+        private final EdgeObject key;
+        private boolean isMissed;
+        private boolean isTaken;
+
+        Encryption(Call call, CountedKey counted, KeyCustodian custodian, EdgeObject key) {
+            this.call = call;
+            this.counted = counted;
+            this.custodian = custodian;
+            this.key = key;
         }
-        EncryptionAllowance allowance =
-                key.allowance(custodian, fingerprint -> allowance(new CountedKey(slot, fingerprint)));
-        return allowance.take() ? Outcome.OK : await(call, allowance);
+
+        @Override
+        public Outcome<Outcome.Unit> await() {
+            return isMissed ? awaitBlock(call, own()) : Outcome.OK;
+        }
+
+        @Override
+        public boolean take() {
+            isTaken = isTaken || (mayShare(key) && takeShared(counted)) || own().take();
+            isMissed = !isTaken;
+            return isTaken;
+        }
+
+        private EncryptionAllowance own() {
+            return key.allowance(custodian, _ -> allowance(counted));
+        }
     }
 
     private static boolean mayShare(EdgeObject key) {
@@ -116,18 +143,14 @@ public final class EncryptionBudget {
                 replyTo -> new TokenMessage.ReserveEncryptions(key.fingerprint(), replyTo));
     }
 
-    private Outcome<Outcome.Unit> await(Call call, EncryptionAllowance allowance) {
-        do {
-            if (allowance.isExhausted()) {
-                return Outcome.refused(Fault.KEY_EXHAUSTED);
-            }
-            if (tokens.answer(allowance.more(), call.deadlineNanos()) instanceof TokenReply.Refusal refusal) {
-                return refusal.outcome();
-            }
-            if (allowance.take()) {
-                return Outcome.OK;
-            }
-        } while (call.remainingNanos() > 0);
-        return Outcome.refused(Fault.DEVICE_ERROR);
+    private Outcome<Outcome.Unit> awaitBlock(Call call, EncryptionAllowance allowance) {
+        if (allowance.hasAny()) {
+            return Outcome.OK;
+        }
+        if (allowance.isExhausted()) {
+            return Outcome.refused(Fault.KEY_EXHAUSTED);
+        }
+        TokenReply reply = tokens.answer(allowance.more(), call.deadlineNanos());
+        return reply instanceof TokenReply.Refusal refusal ? refusal.outcome() : Outcome.OK;
     }
 }

@@ -6,6 +6,7 @@ import io.craton.hsm.actors.edge.session.EdgeObject;
 import io.craton.hsm.actors.edge.session.EdgeSession;
 import io.craton.hsm.actors.edge.session.ObjectResolver;
 import io.craton.hsm.actors.edge.session.SessionRegistry;
+import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
@@ -65,59 +66,42 @@ public final class MultiPartOperations {
     }
 
     private Outcome<Outcome.Unit> begin(
-            Call call, EdgeSession session, long number, Operation operation, OperationSpec use) {
+            Call call, EdgeSession session, long number, Operation operation, OperationSpec spec) {
         if (operation == Operation.DIGEST) {
-            return crypto.begin(operation, use.mechanism(), use.parameters(), null)
-                    .flatMap(parts -> session.begin(
-                            number,
-                            ActiveOperation.of(
-                                    session,
-                                    operation,
-                                    use,
-                                    Pace.QUICK,
-                                    new KeyDigest(parts, use.mechanism()),
-                                    List.of())));
+            return crypto.begin(operation, spec.mechanism(), spec.parameters(), null)
+                    .map(parts -> new KeyDigest(parts, spec.mechanism()))
+                    .map(parts -> ActiveOperation.of(session, operation, spec, Pace.QUICK, parts, List.of()))
+                    .flatMap(begun -> session.begin(number, begun));
         }
-        UsageBudget.Charge charge = limits.charge(call, session.handle().slot(), use.key(), operation, 0);
-        return plane.withGrant(
-                call,
-                session.handle(),
-                operation,
-                use,
-                0,
-                resolved -> begin(call, session.handle(), operation, use, resolved.object(), charge)
-                        .flatMap(parts -> session.begin(
-                                number,
-                                ActiveOperation.of(
-                                        session,
-                                        operation,
-                                        use,
-                                        use.mechanism().pace(operation),
-                                        parts,
-                                        List.of(new ActiveOperation.KeyInUse(use.key(), resolved))))));
+        DataPlane.Use use = plane.use(call, session.handle(), operation, spec, 0);
+        return plane.withGrant(use, 0, key -> begin(use, session, number, key));
     }
 
-    private Outcome<PartialOperation> begin(
-            Call call,
-            SessionHandle session,
-            Operation operation,
-            OperationSpec use,
-            EdgeObject object,
-            UsageBudget.Charge charge) {
-        if (!use.mechanism().isMultiPart()) {
+    private Outcome<Outcome.Unit> begin(
+            DataPlane.Use use, EdgeSession session, long number, ObjectResolver.Resolved key) {
+        OperationSpec spec = use.spec();
+        EdgeObject object = key.object();
+        if (!spec.mechanism().isMultiPart()) {
             return Outcome.refused(Fault.MECHANISM_INVALID);
         }
-        Function<OpenKey, Outcome<PartialOperation>> begin = plane.counted(
-                call,
-                session.slot(),
-                charge,
-                object,
-                Pace.QUICK,
-                use,
-                (key, parameters) -> key.begin(operation, use.mechanism(), parameters));
-        return object.needsPinPerUse()
-                ? loans.begin(call, session, operation, use, object, begin)
-                : plane.key(session.slot(), object).flatMap(begin);
+        // A use is not counted for an operation that the session would then refuse.
+        Outcome<Outcome.Unit> room = object.limits().isEmpty() ? Outcome.OK : session.mayBegin(number, spec, object);
+        if (!room.isDone()) {
+            return room;
+        }
+        DataPlane.Computation<PartialOperation> first =
+                (open, parameters) -> open.begin(use.operation(), spec.mechanism(), parameters);
+        Function<OpenKey, Outcome<PartialOperation>> begin =
+                open -> plane.counted(use, object, open, Pace.QUICK, first);
+        Outcome<PartialOperation> begun = object.needsPinPerUse()
+                ? loans.begin(use.call(), use.session(), use.operation(), spec, object, begin)
+                : plane.key(use.slot(), object).flatMap(begin);
+        if (!(begun instanceof Outcome.Done<PartialOperation>(PartialOperation parts))) {
+            return begun.asRefusal();
+        }
+        Pace end = spec.mechanism().pace(use.operation());
+        List<ActiveOperation.KeyInUse> keys = List.of(new ActiveOperation.KeyInUse(spec.key(), key));
+        return session.begin(number, ActiveOperation.of(session, use.operation(), spec, end, parts, keys));
     }
 
     /** Processes one part. A refusal ends the operation. */
@@ -132,13 +116,11 @@ public final class MultiPartOperations {
             return Outcome.refused(Fault.OPERATION_NOT_INITIALIZED);
         }
         ActiveOperation begun = operation.get();
+        SlotId slot = session.handle().slot();
+        Supplier<Outcome<byte[]>> update = () -> begun.parts().update(data.array(), data.offset(), data.length());
         Outcome<byte[]> result = begun.reserve(data.length())
-                .flatMap(_ -> limits.payForPart(call, session.handle().slot(), begun, data.length()))
-                .flatMap(_ -> custodians.run(
-                        call,
-                        session.token().device(),
-                        Pace.QUICK,
-                        () -> begun.parts().update(data.array(), data.offset(), data.length())));
+                .map(_ -> limits.dueForPart(call, slot, begun, data.length()))
+                .flatMap(counts -> plane.run(call, slot, Pace.QUICK, counts, update));
         // A part without output, as in every signature, needs no lease check and so works during an outage.
         boolean silent = result instanceof Outcome.Done<byte[]>(byte[] output) && output.length == 0;
         return silent ? result : released(call, session, begun, result);
@@ -172,8 +154,8 @@ public final class MultiPartOperations {
                 // Any other operation would reveal the value.
                 .filter(begun -> begun.operation() == Operation.DIGEST)
                 .map(begun -> access.openKey(call, session, key, begun.purpose())
-                        .flatMap(resolved ->
-                                digestKey(call, session, number, begun, new ActiveOperation.KeyInUse(key, resolved))))
+                        .map(resolved -> new ActiveOperation.KeyInUse(key, resolved))
+                        .flatMap(added -> digestKey(call, session, number, begun, added)))
                 .orElseGet(() -> Outcome.refused(Fault.OPERATION_NOT_INITIALIZED));
     }
 
@@ -184,21 +166,21 @@ public final class MultiPartOperations {
         }
         ActiveOperation next = begun.with(key);
         EdgeObject object = key.resolved().object();
-        return ObjectRules.digestible(object.attributes(), begun.use().mechanism())
+        Outcome<Outcome.Unit> allowed = ObjectRules.digestible(
+                        object.attributes(), begun.use().mechanism())
                 .flatMap(_ -> checkState(call, session, begun, key))
-                .flatMap(_ -> next.reserve(0))
-                .flatMap(_ -> {
-                    if (!session.replaceOperation(number, begun, next)) {
-                        return Outcome.refused(Fault.OPERATION_NOT_INITIALIZED);
-                    }
-                    return custodians.run(
-                            call,
-                            session.token().device(),
-                            Pace.QUICK,
-                            () -> custodians
-                                    .of(session.token().device())
-                                    .flatMap(custodian -> ((KeyDigest) next.parts()).update(custodian, object)));
-                });
+                .flatMap(_ -> next.reserve(0));
+        if (!allowed.isDone()) {
+            return allowed;
+        }
+        if (!session.replaceOperation(number, begun, next)) {
+            return Outcome.refused(Fault.OPERATION_NOT_INITIALIZED);
+        }
+        Optional<DeviceBinding> device = session.token().device();
+        KeyDigest digest = (KeyDigest) next.parts();
+        return custodians
+                .of(device)
+                .flatMap(custodian -> custodians.run(call, device, Pace.QUICK, () -> digest.update(custodian, object)));
     }
 
     /** Ends an operation with {@code last}, even if that fails. */
@@ -212,13 +194,10 @@ public final class MultiPartOperations {
             try (ActiveOperation ending = operation.get()) {
                 Outcome<T> result =
                         custodians.run(call, session.token().device(), ending.end(), () -> last.apply(ending.parts()));
-                return released(
-                        call,
-                        session,
-                        ending,
-                        ending.parts() instanceof LentOperation lent
-                                ? loans.released(call, handle, lent, result)
-                                : result);
+                if (ending.parts() instanceof LentOperation lent) {
+                    result = loans.released(call, handle, lent, result);
+                }
+                return released(call, session, ending, result);
             }
         });
     }

@@ -53,6 +53,10 @@ final class UsageAllowance {
         return askedFor == key && held.take(units, System.nanoTime());
     }
 
+    synchronized boolean has(EdgeObject key, long units) {
+        return askedFor == key && held.has(units, System.nanoTime());
+    }
+
     /** Registers a waiting call, which must {@link #leave}. Returns false if it needs a new allowance. */
     synchronized boolean enter() {
         waiting += isRetired ? 0 : 1;
@@ -64,21 +68,20 @@ final class UsageAllowance {
         retireIfIdle();
     }
 
-    /** Takes the uses and returns empty, or returns the request after which to try again. */
-    synchronized Optional<CompletableFuture<TokenReply>> takeOrAsk(EdgeObject key, long units) {
-        if (take(key, units)) {
+    /** Returns empty if this node has the uses, and otherwise the request after which to try again. */
+    synchronized Optional<CompletableFuture<TokenReply>> askUnlessHeld(EdgeObject key, long units) {
+        if (has(key, units)) {
             return Optional.empty();
         }
         if (asked.isDone()) {
             ask(key, waiting, units);
         }
+        if (askedFor == key && askedUnits <= units) {
+            return Optional.of(asked);
+        }
         // A refusal for an earlier version of the key, or for a larger operation, says nothing about this one.
-        return Optional.of(
-                askedFor == key && askedUnits <= units
-                        ? asked
-                        : asked.thenApply(reply -> reply instanceof TokenReply.UsesReserved
-                                ? new TokenReply.UsesReserved(0, 0, Optional.empty())
-                                : reply));
+        TokenReply askAgain = new TokenReply.UsesReserved(0, 0, Optional.empty());
+        return Optional.of(asked.thenApply(reply -> reply instanceof TokenReply.UsesReserved ? askAgain : reply));
     }
 
     /**

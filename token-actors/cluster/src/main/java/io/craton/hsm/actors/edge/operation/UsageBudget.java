@@ -10,6 +10,7 @@ import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -25,8 +26,10 @@ import io.craton.hsm.core.separation.UseEffects;
 import io.craton.hsm.core.separation.UseTable;
 import io.craton.hsm.crypto.custody.OpenKey;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +39,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,7 +80,7 @@ public final class UsageBudget {
         private final ObjectHandle handle;
         private final Operation operation;
         private final long bytes;
-        private boolean isPaid;
+        private final List<LimitedOperation> paid = new ArrayList<>();
 
         private Charge(Call call, SlotId slot, ObjectHandle handle, Operation operation, long bytes) {
             this.bytes = bytes;
@@ -85,26 +90,109 @@ public final class UsageBudget {
             this.operation = operation;
         }
 
-        /** May wait for the token, so call it without a crypto permit. Refused: KEY_EXHAUSTED. */
-        Outcome<Outcome.Unit> pay(EdgeObject key, OperationSpec use) {
-            if (isPaid || key.limits().isEmpty()) {
-                return Outcome.OK;
+        /** What the call has yet to pay to the limits of the key. Refused later: KEY_EXHAUSTED. */
+        List<UseCount> due(EdgeObject key, OperationSpec use) {
+            if (key.limits().isEmpty()) {
+                return List.of();
             }
-            for (LimitedOperation counter : counters(key, operation, use, bytes)) {
-                Outcome<Outcome.Unit> paid = take(call, new Counted(slot, handle, counter), key, counter.units(bytes));
-                if (!paid.isDone()) {
-                    return paid;
-                }
-            }
-            isPaid = true;
-            return Outcome.OK;
+            return counters(key, operation, use, bytes).stream()
+                    .filter(it -> !paid.contains(it))
+                    .<UseCount>map(it -> new Uses(call, new Counted(slot, handle, it), key, it.units(bytes), paid::add))
+                    .toList();
         }
 
-        /** The parameters of one computation. A stateful signature gets a new index each time. Call without a permit. */
-        Outcome<MechanismParameters> parameters(OperationSpec use, OpenKey key) {
+        /** Present for a stateful signature, which needs a new index for every computation. */
+        Optional<Index> index(OpenKey key) {
             return operation == Operation.SIGN && key.type().isStateful()
-                    ? takeIndex(call, slot, handle).map(MechanismParameters.Leaf::new)
-                    : Outcome.done(use.parameters());
+                    ? Optional.of(new Index(call, slot, handle))
+                    : Optional.empty();
+        }
+    }
+
+    /** The uses that a computation takes from one limit. */
+    private final class Uses implements UseCount {
+        private final Call call;
+        private final Counted counted;
+        private final EdgeObject key;
+        private final long units;
+        private final Consumer<LimitedOperation> onTaken;
+        private @Nullable UsageAllowance entered;
+        private boolean isMissed;
+        private boolean isTaken;
+
+        Uses(Call call, Counted counted, EdgeObject key, long units, Consumer<LimitedOperation> onTaken) {
+            this.call = call;
+            this.counted = counted;
+            this.key = key;
+            this.units = units;
+            this.onTaken = onTaken;
+        }
+
+        /** A call that had to wait keeps the block on this node until it has its permit, so that it does not wait for ever. */
+        @Override
+        public Outcome<Outcome.Unit> await() {
+            if (isTaken || (!isMissed && entered == null && allowance(counted).has(key, units))) {
+                return Outcome.OK;
+            }
+            while (entered == null) {
+                UsageAllowance allowance = allowance(counted);
+                entered = allowance.enter() ? allowance : null;
+            }
+            return awaitBlock(call, counted.slot(), entered, key, units);
+        }
+
+        @Override
+        public boolean take() {
+            if (isTaken) {
+                return true;
+            }
+            UsageAllowance allowance = allowances.get(counted);
+            isTaken = allowance != null && allowance.take(key, units);
+            isMissed = !isTaken;
+            if (isTaken) {
+                onTaken.accept(counted.operation());
+                end();
+            }
+            return isTaken;
+        }
+
+        @Override
+        public void end() {
+            if (entered != null) {
+                entered.leave();
+                entered = null;
+            }
+        }
+    }
+
+    /** The one-time key of a stateful signature. The token commits it, so it is gone even if no permit follows. */
+    final class Index implements UseCount {
+        private final Call call;
+        private final SlotId slot;
+        private final ObjectHandle key;
+        private @Nullable Outcome<Long> taken;
+
+        private Index(Call call, SlotId slot, ObjectHandle key) {
+            this.call = call;
+            this.slot = slot;
+            this.key = key;
+        }
+
+        @Override
+        public Outcome<Outcome.Unit> await() {
+            if (taken == null) {
+                taken = takeIndex(call, slot, key);
+            }
+            return taken.map(_ -> Outcome.Unit.UNIT);
+        }
+
+        @Override
+        public boolean take() {
+            return taken != null && taken.isDone();
+        }
+
+        MechanismParameters leaf() {
+            return new MechanismParameters.Leaf(Refusal.valueOf(Objects.requireNonNull(taken)));
         }
     }
 
@@ -126,43 +214,28 @@ public final class UsageBudget {
                 .toList();
     }
 
-    /** Counts the next part of an operation against a limit in bytes. Call it without a crypto permit. */
-    Outcome<Outcome.Unit> payForPart(Call call, SlotId slot, ActiveOperation operation, int bytes) {
+    /** What the next part of an operation has to pay to a limit in bytes. */
+    List<UseCount> dueForPart(Call call, SlotId slot, ActiveOperation operation, int bytes) {
         LimitedOperation counter = LimitedOperation.PROTECT_BYTES;
         if (operation.operation() == Operation.DIGEST) {
-            return Outcome.OK;
+            return List.of();
         }
         EdgeObject key = operation.keys().getFirst().resolved().object();
         if (!key.limits().restrict(counter)
                 || !counters(key, operation.operation(), operation.use(), 0).contains(counter)) {
-            return Outcome.OK;
+            return List.of();
         }
         long before = operation.countedBytes().getAndAdd(bytes);
         long units = counter.units(before + bytes) - counter.units(before);
-        return units == 0
-                ? Outcome.OK
-                : take(call, new Counted(slot, operation.use().key(), counter), key, units);
-    }
-
-    private Outcome<Outcome.Unit> take(Call call, Counted counted, EdgeObject key, long units) {
-        UsageAllowance allowance = allowance(counted);
-        if (allowance.take(key, units)) {
-            return Outcome.OK;
-        }
-        while (!allowance.enter()) {
-            allowance = allowance(counted);
-        }
-        try {
-            return await(call, counted.slot(), allowance, key, units);
-        } finally {
-            allowance.leave();
-        }
+        Counted counted = new Counted(slot, operation.use().key(), counter);
+        return units == 0 ? List.of() : List.of(new Uses(call, counted, key, units, _ -> {}));
     }
 
     /** If the key is dropped meanwhile, the caller discards the refusal and requests the key again. */
-    private Outcome<Outcome.Unit> await(Call call, SlotId slot, UsageAllowance allowance, EdgeObject key, long units) {
+    private Outcome<Outcome.Unit> awaitBlock(
+            Call call, SlotId slot, UsageAllowance allowance, EdgeObject key, long units) {
         while (key.isLive() && call.remainingNanos() > 0) {
-            Optional<CompletableFuture<TokenReply>> asked = allowance.takeOrAsk(key, units);
+            Optional<CompletableFuture<TokenReply>> asked = allowance.askUnlessHeld(key, units);
             if (asked.isEmpty()) {
                 return Outcome.OK;
             }

@@ -57,13 +57,16 @@ public record ActiveOperation(
      * because the operation keeps their attributes in memory even after they were dropped.
      */
     public Outcome<Outcome.Unit> reserve(int inputBytes) {
-        long bytes = ENGINE_BYTES
-                + (long) PARAMETER_COPIES * use.parameters().additionalBytes()
-                + BUFFER_COPIES * parts.bufferBytesAfter(inputBytes);
+        long bytes = baseBytes(use) + BUFFER_COPIES * parts.bufferBytesAfter(inputBytes);
         for (KeyInUse key : keys) {
             bytes += key.resolved().object().footprint().heapBytes();
         }
         return charge.tryResize(Footprint.ofHeap(bytes)) ? Outcome.OK : Outcome.refused(Fault.DEVICE_MEMORY);
+    }
+
+    /** What an operation needs besides its keys and its input. */
+    static long baseBytes(OperationSpec use) {
+        return ENGINE_BYTES + (long) PARAMETER_COPIES * use.parameters().additionalBytes();
     }
 
     /** A key that the operation uses, and a check of whether it still may. */

@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.edge.session;
 
+import io.craton.hsm.actors.memory.FootprintCharge;
 import io.craton.hsm.actors.seal.SealContext;
 import io.craton.hsm.actors.view.SessionIndicator;
 import io.craton.hsm.core.Octets;
@@ -8,9 +9,11 @@ import io.craton.hsm.core.device.DeviceEntry;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.memory.Footprint;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.residency.Residency;
@@ -275,7 +278,7 @@ public final class EdgeSession implements SessionChanges.Owner {
      * application has no memory left.
      */
     public Outcome<Outcome.Unit> begin(long number, ActiveOperation operation) {
-        if (operations.size() >= MAX_OPERATIONS && !operations.containsKey(number)) {
+        if (!hasPlaceFor(number)) {
             operation.close();
             return Outcome.refused(Fault.OPERATION_ACTIVE);
         }
@@ -288,6 +291,21 @@ public final class EdgeSession implements SessionChanges.Owner {
             endOperations();
         }
         return operation.reserve(0);
+    }
+
+    /** Refuses as {@link #begin} would now, and changes nothing. */
+    public Outcome<Outcome.Unit> mayBegin(long number, OperationSpec use, EdgeObject key) {
+        if (!hasPlaceFor(number)) {
+            return Outcome.refused(Fault.OPERATION_ACTIVE);
+        }
+        try (FootprintCharge room = token().newCharge(application())) {
+            long bytes = ActiveOperation.baseBytes(use) + key.footprint().heapBytes();
+            return room.tryResize(Footprint.ofHeap(bytes)) ? Outcome.OK : Outcome.refused(Fault.DEVICE_MEMORY);
+        }
+    }
+
+    private boolean hasPlaceFor(long number) {
+        return operations.size() < MAX_OPERATIONS || operations.containsKey(number);
     }
 
     public Optional<ActiveOperation> operation(long number) {

@@ -42,6 +42,10 @@ public final class EncryptionAllowance {
         return true;
     }
 
+    public boolean hasAny() {
+        return left.get() > 0;
+    }
+
     /** Whether the token has granted a block or refused one permanently. */
     public boolean isAnswered() {
         return answered;

@@ -28,6 +28,7 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.crypto.seal.KeyFingerprint;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -124,6 +125,23 @@ final class EncryptionBudgetTest {
         assertThat(done(application.decrypt(session, Mechanism.AES_GCM, gcm(0), key, ciphertext)))
                 .isEqualTo(DATA);
         assertThat(encrypt(key(2, true), 0).isDone()).isTrue();
+    }
+
+    @Test
+    void spendsNoEncryptionOnACallThatGetsNoPermit() {
+        ObjectHandle key = key(9, true);
+        done(encrypt(key, 0));
+        useUp(9);
+        var request =
+                new HsmRequest.Encrypt(session, new OperationSpec(Mechanism.AES_GCM, gcm(1), key), Input.of(DATA));
+
+        cluster.whileBusy("n2", () -> {
+            for (int i = 0; i < 512; i++) {
+                assertRefused(application.at().ask(application.call(Duration.ZERO), request), Fault.DEVICE_ERROR);
+            }
+        });
+
+        done(encrypt(key, 2));
     }
 
     @Test
