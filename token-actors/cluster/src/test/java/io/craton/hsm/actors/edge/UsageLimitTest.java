@@ -26,13 +26,16 @@ import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.rules.KeyRule;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -186,6 +189,54 @@ final class UsageLimitTest {
         assertRefused(ask(new HsmRequest.BeginOperation(session, 99, Operation.SIGN, use)), Fault.OPERATION_ACTIVE);
 
         assertThat(signUntilExhausted(key)).isEqualTo(3);
+    }
+
+    @Test
+    void countsNoUseForAKeyThatTheSessionCannotStore() {
+        ObjectHandle base = done(ask(new HsmRequest.GenerateKey(
+                session,
+                Mechanism.GENERIC_SECRET_KEY_GEN,
+                Template.of(limits("derive=1")
+                        .put(AttributeType.TOKEN, true)
+                        .put(AttributeType.VALUE_LEN, 32)
+                        .put(AttributeType.DERIVE, true)
+                        .build()))));
+        SessionHandle readOnly = done(ask(new HsmRequest.OpenSession(slot, false)));
+        OperationSpec use = new OperationSpec(Mechanism.SHA256_KEY_DERIVATION, MechanismParameters.None.NONE, base);
+        Attributes wanted = Attributes.builder()
+                .put(ObjectClass.SECRET_KEY)
+                .put(KeyType.GENERIC_SECRET)
+                .put(AttributeType.VALUE_LEN, 32)
+                .put(AttributeType.TOKEN, true)
+                .build();
+
+        assertRefused(ask(new HsmRequest.DeriveKey(readOnly, use, Template.of(wanted))), Fault.SESSION_READ_ONLY);
+
+        done(ask(new HsmRequest.DeriveKey(session, use, Template.of(wanted))));
+        assertRefused(ask(new HsmRequest.DeriveKey(session, use, Template.of(wanted))), Fault.KEY_EXHAUSTED);
+    }
+
+    @Test
+    void countsNoUseForAWrapThatThePolicyForbids() {
+        Attributes.Builder aes = limits("wrap=1")
+                .put(AttributeType.TOKEN, true)
+                .put(AttributeType.VALUE_LEN, 32)
+                .put(AttributeType.WRAP, true)
+                .put(AttributeType.DECRYPT, true);
+        ObjectHandle wrapping =
+                done(ask(new HsmRequest.GenerateKey(session, Mechanism.AES_KEY_GEN, Template.of(aes.build()))));
+        Attributes guarded = Attributes.builder()
+                .put(AttributeType.VALUE_LEN, 32)
+                .put(AttributeType.SENSITIVE, true)
+                .put(AttributeType.EXTRACTABLE, true)
+                .build();
+        ObjectHandle key = done(ask(new HsmRequest.GenerateKey(session, Mechanism.AES_KEY_GEN, Template.of(guarded))));
+        OperationSpec use = new OperationSpec(Mechanism.AES_KEY_WRAP, MechanismParameters.None.NONE, wrapping);
+
+        assertThat(ask(new HsmRequest.WrapKey(session, use, key)))
+                .isEqualTo(Outcome.refused(KeyRule.WRAPPING_KEY_HAS_OTHER_USES));
+
+        assertText(wrapping, AttributeType.VENDOR_USAGE_COUNTS, "wrap=0");
     }
 
     @Test

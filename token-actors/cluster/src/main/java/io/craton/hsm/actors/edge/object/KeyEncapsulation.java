@@ -16,6 +16,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.ObjectRules;
+import io.craton.hsm.crypto.custody.KeyMaterial;
 import io.craton.hsm.crypto.custody.OpenKey;
 import java.util.List;
 import java.util.Optional;
@@ -38,24 +39,27 @@ public final class KeyEncapsulation {
      */
     public Outcome<EncapsulatedKey> encapsulate(
             Call call, SessionHandle session, OperationSpec use, Template template) {
-        return access.openKey(call, session, use.key(), ObjectResolver.Purpose.of(Operation.ENCAPSULATE, use))
-                .flatMap(key -> access.policies()
-                        .completed(
-                                call,
-                                session,
-                                template,
-                                it -> ObjectRules.encapsulated(key.object().attributes(), it)))
-                .map(attributes -> factory.marked(attributes, use.mechanism(), Operation.ENCAPSULATE))
-                .flatMap(attributes -> KeyTransport.wantedBytes(attributes)
-                        .flatMap(bytes -> data.protecting(
-                                call,
-                                session,
-                                Operation.ENCAPSULATE,
-                                use,
-                                bytes,
-                                (key, _) -> key.encapsulate(use.mechanism(), use.parameters(), bytes)))
-                        .flatMap(made -> factory.receive(
-                                call, session, template, with(attributes, made), made.secret(), Optional.empty())))
+        Outcome<Attributes> opened = KeyTransport.attributesOf(
+                access.openKey(call, session, use.key(), ObjectResolver.Purpose.of(Operation.ENCAPSULATE, use)));
+        if (!(opened instanceof Outcome.Done<Attributes>(Attributes publicKey))) {
+            return opened.asRefusal();
+        }
+        Outcome<Attributes> wanted = access.policies()
+                .completed(call, session, template, it -> ObjectRules.encapsulated(publicKey, it))
+                .map(it -> factory.marked(it, use.mechanism(), Operation.ENCAPSULATE));
+        if (!(wanted instanceof Outcome.Done<Attributes>(Attributes attributes))) {
+            return wanted.asRefusal();
+        }
+        Outcome<Integer> length = KeyTransport.wantedBytes(attributes);
+        if (!(length instanceof Outcome.Done<Integer>(Integer bytes))) {
+            return length.asRefusal();
+        }
+        DataPlane.Check check = factory.mayStore(call, session, List.of(attributes));
+        DataPlane.Computation<OpenKey.Encapsulated> encapsulate =
+                (key, _) -> key.encapsulate(use.mechanism(), use.parameters(), bytes);
+        return data.checked(call, session, Operation.ENCAPSULATE, use, bytes, check, encapsulate)
+                .flatMap(made -> factory.receive(
+                        call, session, template, with(attributes, made), made.secret(), Optional.empty()))
                 .flatMap(key ->
                         access.open(call, session, key).map(resolved -> new EncapsulatedKey(key, sent(resolved))));
     }
@@ -76,25 +80,29 @@ public final class KeyEncapsulation {
 
     public Outcome<ObjectHandle> decapsulate(
             Call call, SessionHandle session, OperationSpec use, byte[] ciphertext, Template template) {
-        return KeyTransport.renamed(access.open(call, session, use.key()), KeyTransport::ofUnwrappingKey)
-                .map(privateKey -> privateKey.object().attributes())
-                .flatMap(privateKey -> access.policies()
-                        .completed(call, session, template, it -> ObjectRules.encapsulated(privateKey, it))
-                        .flatMap(attributes -> permitted(call, session.slot(), attributes, privateKey, use.mechanism()))
-                        .flatMap(attributes -> KeyTransport.mayReceive(access, call, session, use, attributes))
-                        .map(attributes -> factory.marked(
-                                attributes, List.of(privateKey), use.mechanism(), Operation.DECAPSULATE)))
-                .flatMap(attributes -> KeyTransport.wantedBytes(attributes)
-                        .flatMap(bytes -> KeyTransport.renamed(
-                                data.withKey(
-                                        call,
-                                        session,
-                                        Operation.DECAPSULATE,
-                                        use,
-                                        key -> key.decapsulate(use.mechanism(), use.parameters(), ciphertext, bytes)),
-                                KeyTransport::ofUnwrappingKey))
-                        .flatMap(secret ->
-                                factory.receive(call, session, template, attributes, secret, Optional.empty())));
+        Outcome<Attributes> opened = KeyTransport.attributesOf(access.open(call, session, use.key()))
+                .mapFault(KeyTransport::ofUnwrappingKey);
+        if (!(opened instanceof Outcome.Done<Attributes>(Attributes privateKey))) {
+            return opened.asRefusal();
+        }
+        Outcome<Attributes> wanted = access.policies()
+                .completed(call, session, template, it -> ObjectRules.encapsulated(privateKey, it))
+                .flatMap(it -> permitted(call, session.slot(), it, privateKey, use.mechanism()))
+                .flatMap(it -> KeyTransport.mayReceive(access, call, session, use, it))
+                .map(it -> factory.marked(it, List.of(privateKey), use.mechanism(), Operation.DECAPSULATE));
+        if (!(wanted instanceof Outcome.Done<Attributes>(Attributes attributes))) {
+            return wanted.asRefusal();
+        }
+        Outcome<Integer> length = KeyTransport.wantedBytes(attributes);
+        if (!(length instanceof Outcome.Done<Integer>(Integer bytes))) {
+            return length.asRefusal();
+        }
+        DataPlane.Check check = factory.mayStore(call, session, List.of(attributes));
+        DataPlane.Computation<KeyMaterial> decapsulate =
+                (key, _) -> key.decapsulate(use.mechanism(), use.parameters(), ciphertext, bytes);
+        return data.checked(call, session, Operation.DECAPSULATE, use, 0, check, decapsulate)
+                .mapFault(KeyTransport::ofUnwrappingKey)
+                .flatMap(secret -> factory.receive(call, session, template, attributes, secret, Optional.empty()));
     }
 
     /** A mechanism that can also unwrap or derive could recover the same key here, so the same rules apply. */

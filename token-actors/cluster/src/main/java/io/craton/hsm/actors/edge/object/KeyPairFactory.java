@@ -18,8 +18,10 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.rules.KeyPairAttributes;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.crypto.custody.CheckedKey;
+import io.craton.hsm.crypto.custody.KeyCustodian;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Generates key pairs on this node and stores both keys. Thread-safe. */
 public final class KeyPairFactory {
@@ -74,20 +76,17 @@ public final class KeyPairFactory {
         Outcome<List<ObjectHandle>> before = pace == Pace.QUICK && !maker.usesDevice(session)
                 ? Outcome.done(List.of())
                 : placement.madeBefore(call, session, onToken, isTogether ? 2 : 1);
-        return before.flatMap(made -> {
-            if (made.isEmpty()) {
-                return maker.make(
-                                call,
-                                KeyScope.of(session),
-                                pair.privateKey(),
-                                pace,
-                                custodian -> custodian.generateKeyPair(mechanism, pair.wanted()))
-                        .flatMap(generated -> placePair(call, session, pair, generated, creation));
-            }
-            return isTogether
-                    ? Outcome.done(new KeyPairHandles(made.getFirst(), made.getLast()))
-                    : placePublicKeyOf(call, session, made.getFirst(), pair.publicKey());
-        });
+        if (!(before instanceof Outcome.Done<List<ObjectHandle>>(List<ObjectHandle> made))) {
+            return before.asRefusal();
+        }
+        if (made.isEmpty()) {
+            Function<KeyCustodian, Outcome<CheckedKey>> generate = it -> it.generateKeyPair(mechanism, pair.wanted());
+            return maker.make(call, KeyScope.of(session), pair.privateKey(), pace, generate)
+                    .flatMap(generated -> placePair(call, session, pair, generated, creation));
+        }
+        return isTogether
+                ? Outcome.done(new KeyPairHandles(made.getFirst(), made.getLast()))
+                : placePublicKeyOf(call, session, made.getFirst(), pair.publicKey());
     }
 
     /**

@@ -11,6 +11,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.audit.ObjectName;
+import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
@@ -25,6 +26,7 @@ import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyEdits;
+import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
@@ -35,6 +37,7 @@ import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.key.VersionTerms;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyStatus;
+import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectLimits;
@@ -121,42 +124,17 @@ public final class KeyRequestHandler {
     private Outcome<?> dispatch(Call call, KeyScope scope, KeyRequest<?> request) {
         return switch (request) {
             case KeyRequest.Find it -> find(call, scope, it.selector());
-            case KeyRequest.ListPage it ->
-                it.labelPart().length() > MAX_TEXT
-                        ? Outcome.refused(Fault.ARGUMENTS_BAD)
-                        : ask(
-                                        call,
-                                        scope,
-                                        new KeyQuestion.ListPage(it.labelPart(), it.after(), it.limit()),
-                                        KeyQuestion.Listed.class)
-                                .map(KeyQuestion.Listed::page);
+            case KeyRequest.ListPage it -> list(call, it);
             case KeyRequest.ListObjects it -> objects(call, scope, it.query());
             case KeyRequest.Search it -> search(call, scope, it.term(), it.after());
             case KeyRequest.LookUp it -> lookUp(call, scope, it.term());
             case KeyRequest.ReadState it -> state(call, scope, it.key());
-            case KeyRequest.ReadLimits it ->
-                state(call, scope, it.part())
-                        .flatMap(_ -> send(
-                                call, scope, to -> new TokenMessage.ReadLimits(it.part(), to), TokenReply.Limits.class))
-                        .map(TokenReply.Limits::status);
+            case KeyRequest.ReadLimits it -> limits(call, scope, it.part());
             case KeyRequest.ListDue it ->
                 ask(call, scope, new KeyQuestion.ListDue(it.after()), KeyQuestion.DueListed.class)
                         .map(KeyQuestion.DueListed::due);
-            case KeyRequest.StatefulSigning it ->
-                send(
-                                call,
-                                scope,
-                                to -> new TokenMessage.StatefulSigning(it.change(), to),
-                                TokenReply.StatefulSigningIs.class)
-                        .map(TokenReply.StatefulSigningIs::isOn);
-            case KeyRequest.Change it
-            when it.change() instanceof KeyChange.SetSchedule ->
-                find(call, it)
-                        .flatMap(key -> successors
-                                .check(
-                                        scope.slot(),
-                                        key.selectedVersion().main().attributes())
-                                .flatMap(_ -> apply(call, it)));
+            case KeyRequest.StatefulSigning it -> statefulSigning(call, it);
+            case KeyRequest.Change it when it.change() instanceof KeyChange.SetSchedule -> schedule(call, it);
             case KeyRequest.Change it -> apply(call, it);
             case KeyRequest.Rotate it ->
                 rotate(
@@ -167,14 +145,46 @@ public final class KeyRequestHandler {
             case KeyRequest.AddVersion it -> addVersion(call, it);
             case KeyRequest.Unwrap it ->
                 mayFollow(call, it).flatMap(_ -> unwrapped.withDrafts(call, it, drafts -> store(call, it, drafts)));
-            case KeyRequest.Adopt it ->
-                registry.token(scope.slot())
-                        .device()
-                        .map(device -> unwrapped.adopt(
-                                call, it, device, drafts -> placement.place(call, it.session(), drafts, it.creation())))
-                        .orElseGet(() -> Outcome.refused(KeyRefusal.NO_DEVICE));
+            case KeyRequest.Adopt it -> adopt(call, it);
             case KeyRequest.ReplaceCertificates it -> replaceCertificates(call, it);
         };
+    }
+
+    private Outcome<KeyPage> list(Call call, KeyRequest.ListPage request) {
+        if (request.labelPart().length() > MAX_TEXT) {
+            return Outcome.refused(Fault.ARGUMENTS_BAD);
+        }
+        KeyQuestion question = new KeyQuestion.ListPage(request.labelPart(), request.after(), request.limit());
+        return ask(call, request.scope(), question, KeyQuestion.Listed.class).map(KeyQuestion.Listed::page);
+    }
+
+    private Outcome<LimitStatus> limits(Call call, KeyScope scope, ObjectHandle part) {
+        return state(call, scope, part)
+                .flatMap(_ -> send(call, scope, to -> new TokenMessage.ReadLimits(part, to), TokenReply.Limits.class))
+                .map(TokenReply.Limits::status);
+    }
+
+    private Outcome<Boolean> statefulSigning(Call call, KeyRequest.StatefulSigning request) {
+        Function<ActorRef<TokenReply>, TokenMessage> message =
+                to -> new TokenMessage.StatefulSigning(request.change(), to);
+        return send(call, request.scope(), message, TokenReply.StatefulSigningIs.class)
+                .map(TokenReply.StatefulSigningIs::isOn);
+    }
+
+    private Outcome<KeyChangeResult> schedule(Call call, KeyRequest.Change request) {
+        return find(call, request)
+                .map(key -> key.selectedVersion().main().attributes())
+                .flatMap(main -> successors.check(request.scope().slot(), main))
+                .flatMap(_ -> apply(call, request));
+    }
+
+    private Outcome<List<ObjectHandle>> adopt(Call call, KeyRequest.Adopt request) {
+        DeviceBinding device = registry.token(request.scope().slot()).device().orElse(null);
+        if (device == null) {
+            return Outcome.refused(KeyRefusal.NO_DEVICE);
+        }
+        return unwrapped.adopt(
+                call, request, device, drafts -> placement.place(call, request.session(), drafts, request.creation()));
     }
 
     private Outcome<Key> find(Call call, KeyScope scope, KeySelector selector) {
@@ -263,23 +273,19 @@ public final class KeyRequestHandler {
         KeyScope scope = request.scope();
         KeyQuestion question = new KeyQuestion.PlanSuccessor(
                 request.key(), terms, placement.ids().next());
-        return find(call, request)
-                .flatMap(_ -> ask(call, scope, question))
-                .flatMap(answer -> answer instanceof KeyQuestion.Planned(Successor plan)
-                        ? successors
-                                .generate(call, scope, plan)
-                                .flatMap(objects -> change(
-                                        call,
-                                        request,
-                                        new KeyCommand.AddVersion(
-                                                requester(call, scope),
-                                                request.key(),
-                                                terms,
-                                                Optional.of(plan),
-                                                objects,
-                                                request instanceof KeyRequest.RotateIfDue due && due.isStaged()),
-                                        Denial.LIFECYCLE_NOT_GRANTED))
-                        : rotatedBefore(call, request, answer));
+        Outcome<KeyQuestion.Answer> asked = find(call, request).flatMap(_ -> ask(call, scope, question));
+        if (!(asked instanceof Outcome.Done<KeyQuestion.Answer>(KeyQuestion.Answer answer))) {
+            return asked.asRefusal();
+        }
+        if (!(answer instanceof KeyQuestion.Planned(Successor plan))) {
+            return rotatedBefore(call, request, answer);
+        }
+        boolean isStaged = request instanceof KeyRequest.RotateIfDue due && due.isStaged();
+        return successors
+                .generate(call, scope, plan)
+                .map(objects -> new KeyCommand.AddVersion(
+                        requester(call, scope), request.key(), terms, Optional.of(plan), objects, isStaged))
+                .flatMap(command -> change(call, request, command, Denial.LIFECYCLE_NOT_GRANTED));
     }
 
     /** An earlier attempt of the same request may be the reason for the refusal. */
@@ -324,14 +330,10 @@ public final class KeyRequestHandler {
 
     /** The leader decides, but by then a device would have created the next version. */
     private Outcome<Key> mayFollow(Call call, KeyScope scope, Key key) {
-        return registry.token(scope.slot()).device().isEmpty()
-                        || call.policy()
-                                .permits(
-                                        Right.LIFECYCLE,
-                                        scope.slot(),
-                                        key.main().attributes())
-                ? Outcome.done(key)
-                : Outcome.refused(Fault.ACTION_PROHIBITED, Denial.LIFECYCLE_NOT_GRANTED);
+        boolean isAllowed = registry.token(scope.slot()).device().isEmpty()
+                || call.policy()
+                        .permits(Right.LIFECYCLE, scope.slot(), key.main().attributes());
+        return isAllowed ? Outcome.done(key) : Outcome.refused(Fault.ACTION_PROHIBITED, Denial.LIFECYCLE_NOT_GRANTED);
     }
 
     private Outcome<?> mayFollow(Call call, KeyRequest.Unwrap request) {
@@ -377,22 +379,19 @@ public final class KeyRequestHandler {
     }
 
     private Outcome<KeyChangeResult> replaceCertificates(Call call, KeyRequest.ReplaceCertificates request) {
-        return find(call, request)
-                .map(key -> request.certificates().stream()
-                        .map(it -> certificateOf(key.selectedVersion(), it))
-                        .toList())
-                .flatMap(templates -> factory.withDrafts(
-                        call,
-                        request.session(),
-                        templates,
-                        drafts -> change(
-                                call,
-                                request,
-                                new KeyCommand.ReplaceCertificates(
-                                        requester(call, request.scope()),
-                                        request.key(),
-                                        placement.sealed(request.scope().slot(), drafts)),
-                                Denial.CHANGE_NOT_GRANTED)));
+        Outcome<Key> found = find(call, request);
+        if (!(found instanceof Outcome.Done<Key>(Key key))) {
+            return found.asRefusal();
+        }
+        KeyScope scope = request.scope();
+        List<Template> templates = request.certificates().stream()
+                .map(it -> certificateOf(key.selectedVersion(), it))
+                .toList();
+        return factory.withDrafts(call, request.session(), templates, drafts -> {
+            KeyCommand command = new KeyCommand.ReplaceCertificates(
+                    requester(call, scope), request.key(), placement.sealed(scope.slot(), drafts));
+            return change(call, request, command, Denial.CHANGE_NOT_GRANTED);
+        });
     }
 
     private static Template certificateOf(Key.Version version, Template template) {
@@ -402,10 +401,8 @@ public final class KeyRequestHandler {
                 .filter(info -> !info.isEmpty() && info.equals(version.main().bytes(AttributeType.PUBLIC_KEY_INFO)))
                 .isPresent()) {
             for (AttributeType name : List.of(AttributeType.LABEL, AttributeType.ID)) {
-                Stream.concat(
-                                given.bytes(name).stream(),
-                                Stream.concat(version.certificates().stream(), Stream.of(version.main()))
-                                        .map(part -> part.bytes(name)))
+                Stream<Key.Part> stored = Stream.concat(version.certificates().stream(), Stream.of(version.main()));
+                Stream.concat(given.bytes(name).stream(), stored.map(part -> part.bytes(name)))
                         .filter(value -> !value.isEmpty())
                         .findFirst()
                         .ifPresent(value -> complete.put(name, value));

@@ -23,7 +23,9 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectLimits;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.core.object.rules.ObjectRules;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.crypto.custody.CheckedKey;
 import io.craton.hsm.crypto.custody.KeyMaterial;
 import io.craton.hsm.crypto.custody.OpenKey;
@@ -33,7 +35,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Key wrapping, unwrapping and derivation (PKCS#11 3.2, section 5.18). Thread-safe. */
@@ -63,24 +64,24 @@ public final class KeyTransport {
 
     private Outcome<byte[]> wrap(Call call, SessionHandle session, OperationSpec use, ObjectResolver.Resolved key) {
         Attributes leaving = key.object().attributes();
-        return renamed(access.open(call, session, use.key()), KeyTransport::ofWrappingKey)
-                .map(wrappingKey -> wrappingKey.object().attributes())
-                .flatMap(wrappingKey -> Outcome.enforce(ObjectRules.checkWrap(leaving, wrappingKey))
-                        .flatMap(_ -> renamed(
-                                data.protecting(
-                                        call,
-                                        session,
-                                        Operation.WRAP,
-                                        use,
-                                        valueBytes(key.object()),
-                                        (usable, _) -> access.policies()
-                                                .enforce(
-                                                        call,
-                                                        session.slot(),
-                                                        it -> it.keyPolicy()
-                                                                .checkWrap(leaving, wrappingKey, use.mechanism()))
-                                                .flatMap(_ -> wrap(usable, use, key))),
-                                KeyTransport::ofWrappingKey)));
+        Outcome<Attributes> opened =
+                attributesOf(access.open(call, session, use.key())).mapFault(KeyTransport::ofWrappingKey);
+        if (!(opened instanceof Outcome.Done<Attributes>(Attributes wrappingKey))) {
+            return opened.asRefusal();
+        }
+        Outcome<Outcome.Unit> allowed = Outcome.enforce(ObjectRules.checkWrap(leaving, wrappingKey));
+        if (!allowed.isDone()) {
+            return allowed.asRefusal();
+        }
+        DataPlane.Check policy = _ -> access.policies()
+                .enforce(call, session.slot(), it -> it.keyPolicy().checkWrap(leaving, wrappingKey, use.mechanism()));
+        DataPlane.Computation<byte[]> wrap = (usable, _) -> wrap(usable, use, key);
+        return data.checked(call, session, Operation.WRAP, use, valueBytes(key.object()), policy, wrap)
+                .mapFault(KeyTransport::ofWrappingKey);
+    }
+
+    static Outcome<Attributes> attributesOf(Outcome<ObjectResolver.Resolved> opened) {
+        return opened.map(key -> key.object().attributes());
     }
 
     /** A private key counts with the size of its public key, because only the custodian knows that of its encoding. */
@@ -117,32 +118,29 @@ public final class KeyTransport {
             byte[] wrapped,
             Template template,
             BiFunction<Attributes, KeyMaterial, Outcome<T>> store) {
-        return renamed(access.open(call, session, use.key()), KeyTransport::ofUnwrappingKey)
-                .map(unwrappingKey -> unwrappingKey.object().attributes())
-                .flatMap(unwrappingKey -> access.policies()
-                        .completed(call, session, template, it -> ObjectRules.unwrapped(unwrappingKey, it))
-                        .flatMap(attributes -> mayReceive(access, call, session, use, attributes))
-                        .map(attributes ->
-                                factory.marked(attributes, List.of(unwrappingKey), use.mechanism(), Operation.UNWRAP))
-                        .flatMap(attributes -> renamed(
-                                        data.withKey(
-                                                call,
-                                                session,
-                                                Operation.UNWRAP,
-                                                use,
-                                                usable -> access.policies()
-                                                        .enforce(
-                                                                call,
-                                                                session.slot(),
-                                                                it -> it.keyPolicy()
-                                                                        .checkUnwrap(
-                                                                                attributes,
-                                                                                unwrappingKey,
-                                                                                use.mechanism()))
-                                                        .flatMap(_ -> usable.unwrap(
-                                                                use.mechanism(), use.parameters(), wrapped))),
-                                        KeyTransport::ofUnwrappingKey)
-                                .flatMap(value -> store.apply(attributes, value))));
+        Outcome<Attributes> opened =
+                attributesOf(access.open(call, session, use.key())).mapFault(KeyTransport::ofUnwrappingKey);
+        if (!(opened instanceof Outcome.Done<Attributes>(Attributes unwrappingKey))) {
+            return opened.asRefusal();
+        }
+        Outcome<Attributes> wanted = access.policies()
+                .completed(call, session, template, it -> ObjectRules.unwrapped(unwrappingKey, it))
+                .flatMap(it -> mayReceive(access, call, session, use, it))
+                .map(it -> factory.marked(it, List.of(unwrappingKey), use.mechanism(), Operation.UNWRAP));
+        if (!(wanted instanceof Outcome.Done<Attributes>(Attributes attributes))) {
+            return wanted.asRefusal();
+        }
+        DataPlane.Check check = key -> access.policies()
+                .enforce(
+                        call,
+                        session.slot(),
+                        it -> it.keyPolicy().checkUnwrap(attributes, unwrappingKey, use.mechanism()))
+                .flatMap(_ ->
+                        factory.mayStore(call, session, List.of(attributes)).apply(key));
+        DataPlane.Computation<KeyMaterial> unwrap = (key, _) -> key.unwrap(use.mechanism(), use.parameters(), wrapped);
+        return data.checked(call, session, Operation.UNWRAP, use, 0, check, unwrap)
+                .mapFault(KeyTransport::ofUnwrappingKey)
+                .flatMap(value -> store.apply(attributes, value));
     }
 
     /** Returns {@code received} if the grants allow the key of {@code use} to unwrap or decapsulate such a key. */
@@ -151,43 +149,50 @@ public final class KeyTransport {
         Set<Right> rights = RequiredRights.toReceive(received, use.mechanism());
         return rights.isEmpty()
                 ? Outcome.done(received)
-                : renamed(access.openKey(call, session, use.key(), _ -> rights), KeyTransport::ofUnwrappingKey)
+                : access.openKey(call, session, use.key(), _ -> rights)
+                        .mapFault(KeyTransport::ofUnwrappingKey)
                         .map(_ -> received);
     }
 
     public Outcome<ObjectHandle> derive(Call call, HsmRequest.DeriveKey request) {
         SessionHandle session = request.session();
         OperationSpec use = request.use();
-        return access.openKey(call, session, use.key(), ObjectResolver.Purpose.of(Operation.DERIVE, use))
-                .flatMap(base -> others(call, session, use)
-                        .flatMap(others -> use.mechanism() == Mechanism.HKDF_DATA
-                                ? deriveData(call, request, base, others)
-                                : deriveKey(call, request, base, others)));
+        Outcome<ObjectResolver.Resolved> opened =
+                access.openKey(call, session, use.key(), ObjectResolver.Purpose.of(Operation.DERIVE, use));
+        if (!(opened instanceof Outcome.Done<ObjectResolver.Resolved>(ObjectResolver.Resolved base))) {
+            return opened.asRefusal();
+        }
+        return others(call, session, use)
+                .flatMap(others -> use.mechanism() == Mechanism.HKDF_DATA
+                        ? deriveData(call, request, base, others)
+                        : deriveKey(call, request, base, others));
     }
 
     /** The other keys that the parameters name. Each must allow the same derivation. */
     private Outcome<List<ObjectResolver.Resolved>> others(Call call, SessionHandle session, OperationSpec use) {
         List<ObjectResolver.Resolved> others = new ArrayList<>();
         for (ObjectHandle handle : use.parameters().otherKeys()) {
-            Outcome<Outcome.Unit> added = access.openKey(
-                            call,
-                            session,
-                            handle,
-                            key -> RequiredRights.toDeriveWith(key, use.mechanism(), use.parameters()))
-                    .flatMap(other -> ObjectRules.usable(other.object().attributes(), Operation.DERIVE, use.mechanism())
-                            .flatMap(_ -> access.states()
-                                    .permits(call, session.slot(), other.object(), Operation.DERIVE, use))
-                            .flatMap(_ -> Outcome.enforce(ObjectRules.checkDeriveInput(
-                                    use.parameters(), other.object().attributes())))
-                            .map(usable -> {
-                                others.add(other);
-                                return usable;
-                            }));
-            if (!added.isDone()) {
-                return added.asRefusal();
+            Outcome<ObjectResolver.Resolved> opened = other(call, session, use, handle);
+            if (!(opened instanceof Outcome.Done<ObjectResolver.Resolved>(ObjectResolver.Resolved other))) {
+                return opened.asRefusal();
             }
+            others.add(other);
         }
         return Outcome.done(others);
+    }
+
+    private Outcome<ObjectResolver.Resolved> other(
+            Call call, SessionHandle session, OperationSpec use, ObjectHandle handle) {
+        Outcome<ObjectResolver.Resolved> opened = access.openKey(
+                call, session, handle, it -> RequiredRights.toDeriveWith(it, use.mechanism(), use.parameters()));
+        if (!(opened instanceof Outcome.Done<ObjectResolver.Resolved>(ObjectResolver.Resolved other))) {
+            return opened;
+        }
+        EdgeObject key = other.object();
+        return ObjectRules.usable(key.attributes(), Operation.DERIVE, use.mechanism())
+                .flatMap(_ -> access.states().permits(call, session.slot(), key, Operation.DERIVE, use))
+                .flatMap(_ -> Outcome.enforce(ObjectRules.checkDeriveInput(use.parameters(), key.attributes())))
+                .map(_ -> other);
     }
 
     private Outcome<ObjectHandle> deriveKey(
@@ -202,22 +207,25 @@ public final class KeyTransport {
         Function<Template, Outcome<Attributes>> rules =
                 it -> ObjectRules.derived(use.mechanism(), base.object().attributes(), it);
         // A key that contains its sources is not made extractable by a default.
-        return (use.mechanism().inheritsSensitivity()
-                        ? rules.apply(template)
-                        : access.policies().completed(call, session, template, rules))
-                .flatMap(attributes -> Outcome.enforce(ObjectRules.checkDerive(use.mechanism(), sources, attributes))
-                        .flatMap(_ -> access.policies()
-                                .enforce(
-                                        call,
-                                        session.slot(),
-                                        it -> it.keyPolicy().checkDerive(use.mechanism(), sources, attributes)))
-                        .map(_ -> ObjectRules.holding(use.mechanism(), sources, attributes)))
-                .map(attributes -> factory.marked(attributes, sources, use.mechanism(), Operation.DERIVE))
-                .flatMap(attributes ->
-                        announceCopies(call, session, use, sources).map(_ -> attributes))
-                .flatMap(attributes -> derived(call, session, use, others, attributes)
-                        .flatMap(value ->
-                                factory.receive(call, session, template, attributes, value, request.creation())));
+        Outcome<Attributes> completed = use.mechanism().inheritsSensitivity()
+                ? rules.apply(template)
+                : access.policies().completed(call, session, template, rules);
+        if (!(completed instanceof Outcome.Done<Attributes>(Attributes wanted))) {
+            return completed.asRefusal();
+        }
+        Function<TokenPolicy, Optional<KeyRule>> violated =
+                it -> it.keyPolicy().checkDerive(use.mechanism(), sources, wanted);
+        Outcome<Outcome.Unit> allowed = Outcome.enforce(ObjectRules.checkDerive(use.mechanism(), sources, wanted))
+                .flatMap(_ -> access.policies().enforce(call, session.slot(), violated));
+        if (!allowed.isDone()) {
+            return allowed.asRefusal();
+        }
+        Attributes held = ObjectRules.holding(use.mechanism(), sources, wanted);
+        Attributes attributes = factory.marked(held, sources, use.mechanism(), Operation.DERIVE);
+        return announceCopies(call, session, use, sources)
+                .flatMap(_ -> wantedBytes(attributes))
+                .flatMap(bytes -> derived(call, request, others, attributes, bytes))
+                .flatMap(value -> factory.receive(call, session, template, attributes, value, request.creation()));
     }
 
     /** A key that contains its sources can be a copy of them with other uses. */
@@ -243,22 +251,18 @@ public final class KeyTransport {
         SessionHandle session = request.session();
         OperationSpec use = request.use();
         Template template = request.template();
-        return ObjectRules.derivedData(base.object().attributes(), template)
-                .flatMap(attributes -> Outcome.enforce(
-                                ObjectRules.checkDerive(use.mechanism(), sources(base, others), attributes))
-                        .map(_ -> attributes))
-                .flatMap(attributes -> derived(call, session, use, others, template.attributes())
-                        .flatMap(value -> asData(call, session.slot(), value))
-                        .map(value -> attributes.toBuilder()
-                                .put(AttributeType.VALUE, value)
-                                .build()))
-                .flatMap(complete -> factory.receive(
-                        call,
-                        session,
-                        template,
-                        complete,
-                        new CheckedKey(Attributes.NONE, Optional.empty()),
-                        request.creation()));
+        Outcome<Attributes> wanted = ObjectRules.derivedData(base.object().attributes(), template);
+        if (!(wanted instanceof Outcome.Done<Attributes>(Attributes attributes))) {
+            return wanted.asRefusal();
+        }
+        CheckedKey noKey = new CheckedKey(Attributes.NONE, Optional.empty());
+        return Outcome.enforce(ObjectRules.checkDerive(use.mechanism(), sources(base, others), attributes))
+                .flatMap(_ -> wantedBytes(template.attributes()))
+                .flatMap(bytes -> derived(call, request, others, attributes, bytes))
+                .flatMap(value -> asData(call, session.slot(), value))
+                .map(value ->
+                        attributes.toBuilder().put(AttributeType.VALUE, value).build())
+                .flatMap(complete -> factory.receive(call, session, template, complete, noKey, request.creation()));
     }
 
     /** Closes {@code derived}. */
@@ -287,21 +291,19 @@ public final class KeyTransport {
                 : Outcome.done((int) bytes);
     }
 
-    private Outcome<KeyMaterial> derived(
-            Call call,
-            SessionHandle session,
-            OperationSpec use,
-            List<ObjectResolver.Resolved> others,
-            Attributes wanted) {
-        return wantedBytes(wanted).flatMap(bytes -> derived(call, session, use, others, bytes));
-    }
-
     /** If this node loses one of the other keys meanwhile, requests them again, like {@link ObjectResolver#withKey}. */
     private Outcome<KeyMaterial> derived(
-            Call call, SessionHandle session, OperationSpec use, List<ObjectResolver.Resolved> others, int bytes) {
+            Call call,
+            HsmRequest.DeriveKey request,
+            List<ObjectResolver.Resolved> others,
+            Attributes wanted,
+            int bytes) {
+        SessionHandle session = request.session();
+        OperationSpec use = request.use();
+        DataPlane.Check check = factory.mayStore(call, session, List.of(wanted));
         List<ObjectResolver.Resolved> present = others;
         while (true) {
-            Outcome<KeyMaterial> derived = deriveOnce(call, session, use, present, bytes);
+            Outcome<KeyMaterial> derived = deriveOnce(call, session, use, present, bytes, check);
             if (present.stream().allMatch(ObjectResolver.Resolved::isValid)) {
                 return derived;
             }
@@ -336,17 +338,23 @@ public final class KeyTransport {
     }
 
     private Outcome<KeyMaterial> deriveOnce(
-            Call call, SessionHandle session, OperationSpec use, List<ObjectResolver.Resolved> others, int bytes) {
+            Call call,
+            SessionHandle session,
+            OperationSpec use,
+            List<ObjectResolver.Resolved> others,
+            int bytes,
+            DataPlane.Check check) {
         List<KeyMaterial> values = others.stream()
                 .map(other -> other.object().material().orElseThrow())
                 .toList();
         try {
-            return data.protecting(
+            return data.checked(
                     call,
                     session,
                     Operation.DERIVE,
                     use,
                     bytes,
+                    check,
                     (key, _) -> key.derive(use.mechanism(), use.parameters(), values, bytes));
         } finally {
             values.forEach(KeyMaterial::close);
@@ -354,10 +362,6 @@ public final class KeyTransport {
     }
 
     /** The standard has separate codes for wrapping and unwrapping keys. */
-    static <T> Outcome<T> renamed(Outcome<T> outcome, UnaryOperator<Fault> names) {
-        return outcome.mapFault(names);
-    }
-
     private static Fault ofWrappingKey(Fault fault) {
         return switch (fault) {
             case OBJECT_HANDLE_INVALID, KEY_HANDLE_INVALID -> Fault.WRAPPING_KEY_HANDLE_INVALID;

@@ -1,7 +1,10 @@
 package io.craton.hsm.actors.edge.object;
 
 import io.craton.hsm.actors.edge.object.ObjectPlacement.Draft;
+import io.craton.hsm.actors.edge.operation.DataPlane;
 import io.craton.hsm.actors.edge.session.Custodians;
+import io.craton.hsm.actors.edge.session.EdgeObject;
+import io.craton.hsm.actors.edge.session.EdgeSession;
 import io.craton.hsm.actors.edge.session.ObjectResolver;
 import io.craton.hsm.actors.edge.session.SessionRegistry;
 import io.craton.hsm.actors.edge.session.SessionService;
@@ -15,6 +18,7 @@ import io.craton.hsm.core.hsm.ModeRefusal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
@@ -75,15 +79,14 @@ public final class ObjectFactory {
     public Outcome<ObjectHandle> create(Call call, HsmRequest.CreateObject request) {
         SessionHandle session = request.session();
         Template template = request.template();
-        return completed(call, session, template)
-                .flatMap(attributes -> once(
-                        call,
-                        session,
-                        paceOfImport(attributes),
-                        attributes,
-                        () -> imported(call, session, attributes, template)
-                                .flatMap(draft -> withCheckValue(session, draft))
-                                .flatMap(draft -> placeOne(call, session, template, draft, request.creation()))));
+        Outcome<Attributes> wanted = completed(call, session, template);
+        if (!(wanted instanceof Outcome.Done<Attributes>(Attributes attributes))) {
+            return wanted.asRefusal();
+        }
+        Supplier<Outcome<ObjectHandle>> make = () -> imported(call, session, attributes, template)
+                .flatMap(draft -> withCheckValue(session, draft))
+                .flatMap(draft -> placeOne(call, session, template, draft, request.creation()));
+        return once(call, session, paceOfImport(attributes), attributes, make);
     }
 
     public Outcome<List<ObjectHandle>> createAll(Call call, HsmRequest.CreateObjects request) {
@@ -116,14 +119,15 @@ public final class ObjectFactory {
 
     /** Creates nothing in a device, which may therefore still refuse the key. */
     public Outcome<Attributes> check(Call call, SessionHandle session, Template template) {
-        return completed(call, session, template)
-                .flatMap(attributes -> imported(
-                        attributes,
-                        template,
-                        work -> custodians
-                                .of(session.slot())
-                                .flatMap(custodian -> custodians.run(
-                                        call, session.slot(), paceOfImport(attributes), () -> work.apply(custodian)))))
+        Outcome<Attributes> wanted = completed(call, session, template);
+        if (!(wanted instanceof Outcome.Done<Attributes>(Attributes attributes))) {
+            return wanted.asRefusal();
+        }
+        SlotId slot = session.slot();
+        Function<Function<KeyCustodian, Outcome<CheckedKey>>, Outcome<CheckedKey>> run = work -> custodians
+                .of(slot)
+                .flatMap(it -> custodians.run(call, slot, paceOfImport(attributes), () -> work.apply(it)));
+        return imported(attributes, template, run)
                 .flatMap(draft -> withCheckValue(session, draft))
                 .map(draft -> {
                     draft.close();
@@ -237,30 +241,36 @@ public final class ObjectFactory {
         List<Draft> drafts = new ArrayList<>();
         try {
             for (int i = 0; i < values.size(); i++) {
-                Attributes wanted = attributes.get(i);
-                KeyMaterial value = values.get(i);
-                Outcome<Draft> draft = checked(call, session, wanted)
-                        .flatMap(_ -> maker.make(
-                                call,
-                                KeyScope.of(session),
-                                wanted,
-                                Pace.QUICK,
-                                custodian -> custodian.accept(wanted, value)))
-                        .flatMap(key -> withCheckValue(
-                                session, new Draft(ObjectRules.withFacts(wanted, key.facts()), key.material())));
-                switch (draft) {
-                    case Outcome.Done<Draft>(Draft made) ->
-                        drafts.add(placement.ids().withDefault(made, template));
-                    case Outcome.Refused<Draft> refused -> {
-                        return refused.asRefusal();
-                    }
+                Outcome<Draft> draft = acceptedSecret(call, session, attributes.get(i), values.get(i));
+                if (!(draft instanceof Outcome.Done<Draft>(Draft made))) {
+                    return draft.asRefusal();
                 }
+                drafts.add(placement.ids().withDefault(made, template));
             }
             return placement.place(call, session, drafts, Optional.empty());
         } finally {
             drafts.forEach(Draft::close);
             values.forEach(KeyMaterial::close);
         }
+    }
+
+    private Outcome<Draft> acceptedSecret(Call call, SessionHandle session, Attributes wanted, KeyMaterial value) {
+        return checked(call, session, wanted)
+                .flatMap(_ -> maker.make(
+                        call, KeyScope.of(session), wanted, Pace.QUICK, custodian -> custodian.accept(wanted, value)))
+                .map(key -> new Draft(ObjectRules.withFacts(wanted, key.facts()), key.material()))
+                .flatMap(draft -> withCheckValue(session, draft));
+    }
+
+    /** Keeps a key with limits from being counted for objects that the caller may not create. They are checked again when they are stored. */
+    DataPlane.Check mayStore(Call call, SessionHandle session, List<Attributes> objects) {
+        return key -> {
+            Outcome<?> all = Outcome.OK;
+            for (Attributes object : key.limits().isEmpty() ? List.<Attributes>of() : objects) {
+                all = all.flatMap(_ -> checked(call, session, object));
+            }
+            return all;
+        };
     }
 
     /** Stores an object that has already been imported. Closes {@code key}. */
@@ -310,28 +320,25 @@ public final class ObjectFactory {
     }
 
     public Outcome<ObjectHandle> copy(Call call, SessionHandle session, ObjectHandle source, Template changes) {
-        return access.open(call, session, source)
-                .flatMap(resolved -> registry.session(call, session)
-                        .flatMap(here -> access.grants().checkCopy(call, here, resolved.object()))
-                        .flatMap(_ -> ObjectRules.copied(resolved.object().attributes(), changes))
-                        .flatMap(attributes -> maker.mayCopy(call, session.slot(), resolved.object(), attributes))
-                        .flatMap(attributes ->
-                                access.states().mayBecome(call, session.slot(), resolved.object(), attributes))
-                        .flatMap(attributes ->
-                                access.states().copied(call, session.slot(), source, resolved.object(), attributes))
-                        .flatMap(attributes -> sessions.mayBecome(
-                                        call, session, resolved.object().attributes(), attributes)
-                                .flatMap(_ -> checked(call, session, attributes)))
-                        .flatMap(attributes -> access.states()
-                                .announceCopy(call, session.slot(), source, attributes)
-                                .map(_ -> attributes))
-                        .map(attributes -> noteMode(call, attributes))
-                        .flatMap(attributes -> placeOne(
-                                call,
-                                session,
-                                changes,
-                                new Draft(attributes, resolved.object().material()),
-                                Optional.empty())));
+        Outcome<EdgeObject> opened = access.open(call, session, source).map(ObjectResolver.Resolved::object);
+        if (!(opened instanceof Outcome.Done<EdgeObject>(EdgeObject original))) {
+            return opened.asRefusal();
+        }
+        SlotId slot = session.slot();
+        Outcome<Attributes> wanted = registry.session(call, session)
+                .flatMap(here -> access.grants().checkCopy(call, here, original))
+                .flatMap(_ -> ObjectRules.copied(original.attributes(), changes))
+                .flatMap(it -> maker.mayCopy(call, slot, original, it))
+                .flatMap(it -> access.states().mayBecome(call, slot, original, it))
+                .flatMap(it -> access.states().copied(call, slot, source, original, it));
+        if (!(wanted instanceof Outcome.Done<Attributes>(Attributes copy))) {
+            return wanted.asRefusal();
+        }
+        return sessions.mayBecome(call, session, original.attributes(), copy)
+                .flatMap(_ -> checked(call, session, copy))
+                .flatMap(_ -> access.states().announceCopy(call, slot, source, copy))
+                .map(_ -> new Draft(noteMode(call, copy), original.material()))
+                .flatMap(draft -> placeOne(call, session, changes, draft, Optional.empty()));
     }
 
     /** Marks a new key as created in approved mode, if it was. */
@@ -369,34 +376,28 @@ public final class ObjectFactory {
         SessionHandle session = request.session();
         Mechanism mechanism = request.mechanism();
         Template template = request.template();
-        return access.policies()
+        Outcome<Attributes> wanted = access.policies()
                 .completed(call, session, template, it -> ObjectRules.generatedSecretKey(mechanism, it))
-                .map(attributes -> marked(attributes, mechanism, Operation.GENERATE))
-                .flatMap(attributes -> checked(call, session, attributes))
-                .flatMap(attributes -> once(
-                        call,
-                        session,
-                        Pace.QUICK,
-                        attributes,
-                        () -> secretKey(call, KeyScope.of(session), mechanism, attributes)
-                                .flatMap(draft -> placeOne(call, session, template, draft, request.creation()))));
+                .map(it -> marked(it, mechanism, Operation.GENERATE))
+                .flatMap(it -> checked(call, session, it));
+        if (!(wanted instanceof Outcome.Done<Attributes>(Attributes attributes))) {
+            return wanted.asRefusal();
+        }
+        Supplier<Outcome<ObjectHandle>> make = () -> secretKey(call, KeyScope.of(session), mechanism, attributes)
+                .flatMap(draft -> placeOne(call, session, template, draft, request.creation()));
+        return once(call, session, Pace.QUICK, attributes, make);
     }
 
     Outcome<Draft> secretKey(Call call, KeyScope scope, Mechanism mechanism, Attributes attributes) {
-        return maker.make(
-                call,
-                scope,
-                attributes,
-                mechanism.pace(Operation.GENERATE),
-                custodian -> custodian
-                        .generateSecretKey(
-                                attributes.keyType().orElseThrow(),
-                                attributes
-                                        .number(AttributeType.VALUE_LEN)
-                                        .orElseThrow()
-                                        .intValue())
-                        .flatMap(material ->
-                                withCheckValue(Outcome.done(custodian), new Draft(attributes, Optional.of(material)))));
+        Function<KeyCustodian, Outcome<Draft>> generate = custodian -> custodian
+                .generateSecretKey(attributes.keyType().orElseThrow(), valueBytes(attributes))
+                .map(material -> new Draft(attributes, Optional.of(material)))
+                .flatMap(draft -> withCheckValue(Outcome.done(custodian), draft));
+        return maker.make(call, scope, attributes, mechanism.pace(Operation.GENERATE), generate);
+    }
+
+    private static int valueBytes(Attributes key) {
+        return key.number(AttributeType.VALUE_LEN).orElseThrow().intValue();
     }
 
     /** Derives a key from a password. The caller still owns the password. */
@@ -406,31 +407,20 @@ public final class ObjectFactory {
             MechanismParameters.Password parameters,
             Secret password,
             Template template) {
-        Pace pace = Mechanism.PKCS5_PBKD2.pace(Operation.GENERATE);
-        return access.policies()
+        Outcome<Attributes> wanted = access.policies()
                 .completed(call, session, template, it -> ObjectRules.passwordKey(Mechanism.PKCS5_PBKD2, it))
                 .map(this::marked)
-                .flatMap(attributes -> checked(call, session, attributes))
-                .flatMap(attributes -> once(
-                        call,
-                        session,
-                        pace,
-                        attributes,
-                        () -> maker.make(
-                                        call,
-                                        KeyScope.of(session),
-                                        attributes,
-                                        pace,
-                                        custodian -> custodian.deriveFromPassword(
-                                                password,
-                                                parameters,
-                                                attributes
-                                                        .number(AttributeType.VALUE_LEN)
-                                                        .orElseThrow()
-                                                        .intValue(),
-                                                () -> call.remainingNanos() > 0))
-                                .map(material -> new Draft(attributes, Optional.of(material)))
-                                .flatMap(draft -> placeOne(call, session, template, draft, Optional.empty()))));
+                .flatMap(it -> checked(call, session, it));
+        if (!(wanted instanceof Outcome.Done<Attributes>(Attributes attributes))) {
+            return wanted.asRefusal();
+        }
+        Pace pace = Mechanism.PKCS5_PBKD2.pace(Operation.GENERATE);
+        Function<KeyCustodian, Outcome<KeyMaterial>> derive = custodian -> custodian.deriveFromPassword(
+                password, parameters, valueBytes(attributes), () -> call.remainingNanos() > 0);
+        Supplier<Outcome<ObjectHandle>> make = () -> maker.make(call, KeyScope.of(session), attributes, pace, derive)
+                .map(material -> new Draft(attributes, Optional.of(material)))
+                .flatMap(draft -> placeOne(call, session, template, draft, Optional.empty()));
+        return once(call, session, pace, attributes, make);
     }
 
     /**
@@ -438,20 +428,23 @@ public final class ObjectFactory {
      * for a private object without a user login.
      */
     Outcome<Attributes> checked(Call call, SessionHandle handle, Attributes attributes) {
-        return registry.session(call, handle).flatMap(session -> {
-            if (attributes.flag(AttributeType.TOKEN) && !session.isReadWrite()) {
-                return Outcome.refused(Fault.SESSION_READ_ONLY);
+        Outcome<EdgeSession> found = registry.session(call, handle);
+        if (!(found instanceof Outcome.Done<EdgeSession>(EdgeSession session))) {
+            return found.asRefusal();
+        }
+        if (attributes.flag(AttributeType.TOKEN) && !session.isReadWrite()) {
+            return Outcome.refused(Fault.SESSION_READ_ONLY);
+        }
+        if (attributes.flag(AttributeType.PRIVATE)) {
+            Outcome<Optional<Role>> login = sessions.login(call, session);
+            if (!login.equals(Outcome.done(Optional.of(Role.USER)))) {
+                return login.flatMap(_ -> Outcome.refused(Fault.USER_NOT_LOGGED_IN));
             }
-            Outcome<Outcome.Unit> visible = attributes.flag(AttributeType.PRIVATE)
-                    ? sessions.login(call, session)
-                            .flatMap(login -> login.equals(Optional.of(Role.USER))
-                                    ? Outcome.OK
-                                    : Outcome.refused(Fault.USER_NOT_LOGGED_IN))
-                    : Outcome.OK;
-            return visible.flatMap(_ -> access.grants().checkCreate(call, session, attributes))
-                    .flatMap(_ -> sessions.mayMake(call, handle, attributes))
-                    .map(_ -> attributes);
-        });
+        }
+        return access.grants()
+                .checkCreate(call, session, attributes)
+                .flatMap(_ -> sessions.mayMake(call, handle, attributes))
+                .map(_ -> attributes);
     }
 
     private Outcome<ObjectHandle> placeOne(

@@ -18,6 +18,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.mechanism.ServedMechanism;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
@@ -71,11 +72,10 @@ public final class ObjectFinder {
             }
             Attributes wanted = template.attributes();
             if (BuiltInObjects.matchesClass(wanted)) {
+                List<ServedMechanism> served =
+                        custodians.mechanisms(session.token().device());
                 return sessions.policies()
-                        .offered(
-                                call,
-                                handle.slot(),
-                                custodians.mechanisms(session.token().device()))
+                        .offered(call, handle.slot(), served)
                         .map(offered -> builtIn.find(wanted, offered, after, limit));
             }
             boolean inToken = !after.isSessionObject() && !place.equals(Optional.of(AttributeValue.of(false)));

@@ -9,6 +9,7 @@ import io.craton.hsm.actors.edge.session.ObjectResolver;
 import io.craton.hsm.actors.edge.session.SessionRegistry;
 import io.craton.hsm.actors.edge.session.SessionService;
 import io.craton.hsm.actors.protocol.TokenMessage;
+import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
@@ -49,6 +50,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /** Reads, finds, changes and destroys objects for sessions on this node. Thread-safe. */
 public final class ObjectService {
@@ -85,11 +87,10 @@ public final class ObjectService {
         if (!isData(object.attributes())) {
             return all;
         }
+        Outcome<Attributes> withheld =
+                all.map(it -> it.toBuilder().remove(AttributeType.VALUE).build());
         return mayRead(call, session, handle, object, List.of(AttributeType.VALUE))
-                .flatMap(may -> may
-                        ? all
-                        : all.map(
-                                it -> it.toBuilder().remove(AttributeType.VALUE).build()));
+                .flatMap(may -> may ? all : withheld);
     }
 
     /** Whether the grants, the state and the constraints allow reading the value. False if it is not among the types. */
@@ -131,15 +132,13 @@ public final class ObjectService {
     /** The value of CKA_VENDOR_KEY_STATE, if it is wanted. It depends on the time, so it is computed for each request. */
     private Outcome<AttributeAnswer> stateAnswer(
             Call call, SessionHandle session, EdgeObject object, List<AttributeType> types) {
-        return types.contains(AttributeType.VENDOR_KEY_STATE)
-                        && object.attributes()
-                                .objectClass()
-                                .filter(ObjectClass::isKey)
-                                .isPresent()
-                ? access.states()
-                        .state(call, session.slot(), object)
-                        .map(state -> new AttributeAnswer.Value(AttributeValue.of(state.id())))
-                : Outcome.done(new AttributeAnswer.Absent());
+        if (!types.contains(AttributeType.VENDOR_KEY_STATE)
+                || object.attributes().objectClass().filter(ObjectClass::isKey).isEmpty()) {
+            return Outcome.done(new AttributeAnswer.Absent());
+        }
+        return access.states()
+                .state(call, session.slot(), object)
+                .map(state -> new AttributeAnswer.Value(AttributeValue.of(state.id())));
     }
 
     /** The object's attributes, with its current counters if they are wanted. These are never cached. */
@@ -201,18 +200,21 @@ public final class ObjectService {
                 Outcome.done(ObjectRules.value(shown, type)
                         .<AttributeAnswer>map(AttributeAnswer.Value::new)
                         .orElseGet(AttributeAnswer.Absent::new));
-            case MATERIAL ->
-                access.modeRefusal(object).isEmpty()
-                        ? custodians
-                                .of(slot)
-                                .flatMap(custodian -> object.deviceEntry().isEmpty()
-                                        ? material(custodian, object, type)
-                                        : custodians.run(
-                                                call, slot, Pace.QUICK, () -> material(custodian, object, type)))
-                        : Outcome.done(new AttributeAnswer.Sensitive());
+            case MATERIAL -> material(call, slot, object, type);
             case SENSITIVE -> Outcome.done(new AttributeAnswer.Sensitive());
             case ABSENT -> Outcome.done(new AttributeAnswer.Absent());
         };
+    }
+
+    private Outcome<AttributeAnswer> material(Call call, SlotId slot, EdgeObject object, AttributeType type) {
+        if (access.modeRefusal(object).isPresent()) {
+            return Outcome.done(new AttributeAnswer.Sensitive());
+        }
+        return custodians
+                .of(slot)
+                .flatMap(custodian -> object.deviceEntry().isEmpty()
+                        ? material(custodian, object, type)
+                        : custodians.run(call, slot, Pace.QUICK, () -> material(custodian, object, type)));
     }
 
     /** Only ATTRIBUTE_TYPE_INVALID means that the key lacks the attribute. Other faults are passed on. */
@@ -242,14 +244,7 @@ public final class ObjectService {
      */
     public Outcome<Outcome.Unit> destroy(Call call, SessionHandle session, ObjectHandle handle) {
         if (isRestricted(call, session, handle)) {
-            return withGranted(
-                    call,
-                    session,
-                    handle,
-                    object -> GrantChecks.require(
-                                    call, session.slot(), Right.DESTROY, object, Denial.DESTROY_NOT_GRANTED)
-                            .flatMap(_ -> ObjectRules.destroyable(object))
-                            .flatMap(_ -> tokenChange(call, session, destruction(call, session, handle))));
+            return withGranted(call, session, handle, object -> destroyGranted(call, session, handle, object));
         }
         Outcome<Outcome.Unit> allowed = access.open(call, session, handle)
                 .flatMap(resolved -> ObjectRules.destroyable(resolved.object().attributes()));
@@ -278,6 +273,13 @@ public final class ObjectService {
                 KeyUser.of(call.principal().caller()).isOperator());
     }
 
+    private Outcome<Outcome.Unit> destroyGranted(
+            Call call, SessionHandle session, ObjectHandle handle, Attributes object) {
+        return GrantChecks.require(call, session.slot(), Right.DESTROY, object, Denial.DESTROY_NOT_GRANTED)
+                .flatMap(_ -> ObjectRules.destroyable(object))
+                .flatMap(_ -> tokenChange(call, session, destruction(call, session, handle)));
+    }
+
     public Outcome<Outcome.Unit> change(Call call, SessionHandle session, ObjectHandle handle, Attributes changes) {
         if (handle.isBuiltIn()) {
             return access.open(call, session, handle)
@@ -285,28 +287,32 @@ public final class ObjectService {
                     .map(_ -> Outcome.Unit.UNIT);
         }
         if (isRestricted(call, session, handle)) {
-            return withGranted(
-                    call,
-                    session,
-                    handle,
-                    before -> changed(call, session, before, changes)
-                            .flatMap(after -> registry.session(call, session)
-                                    .flatMap(here -> access.grants().checkChange(call, here, before, after)))
-                            .flatMap(_ -> changeOnToken(call, session, handle, changes)));
+            return withGranted(call, session, handle, before -> changeGranted(call, session, handle, before, changes));
         }
         if (!handle.isSessionObject()) {
             // Only notes the object's present name for the audit log. The leader decides, also about a retry.
             var _ = access.open(call, session, handle);
             return changeOnToken(call, session, handle, changes);
         }
-        return access.open(call, session, handle)
-                .flatMap(resolved -> changed(call, session, resolved.object(), changes))
-                .flatMap(next -> registry.owner(call, session.slot(), handle)
-                        .flatMap(owner -> inOwner(
-                                call,
-                                session,
-                                handle,
-                                new SessionCommand.ChangeObject(sessions.request(call), owner.sealed(handle, next)))));
+        Outcome<Attributes> changed = access.open(call, session, handle)
+                .flatMap(resolved -> changed(call, session, resolved.object(), changes));
+        if (!(changed instanceof Outcome.Done<Attributes>(Attributes next))) {
+            return changed.asRefusal();
+        }
+        return registry.owner(call, session.slot(), handle)
+                .map(owner -> new SessionCommand.ChangeObject(sessions.request(call), owner.sealed(handle, next)))
+                .flatMap(command -> inOwner(call, session, handle, command));
+    }
+
+    private Outcome<Outcome.Unit> changeGranted(
+            Call call, SessionHandle session, ObjectHandle handle, Attributes before, Attributes changes) {
+        Outcome<Attributes> changed = changed(call, session, before, changes);
+        if (!(changed instanceof Outcome.Done<Attributes>(Attributes after))) {
+            return changed.asRefusal();
+        }
+        return registry.session(call, session)
+                .flatMap(here -> access.grants().checkChange(call, here, before, after))
+                .flatMap(_ -> changeOnToken(call, session, handle, changes));
     }
 
     private static boolean isRestricted(Call call, SessionHandle session, ObjectHandle handle) {
@@ -333,12 +339,9 @@ public final class ObjectService {
     /** The token's leader checks the key rules. */
     private Outcome<Outcome.Unit> changeOnToken(
             Call call, SessionHandle session, ObjectHandle handle, Attributes changes) {
-        return sessions.ask(
-                        call,
-                        session.slot(),
-                        replyTo -> new TokenMessage.ChangeAttributes(
-                                sessions.cause(call), session, handle, changes, replyTo))
-                .map(_ -> Outcome.Unit.UNIT);
+        Function<ActorRef<TokenReply>, TokenMessage> change =
+                replyTo -> new TokenMessage.ChangeAttributes(sessions.cause(call), session, handle, changes, replyTo);
+        return sessions.ask(call, session.slot(), change).map(_ -> Outcome.Unit.UNIT);
     }
 
     private Outcome<Attributes> changed(Call call, SessionHandle session, EdgeObject object, Attributes changes) {

@@ -61,11 +61,16 @@ public final class TlsKeyDerivation {
     }
 
     private Outcome<TlsKeys> master(Call call, SessionHandle session, OperationSpec use, Template template) {
-        return access.openKey(call, session, use.key(), ObjectResolver.Purpose.of(Operation.DERIVE, use))
-                .flatMap(premaster -> transport
-                        .derive(call, new HsmRequest.DeriveKey(session, use, template))
-                        .flatMap(master -> version(call, session, use.key(), premaster)
-                                .map(version -> new TlsKeys(List.of(master), version))));
+        Outcome<ObjectResolver.Resolved> opened =
+                access.openKey(call, session, use.key(), ObjectResolver.Purpose.of(Operation.DERIVE, use));
+        if (!(opened instanceof Outcome.Done<ObjectResolver.Resolved>(ObjectResolver.Resolved premaster))) {
+            return opened.asRefusal();
+        }
+        Outcome<ObjectHandle> derived = transport.derive(call, new HsmRequest.DeriveKey(session, use, template));
+        if (!(derived instanceof Outcome.Done<ObjectHandle>(ObjectHandle master))) {
+            return derived.asRefusal();
+        }
+        return version(call, session, use.key(), premaster).map(version -> new TlsKeys(List.of(master), version));
     }
 
     /** Any key of 48 bytes can be passed as a premaster secret, so one that cannot be read always has TLS 1.2. */
@@ -99,19 +104,25 @@ public final class TlsKeyDerivation {
             OperationSpec use,
             MechanismParameters.TlsKeys lengths,
             Template template) {
-        return access.openKey(call, session, use.key(), ObjectResolver.Purpose.of(Operation.DERIVE, use))
-                .flatMap(master -> ObjectRules.tlsKeys(master.object().attributes(), template, lengths))
-                .flatMap(attributes -> data.protecting(
-                                call,
-                                session,
-                                Operation.DERIVE,
-                                use,
-                                keyBytes(attributes).stream()
-                                        .mapToLong(it -> it)
-                                        .sum(),
-                                (key, _) -> key.deriveKeyBlock(use.mechanism(), lengths, keyBytes(attributes)))
-                        .flatMap(block -> factory.receive(call, session, template, attributes, block.keys())
-                                .map(keys -> new TlsKeys(keys, block.vectors()))));
+        Outcome<List<Attributes>> wanted = access.openKey(
+                        call, session, use.key(), ObjectResolver.Purpose.of(Operation.DERIVE, use))
+                .flatMap(master -> ObjectRules.tlsKeys(master.object().attributes(), template, lengths));
+        if (!(wanted instanceof Outcome.Done<List<Attributes>>(List<Attributes> attributes))) {
+            return wanted.asRefusal();
+        }
+        List<Integer> keyBytes = keyBytes(attributes);
+        long bytes = keyBytes.stream().mapToLong(it -> it).sum();
+        DataPlane.Check check = factory.mayStore(call, session, attributes);
+        var derived = data.checked(
+                call,
+                session,
+                Operation.DERIVE,
+                use,
+                bytes,
+                check,
+                (key, _) -> key.deriveKeyBlock(use.mechanism(), lengths, keyBytes));
+        return derived.flatMap(block -> factory.receive(call, session, template, attributes, block.keys())
+                .map(keys -> new TlsKeys(keys, block.vectors())));
     }
 
     private static List<Integer> keyBytes(List<Attributes> keys) {

@@ -149,11 +149,13 @@ public final class DataPlane {
     private <T> Outcome<T> compute(
             Use use, EdgeObject object, Optional<Input> input, Check check, Computation<T> work) {
         OperationSpec spec = use.spec();
-if (input.isPresent() && (use.operation() == Operation.SIGN || use.operation() == Operation.SIGN_RECOVER)) {
-Outcome<Outcome.Unit> allowed = access.policies().maySign(use.call(), use.slot(), spec, input.get());
-if (!allowed.isDone()) { return allowed.asRefusal(); }
-}
-if (spec.parameters() instanceof MechanismParameters.Subkey subkey) {
+        if (input.isPresent() && (use.operation() == Operation.SIGN || use.operation() == Operation.SIGN_RECOVER)) {
+            Outcome<Outcome.Unit> allowed = access.policies().maySign(use.call(), use.slot(), spec, input.get());
+            if (!allowed.isDone()) {
+                return allowed.asRefusal();
+            }
+        }
+        if (spec.parameters() instanceof MechanismParameters.Subkey subkey) {
             return check.apply(object).flatMap(_ -> withSubkey(use, object, subkey, work));
         }
         Function<OpenKey, Outcome<T>> inPlace = key -> check.apply(object)
@@ -247,7 +249,9 @@ if (spec.parameters() instanceof MechanismParameters.Subkey subkey) {
         return custodians
                 .of(use.slot())
                 .flatMap(custodian -> allowed(custodian, key, use.operation(), use.spec()))
-                .flatMap(_ -> access.policies().permits(use.call(), use.slot(), key.object(), use.operation(), use.spec())).flatMap(_ -> access.states()
+                .flatMap(_ ->
+                        access.policies().permits(use.call(), use.slot(), key.object(), use.operation(), use.spec()))
+                .flatMap(_ -> access.states()
                         .permits(use.call(), use.slot(), key.object(), use.operation(), use.spec(), inputBytes));
     }
 

@@ -191,12 +191,13 @@ public final class GrantChecks {
     public Outcome<Unit> checkChange(Call call, EdgeSession session, Attributes before, Attributes after) {
         AccessPolicy policy = call.policy();
         SlotId slot = slot(session);
+        boolean mayTurnOff = !policy.permitsOneOf(Right.USE, slot, before)
+                || RequiredRights.toTurnOff(before, after).stream()
+                        .allMatch(right -> policy.permits(right, slot, before));
         boolean isGranted = policy.permits(Right.DESTROY, slot, before)
                 && policy.permits(Right.CREATE, slot, before)
                 && policy.permits(Right.CREATE, slot, after)
-                && (!policy.permitsOneOf(Right.USE, slot, before)
-                        || RequiredRights.toTurnOff(before, after).stream()
-                                .allMatch(right -> policy.permits(right, slot, before)))
+                && mayTurnOff
                 && Stream.of(Right.values())
                         .filter(right -> !policy.permits(right, slot, before))
                         .noneMatch(right -> policy.bringsCloserTo(right, slot, before, after));

@@ -99,11 +99,12 @@ public final class KeyStateGate {
                 .flatMap(validity -> {
                     KeyState state = validity.stateAt(time.millis());
                     call.names().noteState(state);
-                    return Outcome.enforce(
-                            state != KeyState.ACTIVE
-                                    ? Optional.of(KeyRule.WRAPPED_KEY_NOT_ACTIVE)
-                                    : Optional.of(KeyRule.OPERATION_NOT_PERMITTED)
-                                            .filter(_ -> validity.constraints().narrowsOperations()));
+                    if (state != KeyState.ACTIVE) {
+                        return Outcome.refused(KeyRule.WRAPPED_KEY_NOT_ACTIVE);
+                    }
+                    return validity.constraints().narrowsOperations()
+                            ? Outcome.refused(KeyRule.OPERATION_NOT_PERMITTED)
+                            : Outcome.OK;
                 });
     }
 

@@ -58,13 +58,13 @@ public final class PolicyGate {
 
     /** Checks the input of a signature. Approved mode signs no SHA-1 hash under any policy, and says so itself. */
     public Outcome<Outcome.Unit> maySign(Call call, SlotId slot, OperationSpec use, Input data) {
-        return isInApprovedMode
-                ? Outcome.OK
-                : enforce(
-                        call,
-                        slot,
-                        it -> it.checkSigned(
-                                use.mechanism(), use.parameters(), data.array(), data.offset(), data.length()));
+        if (isInApprovedMode) {
+            return Outcome.OK;
+        }
+        return enforce(
+                call,
+                slot,
+                it -> it.checkSigned(use.mechanism(), use.parameters(), data.array(), data.offset(), data.length()));
     }
 
     /**
@@ -91,11 +91,10 @@ public final class PolicyGate {
                     if (!policy.allows(Exemption.EXTRACTABLE_SESSION_KEYS)) {
                         return plain;
                     }
-                    Outcome<T> extractable = rules.apply(Template.of(
-                            template.attributes().toBuilder()
-                                    .put(AttributeType.EXTRACTABLE, true)
-                                    .build(),
-                            template.keyMaterial()));
+                    Attributes wanted = template.attributes().toBuilder()
+                            .put(AttributeType.EXTRACTABLE, true)
+                            .build();
+                    Outcome<T> extractable = rules.apply(Template.of(wanted, template.keyMaterial()));
                     return extractable.isDone() ? extractable : plain;
                 });
     }

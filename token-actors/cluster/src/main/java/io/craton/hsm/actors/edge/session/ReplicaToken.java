@@ -137,13 +137,9 @@ public final class ReplicaToken implements AutoCloseable {
 
     private Attributes shown(StoredObject stored, Attributes own) {
         Attributes withState = state.lifecycles().states().overlayWithOriginals(stored.handle(), own);
-        return state.lifecycles()
-                .limits()
-                .shown(
-                        stored.handle(),
-                        withState.toBuilder()
-                                .remove(AttributeType.VENDOR_COPY_OF)
-                                .build());
+        Attributes withoutLinks =
+                withState.toBuilder().remove(AttributeType.VENDOR_COPY_OF).build();
+        return state.lifecycles().limits().shown(stored.handle(), withoutLinks);
     }
 
     @Override

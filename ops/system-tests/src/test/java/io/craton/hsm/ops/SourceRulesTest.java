@@ -1,0 +1,74 @@
+package io.craton.hsm.ops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.core.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Rules about production code that show only in its text. */
+class SourceRulesTest {
+    /** The JDK, the operating system and libraries tell these causes apart only by their messages. */
+    private static final Set<String> READ_FOREIGN_MESSAGES =
+            Set.of("Disk.java", "LogLayout.java", "NodeStartException.java", "RatisServer.java");
+
+    /** Listed in docs/known-issues.md. */
+    private static final Set<String> READ_THE_ADMIN_API = Set.of("KeyPlanner.java");
+
+    private static final Pattern COMPARED_MESSAGE =
+            Pattern.compile("(getMessage|detail)\\(\\)\\)?\\s*\\.(equals|contains|startsWith|endsWith|matches)\\("
+                    + "|\\.reason\\(\\)\\s*\\.(equals\\([A-Z_\"]+[^.]*\\)|startsWith\\(|endsWith\\(|contains\\()"
+                    + "|\\.equals\\((\\w+\\.)?(getMessage|detail)\\(\\)\\)");
+
+    @Test
+    void keepsTheEdgeFreeOfDeepNesting() throws IOException {
+        Path edge = Path.of("io", "craton", "hsm", "actors", "edge");
+        assertThat(matching(
+                        Pattern.compile("^ {32,}\\S", Pattern.MULTILINE),
+                        file -> file.toString().contains(edge.toString())))
+                .isEmpty();
+    }
+
+    @Test
+    void branchesOnNoMessageOfItsOwn() throws IOException {
+        assertThat(matching(COMPARED_MESSAGE, _ -> true))
+                .filteredOn(file -> !READ_FOREIGN_MESSAGES.contains(file) && !READ_THE_ADMIN_API.contains(file))
+                .isEmpty();
+    }
+
+    @Test
+    void neverAcceptsInAMethodThatRefuses() throws IOException {
+        Pattern accepting = Pattern.compile(" refused\\([^)]*\\) \\{[^}]*(Accepted<|Decision\\.accepted\\()");
+        assertThat(matching(accepting, _ -> true)).isEmpty();
+    }
+
+    private static List<String> matching(Pattern forbidden, Predicate<Path> isCovered) throws IOException {
+        List<String> found = new ArrayList<>();
+        int covered = 0;
+        for (Path module : Repository.modules()) {
+            Path sources = module.resolve("src/main/java");
+            if (!Files.isDirectory(sources)) {
+                continue;
+            }
+            try (Stream<Path> all = Files.walk(sources)) {
+                for (Path file :
+                        all.filter(Files::isRegularFile).filter(isCovered).toList()) {
+                    covered++;
+                    if (forbidden.matcher(Files.readString(file)).find()) {
+                        found.add(file.getFileName().toString());
+                    }
+                }
+            }
+        }
+        assertThat(covered).isPositive();
+        return found;
+    }
+}
