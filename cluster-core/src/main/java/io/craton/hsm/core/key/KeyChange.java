@@ -43,7 +43,7 @@ public sealed interface KeyChange {
 
     /**
      * Takes uses from a limit of exactly the named part, for a caller that applies the key itself. It needs a right with
-     * which the caller could use up the limit or stop the key anyway. Refused with KEY_EXHAUSTED if fewer are left.
+     * which the caller could use up the limit or stop the key anyway. The key must be active. Refused with KEY_EXHAUSTED if fewer are left.
      */
     record AllocateUses(LimitedOperation operation, long units) implements KeyChange {}
 

@@ -104,6 +104,13 @@ public record KeyValidity(KeyState recorded, long startMillis, long endMillis, V
         return state.permits(operation) && millis >= startMillis && !doesMore ? Optional.empty() : checkActive(millis);
     }
 
+    /** The rule of the state or the constraints that forbids an operation which is computed outside the token, if any. */
+    public Optional<KeyRule> checkOutsideUse(Operation operation, long millis) {
+        boolean isPermitted = stateAt(millis).permits(operation) && millis >= startMillis;
+        return (isPermitted ? Optional.<KeyRule>empty() : checkActive(millis))
+                .or(() -> constraints.checkUse(operation, millis));
+    }
+
     /** The rule that forbids a change or a copy, if any. A stopped key keeps only the uses that it had. */
     public Optional<KeyRule> checkChange(Attributes before, Attributes after, long millis) {
         if (millis >= endMillis && KeyDates.endMillis(after) > KeyDates.endMillis(before)) {

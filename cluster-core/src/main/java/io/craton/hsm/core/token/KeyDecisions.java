@@ -14,9 +14,11 @@ import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.usage.UserAndTime;
@@ -245,7 +247,11 @@ final class KeyDecisions {
         Right sufficient = counted.filter(right -> access.permits(right, keys.mainOf(key)))
                 .findFirst()
                 .orElse(Right.LIFECYCLE);
+        KeyValidity validity = KeyValidity.of(
+                        keys.effective(keys.part(key).orElseGet(() -> new Part(key, Attributes.NONE))))
+                .with(keys.constraintsOf(key));
         return access.refusal(version(), sufficient)
+                .or(() -> validity.checkActive(clock.millis()).map(Decision::refused))
                 .orElseGet(() -> new LimitDecisions(clock.epoch()).allocate(keys.state(), key, it, clock.today()));
     }
 

@@ -97,8 +97,9 @@ public final class VersionInUse {
                 new VersionInUse(keys, key.name(), version.with(parts), operation, purpose, choice, Octets.EMPTY);
         if (!use.part().equals(key.selected())) {
             throw Refusal.of(
-                    Fault.KEY_FUNCTION_NOT_PERMITTED,
-                    "This part of " + use.key() + " cannot " + KeyWords.word(operation) + ".");
+                            Fault.KEY_FUNCTION_NOT_PERMITTED,
+                            "This part of " + use.key() + " cannot " + KeyWords.word(operation) + ".")
+                    .because(KeyRule.OPERATION_NOT_PERMITTED);
         }
         return use;
     }
@@ -211,7 +212,9 @@ public final class VersionInUse {
                                     : " is in a device, which derives no HMAC key from it. Use a key of the type hmac."));
         }
         return switch (fault) {
-            case KEY_FUNCTION_NOT_PERMITTED -> Refusal.of(fault, subject() + forbidden(call));
+            case KEY_FUNCTION_NOT_PERMITTED ->
+                Refusal.of(fault, subject() + forbidden(call))
+                        .because(refused.reason().orElse(KeyRule.OPERATION_NOT_PERMITTED));
             case KEY_EXHAUSTED ->
                 Refusal.of(
                         fault,

@@ -19,7 +19,8 @@ class TransferFileTest {
                     .put(ObjectClass.SECRET_KEY)
                     .put(AttributeType.LABEL, Octets.ofHex("6b"))
                     .build(),
-            List.of(Attributes.NONE));
+            List.of(Attributes.NONE),
+            TransferFile.Restrictions.NONE);
 
     /** Other clusters read this format. */
     private static final String VERSION_1 = "3021301c0201013000040f08011204080128051205080422016b3004040208010401ff";
@@ -32,6 +33,19 @@ class TransferFileTest {
         assertThat(TransferFile.parse(file.pem() + "statement\n").readManifest())
                 .isEqualTo(MANIFEST);
         assertThat(TransferFile.statementOf(file.pem() + "statement\n")).isEqualTo("statement");
+    }
+
+    @Test
+    void carriesConstraints() throws Der.MalformedException {
+        for (TransferFile.Restrictions constraints : List.of(
+                new TransferFile.Restrictions(0, 128, 86_400_000, false, true),
+                new TransferFile.Restrictions(Long.MAX_VALUE, Long.MIN_VALUE, 0, true, false))) {
+            TransferFile.Manifest sent =
+                    new TransferFile.Manifest(MANIFEST.transportKey(), MANIFEST.key(), List.of(), constraints);
+
+            assertThat(new TransferFile(sent.encode(), Octets.EMPTY).readManifest())
+                    .isEqualTo(sent);
+        }
     }
 
     @Test

@@ -13,7 +13,10 @@ import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.object.AttributeType;
@@ -27,6 +30,7 @@ import io.craton.hsm.kms.contract.ProtocolClient.Protocol;
 import io.craton.hsm.kms.contract.ProtocolClient.Status;
 import io.craton.hsm.kms.kmip.AttributeName;
 import io.craton.hsm.kms.kmip.KmipClient;
+import io.craton.hsm.kms.kmip.ttlv.KmipError;
 import io.craton.hsm.kms.kmip.ttlv.MaskBit;
 import io.craton.hsm.kms.kmip.ttlv.ResultReason;
 import io.craton.hsm.kms.kmip.ttlv.Tag;
@@ -39,9 +43,12 @@ import io.craton.hsm.kms.kmip.ttlv.value.HashingAlgorithm;
 import io.craton.hsm.kms.kmip.ttlv.value.ObjectType;
 import io.craton.hsm.kms.kmip.ttlv.value.Operation;
 import io.craton.hsm.kms.kmip.ttlv.value.UsageLimitsUnit;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -230,6 +237,128 @@ class KmipRestrictionsTest {
         exportAndImport(id);
 
         assertThat(left(id)).isEqualTo(4);
+    }
+
+    private Key key() {
+        return keys.find(KeySelector.name(label));
+    }
+
+    private static Instant inDays(int days) {
+        return Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(Duration.ofDays(days));
+    }
+
+    @Test
+    void stopsProtectingEverywhereAtTheProtectStopDate() {
+        Ttlv id = owner.createAes(name(label), ACTIVE, Tag.PROTECT_STOP_DATE.of(inDays(1)));
+        String ciphertext =
+                client(Protocol.VAULT).encrypt(label, new byte[1], new byte[0]).value();
+        assertThat(key().current().status().validity().constraints().expiresMillis())
+                .isNotEqualTo(VersionConstraints.NEVER);
+
+        owner.call(Operation.SET_ATTRIBUTE, id, Tag.NEW_ATTRIBUTE.of(Tag.PROTECT_STOP_DATE.of(inDays(-1))));
+
+        assertThat(Protocol.values()).extracting(it -> encrypt(it, 16)).doesNotContain(Status.DONE);
+        assertThat(owner.refused(Operation.ENCRYPT, id, GCM, DATA, NONCE))
+                .isEqualTo(ResultReason.WRONG_KEY_LIFECYCLE_STATE);
+        client(Protocol.VAULT).decrypt(label, ciphertext, new byte[0]).value();
+        owner.call(Operation.GET, id);
+    }
+
+    @Test
+    void decryptsNowhereBeforeTheProcessStartDate() {
+        owner.createAes(name(label), ACTIVE, Tag.PROCESS_START_DATE.of(inDays(1)));
+
+        assertThat(Protocol.values())
+                .extracting(KmipRestrictionsTest::client)
+                .extracting(it -> it.decrypt(
+                                label,
+                                it.encrypt(label, new byte[1], new byte[0]).value(),
+                                new byte[0])
+                        .status())
+                .doesNotContain(Status.DONE);
+    }
+
+    @Test
+    void showsTheConstraintsOfOtherInterfacesAndImportsThem() {
+        Ttlv id = owner.createAes(name(label), ACTIVE);
+        Instant start = inDays(1);
+        Instant end = inDays(2);
+        keys.edit(
+                key(),
+                List.of(
+                        new KeyEdit.NotBefore(start.toEpochMilli()),
+                        new KeyEdit.Expires(end.toEpochMilli()),
+                        new KeyEdit.PermittedOperations(List.of(io.craton.hsm.core.mechanism.Operation.ENCRYPT))));
+        Ttlv[] shown = {Tag.PROTECT_STOP_DATE.of(end), mask(CryptographicUsageMask.ENCRYPT)};
+        assertThat(owner.attributesOf(id).items()).contains(shown);
+
+        exportAndImport(id);
+
+        assertThat(owner.attributesOf(id).items()).contains(shown).contains(Tag.ACTIVATION_DATE.of(start));
+        assertThat(owner.refused(Operation.ENCRYPT, id, GCM, DATA, NONCE))
+                .isEqualTo(ResultReason.WRONG_KEY_LIFECYCLE_STATE);
+    }
+
+    @Test
+    void neitherAllocatesNorDerivesThroughACopyWithAnExpiredKey() {
+        Ttlv id = create(
+                ObjectType.SYMMETRIC_KEY, mask(CryptographicUsageMask.DERIVE_KEY), limit(5, UsageLimitsUnit.OBJECT));
+        keys.edit(key(), List.of(new KeyEdit.Expires(0)));
+
+        assertThat(List.of(
+                        owner.refused(Operation.DERIVE_KEY, derivationFrom(id)),
+                        owner.refused(Operation.GET_USAGE_ALLOCATION, id, count(1))))
+                .containsOnly(ResultReason.WRONG_KEY_LIFECYCLE_STATE);
+    }
+
+    @Test
+    void returnsNoSecretOutsideItsDates() {
+        client(Protocol.REST).putSecret(label, "password", 0).value();
+        Ttlv id = located();
+        for (List<KeyEdit> dates : List.<List<KeyEdit>>of(
+                List.of(new KeyEdit.Expires(0)),
+                List.of(
+                        new KeyEdit.Expires(VersionConstraints.NEVER),
+                        new KeyEdit.NotBefore(inDays(1).toEpochMilli())))) {
+            keys.edit(key(), dates);
+
+            assertThatThrownBy(() -> owner.call(Operation.GET, id)).hasMessageContaining("expired");
+        }
+    }
+
+    @Test
+    void keepsAProtectedKeyThatAnImportWouldReplace() {
+        Ttlv id = owner.createAes(name(label), ACTIVE);
+        keys.edit(key(), List.of(new KeyEdit.DeletionProtection(true)));
+
+        assertThatThrownBy(() -> exportAndImport(id)).isInstanceOf(KmipError.class);
+        assertThat(owner.call(Operation.LOCATE, owner.attributes(id)).items()).hasSize(1);
+    }
+
+    private int backupStatus() {
+        return FIXTURE.send(KmsFixture.request(
+                        "GET",
+                        "/v1/" + KmsFixture.TOKEN + "/backup/" + label,
+                        Map.of("x-vault-token", KmsFixture.OWNER),
+                        new byte[0]))
+                .status();
+    }
+
+    @Test
+    void writesNoTransitBackupThatWouldLoseADateOrALimit() {
+        owner.createAes(name(label), ACTIVE);
+        keys.edit(
+                key(),
+                List.of(
+                        new KeyEdit.PlaintextBackup(true),
+                        new KeyEdit.Expires(inDays(1).toEpochMilli())));
+        assertThat(backupStatus()).isEqualTo(400);
+
+        keys.edit(key(), List.of(new KeyEdit.Expires(VersionConstraints.NEVER)));
+        assertThat(backupStatus()).isEqualTo(200);
+
+        setByOperator(LimitedOperation.PROTECT, 5);
+        assertThat(backupStatus()).isEqualTo(400);
     }
 
     @Test

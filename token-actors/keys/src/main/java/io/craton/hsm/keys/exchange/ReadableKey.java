@@ -6,7 +6,10 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.AttributeType;
@@ -53,7 +56,22 @@ public final class ReadableKey implements AutoCloseable {
         return read(keys, version, VALUE);
     }
 
-    /** As {@link #read}, for a caller that has checked the state. */
+    /** @throws Refusal if the version has dates or forbidden operations, for which a backup in Vault's format has no place */
+    public static void requireBackable(KeyService keys, Key.Version version) {
+        VersionConstraints constraints = version.status().validity().constraints();
+        // The end of the overlap after a rotation is no restriction of Transit.
+        Attributes own = keys.object(version.handle()).attributes().toBuilder()
+                .remove(AttributeType.VENDOR_DEACTIVATION_TIME)
+                .build();
+        if (constraints.dependsOnTime()
+                || constraints.narrowsOperations()
+                || KeyValidity.of(own).endMillis() != KeyDates.NEVER) {
+            throw refused("version " + version.number()
+                    + " has dates or restricted operations, which a restored key would not have");
+        }
+    }
+
+    /** As {@link #read}, in every state in which the token reveals the value. */
     public static ReadableKey readInAnyState(KeyService keys, TokenObject key) {
         obstacle(key.attributes()).ifPresent(reason -> {
             throw refused(reason);

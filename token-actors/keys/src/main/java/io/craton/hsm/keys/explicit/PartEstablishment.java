@@ -86,9 +86,10 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
                     "This key wraps at most " + KeyEstablishment.MAX_SECRET_BYTES
                             + " bytes, or a private key as plain PKCS#8.");
         }
-        countOutside(Operation.WRAP, value.length);
+
         return withCopy(
                 Operation.WRAP,
+                value.length,
                 AttributeType.ENCRYPT,
                 cipher,
                 (session, use) -> new HsmRequest.Encrypt(session, use, Input.of(value)));
@@ -98,6 +99,7 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
         KeyOperations.checkLength("wrapped value", wrapped, ObjectLimits.MAX_OBJECT_BYTES);
         return withCopy(
                 Operation.UNWRAP,
+                wrapped.length,
                 AttributeType.DECRYPT,
                 cipher,
                 (session, use) -> new HsmRequest.Decrypt(session, use, Input.of(wrapped)));
@@ -158,7 +160,7 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
                                 .mechanisms(AttributeType.ALLOWED_MECHANISMS)
                                 .isEmpty())
                 .orElseThrow(() -> Refusal.of(Fault.MECHANISM_INVALID, "This derivation needs another type of key."));
-        countOutside(Operation.DERIVE, bytes);
+        useOutside(Operation.DERIVE, bytes);
         if (how.parameters() instanceof MechanismParameters.Password password) {
             return taken(keys.token()
                     .inSession(session -> new HsmRequest.DerivePasswordKey(
@@ -210,6 +212,7 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
 
     private byte[] withCopy(
             Operation operation,
+            int bytes,
             AttributeType usage,
             CipherChoice cipher,
             BiFunction<SessionHandle, OperationSpec, HsmRequest<byte[]>> request) {
@@ -229,6 +232,7 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
             throw Refusal.of(
                     Fault.MECHANISM_INVALID, "An AES key of approved mode wraps only with AES-KW and AES-KWP.");
         }
+        useOutside(operation, bytes);
         KeyType type = object.attributes().keyType().orElseThrow();
         byte[] value = value();
         try {
@@ -246,8 +250,9 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
         }
     }
 
-    /** The token cannot count what a temporary copy does, so the uses are taken in advance. */
-    private void countOutside(Operation operation, int bytes) {
+    /** The token does not see what a temporary copy does, so its rules are applied and the uses are taken in advance. */
+    private void useOutside(Operation operation, int bytes) {
+        new ManagedObjects(keys).requireUsable(object, operation);
         LimitedOperation type = LimitedOperation.of(operation).orElseThrow();
         Stream.of(LimitedOperation.values())
                 .filter(it -> it.counts(type) && object.limits().restrict(it))

@@ -9,6 +9,7 @@ import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
@@ -138,6 +139,10 @@ public record ManagedObject(SearchPage.Hit hit) {
     /** Whether its usage attributes permit the operation. */
     public boolean permits(Operation operation) {
         return ObjectSettings.usage(operation).filter(attributes()::flag).isPresent();
+    }
+
+    public VersionConstraints constraints() {
+        return status().validity().constraints();
     }
 
     public KeyLimits limits() {

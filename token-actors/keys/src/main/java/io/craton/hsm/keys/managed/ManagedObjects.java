@@ -11,6 +11,8 @@ import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
@@ -20,12 +22,15 @@ import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
+import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.NewObjects;
@@ -135,7 +140,17 @@ public record ManagedObjects(KeyService keys) {
             }
             properties = properties.withPart(settings.objectClass(), part.build());
         }
-        return properties;
+        return properties.with(strictest(parts));
+    }
+
+    /** The parts of a version share their dates. */
+    private static List<KeyEdit> strictest(List<ObjectSettings> parts) {
+        VersionConstraints all = parts.stream()
+                .map(it -> KeyEdits.applied(it.edits(), VersionConstraints.NONE, 0))
+                .reduce(VersionConstraints.NONE, VersionConstraints::and);
+        return all.equals(VersionConstraints.NONE)
+                ? List.of()
+                : List.of(new KeyEdit.Expires(all.expiresMillis()), new KeyEdit.ProcessStart(all.processStartMillis()));
     }
 
     private KeyProperties.Exposure exposure(Attributes key) {
@@ -198,17 +213,14 @@ public record ManagedObjects(KeyService keys) {
     }
 
     /**
-     * Reads the value as {@link #store} takes it, which the audit log records. The caller wipes it.
-     * A client that applies the key itself needs it before its
-     * activation and after its end, so only a suspension and holds prevent this.
+     * Reads the value as {@link #store} takes it, if the token reveals it. The audit log records that. The caller wipes it.
      */
     public byte[] read(ManagedObject object) {
-        requireAvailable(object);
         if (object.object().holdsKeyMaterial()) {
             try (ReadableKey key = ReadableKey.readInAnyState(keys, object.object())) {
                 return key.encoded();
             } catch (Refusal refusal) {
-                requireNotWithheld(object);
+                explainUnread(object);
                 throw refusal;
             }
         }
@@ -218,8 +230,58 @@ public record ManagedObjects(KeyService keys) {
                 instanceof AttributeAnswer.Value(AttributeValue.Bytes(Octets bytes))) {
             return bytes.toByteArray();
         }
-        requireNotWithheld(object);
+        explainUnread(object);
         throw keys.secrets().unreadable(object.version());
+    }
+
+    /** The token does not say why it withholds a value. */
+    private void explainUnread(ManagedObject object) {
+        requireAvailable(object);
+        requireNotWithheld(object);
+        Optional<KeyRule> rule =
+                object.status().validity().checkActive(keys.time().millis());
+        if (rule.equals(Optional.of(KeyRule.BELOW_MINIMUM_VERSION))
+                && object.status().stateAt(keys.time().millis()) == KeyState.DISABLED) {
+            throw refusal(rule.get(), "be read");
+        }
+    }
+
+    /** Applies the token's rules of states and constraints to a use that it will not see, because a copy or a client makes it. */
+    public void requireInPeriod(ManagedObject object, Operation operation) {
+        if (!object.status().record().holds().isEmpty()) {
+            requireAvailable(object);
+        }
+        Optional<KeyRule> rule = object.status()
+                .validity()
+                .checkOutsideUse(operation, keys.time().millis());
+        if (rule.isPresent()) {
+            throw refusal(rule.get(), KeyWords.word(operation));
+        }
+    }
+
+    /** As {@link #requireInPeriod}, and the object must have the usage. */
+    public void requireUsable(ManagedObject object, Operation operation) {
+        requireInPeriod(object, operation);
+        if (!object.permits(operation)) {
+            throw refusal(KeyRule.OPERATION_NOT_PERMITTED, KeyWords.word(operation));
+        }
+    }
+
+    /** For the second object of a derivation, whose value is read: a secret, or the public key of the peer. */
+    public void requireInput(ManagedObject object) {
+        if (object.objectClass() == ObjectClass.DATA) {
+            requireUsable(object, Operation.DERIVE);
+        } else {
+            requireInPeriod(object, Operation.DERIVE);
+        }
+    }
+
+    private static Refusal refusal(KeyRule rule, String action) {
+        return Refusal.of(
+                        rule.fault(),
+                        "The object cannot " + action + ": the key rule " + rule.label()
+                                + " forbids that (docs/concepts/key-policy.md).")
+                .because(rule);
     }
 
     /** Explains a refusal to read a value, if the object's own attributes are the reason. */
@@ -235,16 +297,13 @@ public record ManagedObjects(KeyService keys) {
         }
     }
 
-    /** @throws Refusal if the object is suspended or has a hold */
+    /** Explains why the token withholds an object that is suspended or has a hold. Does nothing for others. */
     public static void requireAvailable(ManagedObject object) {
         KeyState recorded = KeyValidity.of(object.attributes()).recorded();
         if (recorded == KeyState.DISABLED) {
             throw TokenAccess.refusal(KeyRefusal.of(object.status().record().holds()));
         }
-        requireNotSuspended(recorded);
-    }
 
-    private static void requireNotSuspended(KeyState recorded) {
         if (recorded == KeyState.SUSPENDED) {
             throw Refusal.of(
                     Fault.KEY_FUNCTION_NOT_PERMITTED, "The key is suspended. An operator can activate it again.");
@@ -269,8 +328,18 @@ public record ManagedObjects(KeyService keys) {
                 && token().permits(Right.DESTROY, object.attributes());
     }
 
-    /** Applies all settings or none. Returns false if the metadata has changed since the object was found. */
+    /**
+     * Changes the attributes, and then the constraints. Returns false, and changes nothing, if the metadata has changed since the object was found.
+     */
     public boolean change(ManagedObject object, ObjectSettings settings) {
+        boolean isChanged = changeAttributes(object, settings);
+        if (isChanged) {
+            var _ = keys.edit(object.key(), settings.edits());
+        }
+        return isChanged;
+    }
+
+    private boolean changeAttributes(ManagedObject object, ObjectSettings settings) {
         try {
             token().inSession(session ->
                     new HsmRequest.SetAttributes(session, object.handle(), Template.of(settings.attributes())));
@@ -286,9 +355,9 @@ public record ManagedObjects(KeyService keys) {
         }
     }
 
-    /** Leaves the other half of a pair as it is, and refuses a suspended key, which a revocation would make readable. */
+    /** Leaves the other half of a pair as it is. */
     public void setState(ManagedObject object, KeyState to, String reason) {
-        requireNotSuspended(object.status().validity().recorded());
+
         keys.states().setOfPart(object.key(), to, reason);
     }
 
@@ -300,6 +369,9 @@ public record ManagedObjects(KeyService keys) {
     public void requireDestroyable(ManagedObject object) {
         if (object.version().holds().contains(KeyHold.OPERATOR)) {
             throw TokenAccess.refusal(KeyRefusal.DISABLED_BY_OPERATOR);
+        }
+        if (object.status().record().constraints().protectFromDeletion()) {
+            throw TokenAccess.refusal(KeyRefusal.DELETION_PROTECTED);
         }
         if (!token().permits(Right.DESTROY, object.attributes())) {
             throw new Refusal(ProblemKind.NOT_ALLOWED, "The application needs the right destroy on the object.");

@@ -2,6 +2,7 @@ package io.craton.hsm.keys.managed;
 
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.limit.KeyLimits;
@@ -12,6 +13,8 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectMetadata;
 import io.craton.hsm.core.object.rules.ObjectRules;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +27,7 @@ public final class ObjectSettings {
 
     private final ObjectClass objectClass;
     private final Attributes.Builder attributes = Attributes.builder();
+    private final List<KeyEdit> edits = new ArrayList<>();
 
     public ObjectSettings(ObjectClass objectClass) {
         this.objectClass = objectClass;
@@ -55,6 +59,15 @@ public final class ObjectSettings {
     /** @param millis {@link KeyDates#NEVER} for no end */
     public void end(long millis) {
         attributes.put(AttributeType.VENDOR_END_TIME, millis);
+    }
+
+    /** Constrains the whole version of a key, so both keys of a pair. */
+    public void constrain(KeyEdit.OfVersion edit) {
+        edits.add(edit);
+    }
+
+    List<KeyEdit> edits() {
+        return List.copyOf(edits);
     }
 
     /** An existing object can only become sensitive. */

@@ -16,6 +16,7 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.KeyCreation;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
@@ -118,6 +119,12 @@ public final class IncomingTransfer {
                 .filter(it -> !isCertificate(it))
                 .forEach(
                         it -> keys.token().inSession(session -> new HsmRequest.CreateObject(session, Template.of(it))));
+        if (known.isEmpty() && !missing.isEmpty()) {
+            // The public key was created on its own, and so without constraints.
+            var _ = keys.edit(
+                    keys.find(new KeySelector.WithHandle(key)),
+                    manifest.constraints().edits());
+        }
         if (missing.stream().anyMatch(IncomingTransfer::isCertificate)) {
             // They may have been renewed since an earlier transfer.
             List<Template> certificates = related.stream()
@@ -139,7 +146,7 @@ public final class IncomingTransfer {
         try {
             return token.create(
                     label(),
-                    KeyCreation.DEFAULT,
+                    KeyCreation.DEFAULT.with(manifest.constraints().edits()),
                     session -> new HsmRequest.UnwrapKey(
                             session, use, file.wrappedKey().toByteArray(), Template.of(template)));
         } catch (Refusal refusal) {

@@ -67,7 +67,10 @@ public final class OutgoingTransfer {
                 .filter(object -> TransferredObjects.belongsTo(object, key.attributes()))
                 .toList();
         Attributes sent = TransferredObjects.of(key.attributes(), KeyValidity.of(key.attributes()));
-        Octets manifest = new TransferFile.Manifest(receiver.publicKey(), sent, related).encode();
+        TransferFile.Restrictions constraints = TransferFile.Restrictions.of(
+                version.status().record().constraints().ofKey(),
+                version.status().validity().constraints());
+        Octets manifest = new TransferFile.Manifest(receiver.publicKey(), sent, related, constraints).encode();
         TransferFile file = new TransferFile(manifest, Octets.wrap(wrapped(manifest)));
         if (file.encode().length > TransferFile.MAX_BYTES) {
             throw new Refusal(
@@ -85,8 +88,10 @@ public final class OutgoingTransfer {
             return keys.token().inSession(session -> new HsmRequest.WrapKey(session, use, key.handle()));
         } catch (Refusal refusal) {
             throw refusal.is(Fault.KEY_NOT_WRAPPABLE) || refusal.is(Fault.KEY_FUNCTION_NOT_PERMITTED)
-                    ? Refusal.conflict("The token does not let this key leave ("
-                            + refusal.fault().orElseThrow() + "). The key and the transport key must be active.")
+                    ? Refusal.conflict(
+                            "The token does not let this key leave ("
+                                    + refusal.fault().orElseThrow()
+                                    + "). The key and the transport key must be active, and the operations of the key must not be restricted.")
                     : refusal;
         }
     }

@@ -33,7 +33,9 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyLifecycles;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.VersionRecord;
@@ -49,6 +51,7 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectMetadata;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.token.EncryptionLedger;
@@ -379,6 +382,26 @@ class TokenBackupTest {
                                 after.key("limited"),
                                 new KeyChange.SetLimits(limit(Optional.of(99L))))));
         value(after.sign("limited"));
+    }
+
+    @Test
+    void constraintsTravel() {
+        keys.generate("ed25519", "expired");
+        User before = new User(DEMO);
+        value(before.ask(new KeyRequest.Change(
+                KeyScope.of(before.session),
+                before.key("expired"),
+                new KeyChange.Edit(List.of(new KeyEdit.Expires(0), new KeyEdit.DeletionProtection(true)), false))));
+        byte[] file = file(done(backUp(WITH_PASSPHRASE)));
+        deleteToken();
+
+        done(restore(file, DEMO, WITH_PASSPHRASE));
+
+        User after = new User(DEMO);
+        assertThat(after.sign("expired").isRefused(KeyRule.KEY_OUTSIDE_PERIOD)).isTrue();
+        assertThat(after.ask(new HsmRequest.DestroyObject(after.session, after.key("expired")))
+                        .isRefused(KeyRefusal.DELETION_PROTECTED))
+                .isTrue();
     }
 
     @Test

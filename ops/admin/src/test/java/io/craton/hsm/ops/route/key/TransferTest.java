@@ -9,11 +9,22 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyEdits;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.lifecycle.Constraints;
+import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
@@ -101,7 +112,8 @@ public class TransferTest {
         TransferFile file = TransferFile.parse(export(source, extractable(source, "aes")));
         TransferFile.Manifest sent = file.readManifest();
         Attributes more = sent.key().toBuilder().put(AttributeType.DERIVE, true).build();
-        Octets changed = new TransferFile.Manifest(sent.transportKey(), more, sent.related()).encode();
+        Octets changed =
+                new TransferFile.Manifest(sent.transportKey(), more, sent.related(), sent.constraints()).encode();
 
         assertThat(refusal(receive(new TransferFile(changed, file.wrappedKey()).pem())))
                 .contains("has been changed");
@@ -121,6 +133,32 @@ public class TransferTest {
         String expired = extractable(source, "aes");
         change(expired, AttributeType.END_DATE, "20000101");
         assertThat(refusal(send(expired, "target"))).contains("does not let this key leave");
+    }
+
+    @Test
+    void keepsTheConstraintsOfBothKeysOfAPair() {
+        String key = extractable(source, "ec");
+        List<KeyEdit> edits = List.of(
+                new KeyEdit.Expires(KeyEdit.MAX_MILLIS),
+                new KeyEdit.ProcessStart(KeyEdit.MAX_MILLIS - 1),
+                new KeyEdit.DeletionProtection(true));
+        Refusal.valueOf(source.once(session -> new KeyRequest.Change(
+                KeyScope.of(session), new ObjectHandle(Long.parseLong(key)), new KeyChange.Edit(edits, false))));
+
+        ObjectHandle copy =
+                new ObjectHandle(done(receive(export(source, key))).path("key").asLong());
+
+        Key arrived = Refusal.valueOf(
+                target.once(session -> new KeyRequest.Find(KeyScope.of(session), new KeySelector.WithHandle(copy))));
+        assertThat(arrived.current().handles())
+                .hasSize(2)
+                .map(part -> Refusal.valueOf(
+                                target.once(session -> new KeyRequest.ReadState(KeyScope.of(session), part)))
+                        .record()
+                        .constraints())
+                .containsOnly(new Constraints(
+                        KeyEdits.applied(edits, KeyConstraints.NONE),
+                        KeyEdits.applied(edits, VersionConstraints.NONE, 0)));
     }
 
     @Test

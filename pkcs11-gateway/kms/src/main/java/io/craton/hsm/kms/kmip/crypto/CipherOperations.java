@@ -47,20 +47,18 @@ public final class CipherOperations {
                 Tag.FINAL_INDICATOR,
                 Tag.AUTHENTICATED_ENCRYPTION_ADDITIONAL_DATA,
                 Tag.AUTHENTICATED_ENCRYPTION_TAG);
-        KmipObject object = KmipObject.of(call, payload);
+        KmipObject object = KmipObject.online(call, payload);
         PartOperations key = new PartOperations(call.keys(), object.stored().key());
         Request request = new Request(call, payload, object, operation);
         if (payload.has(Tag.CORRELATION_VALUE)) {
             if (payload.flag(Tag.INIT_INDICATOR) || payload.has(Tag.AUTHENTICATED_ENCRYPTION_ADDITIONAL_DATA)) {
                 throw CryptoParameters.bad("Only the first part has the Init Indicator and additional data.");
             }
-            object.use(operation);
             return next(request, key, CryptoParameters.octets(payload, Tag.CORRELATION_VALUE), Octets.EMPTY);
         }
         CryptoParameters parameters = CryptoParameters.of(payload, object);
         CipherChoice cipher = parameters.cipher(
                 payload, operation == Operation.ENCRYPT && parameters.fields().flag(Tag.RANDOM_IV));
-        object.use(operation);
         if (!request.isLast()) {
             return next(request, key, streams.begin(key, operation, cipher), cipher.randomIv());
         }

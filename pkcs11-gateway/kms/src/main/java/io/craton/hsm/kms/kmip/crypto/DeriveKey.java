@@ -6,7 +6,6 @@ import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KdfField;
 import io.craton.hsm.core.mechanism.MechanismParameters;
-import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.KeyEstablishment.NewKey;
 import io.craton.hsm.keys.MechanismChoice;
@@ -58,6 +57,8 @@ public final class DeriveKey {
         }
         List<KmipObject> sources =
                 ids.stream().map(it -> KmipObject.withId(call, it.text())).toList();
+        sources.forEach(KmipObject::requireOnline);
+        sources.stream().skip(1).forEach(it -> new ManagedObjects(call.keys()).requireInput(it.stored()));
         Kdf how = kdf(payload.get(Tag.DERIVATION_METHOD), payload.get(Tag.DERIVATION_PARAMETERS), sources);
         List<Ttlv> attributes = new ArrayList<>(KmipAttributes.read(payload));
         sources.forEach(it -> attributes.add(KmipObject.linkTo(LinkType.DERIVATION_BASE_OBJECT_LINK, it.id())));
@@ -80,7 +81,7 @@ public final class DeriveKey {
                     "A derivation gives a symmetric key or secret data, with a multiple of 8 bits.");
         }
         int bytes = length.integer() / Byte.SIZE;
-        base.use(Operation.DERIVE);
+
         PartEstablishment establishment = new PartEstablishment(call.keys(), base.stored());
         if (spec != null && !establishment.isReadable()) {
             return Creation.create(
@@ -195,7 +196,7 @@ public final class DeriveKey {
             throw ResultReason.INVALID_FIELD.because(
                     "A second object must be secret data, in place of the Derivation Data.");
         }
-        data.use(Operation.DERIVE);
+
         try (Material material = data.material()) {
             return fields.withItems(Stream.concat(
                             fields.items().stream(),
@@ -211,7 +212,7 @@ public final class DeriveKey {
             throw ResultReason.INVALID_FIELD.because(
                     "This method needs a private key, and then a public key on the same curve.");
         }
-        peer.checkPeriod(true);
+
         try (Material material = peer.material()) {
             return PublishedKey.valueOf(Octets.copyOf(material.value()));
         }

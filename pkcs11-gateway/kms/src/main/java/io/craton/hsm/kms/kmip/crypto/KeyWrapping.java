@@ -1,8 +1,8 @@
 package io.craton.hsm.kms.kmip.crypto;
 
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.mechanism.Algorithm;
-import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.KeyEstablishment.NewKey;
 import io.craton.hsm.keys.explicit.CipherChoice;
@@ -56,6 +56,7 @@ public final class KeyWrapping {
                         call, information.get(Tag.UNIQUE_IDENTIFIER).text())
                 .orElseThrow(() -> ResultReason.WRAPPING_OBJECT_NOT_FOUND.because(
                         "There is no such wrapping key, or the application has no grant for it."));
+        key.requireOnline();
         this.establishment = new PartEstablishment(call.keys(), key.stored());
         this.cipher = CryptoParameters.of(information, key)
                 .cipher(description, description.is(Tag.KEY_WRAPPING_SPECIFICATION));
@@ -105,10 +106,7 @@ public final class KeyWrapping {
         Optional<Ttlv> format = chosen.or(() -> formatOfToken(kind));
         boolean fitsToken = format.isPresent() && format.equals(formatOfToken(kind));
         // The token wraps keys in fewer states than those in which a client may read them.
-        if (fitsToken
-                && object.stored().isExtractable()
-                && (object.stored().isSensitive() || object.state() == State.ACTIVE)) {
-            key.use(Operation.WRAP);
+        if (fitsToken && object.stored().isExtractable() && (object.stored().isSensitive() || isUnrestricted(object))) {
             Material outline = Material.of(kind, object.spec().orElse(null), new byte[0], object.form());
             return wrapped(
                     outline.withKeyValue(format.orElseThrow(), Tag.KEY_VALUE.of()),
@@ -128,12 +126,15 @@ public final class KeyWrapping {
             bytes = isEncoded
                     ? TtlvCodec.encode(value)
                     : value.get(Tag.KEY_MATERIAL).bytes();
-            key.use(Operation.WRAP);
             return wrapped(plain, establishment.wrapValue(cipher, bytes));
         } finally {
             Arrays.fill(bytes, (byte) 0);
             plain.wipe();
         }
+    }
+
+    private static boolean isUnrestricted(KmipObject object) {
+        return object.state() == State.ACTIVE && object.stored().constraints().equals(VersionConstraints.NONE);
     }
 
     /** Without an encoding, the result takes the place of the Key Material, which is the only place where PyKMIP reads it. */
@@ -180,7 +181,6 @@ public final class KeyWrapping {
             value.allowOnly(Tag.KEY_MATERIAL);
         }
         byte[] wrapped = (value.type() == ItemType.STRUCTURE ? value.get(Tag.KEY_MATERIAL) : value).bytes();
-        key.use(Operation.UNWRAP);
         List<Ttlv> attributes = new ArrayList<>(given);
         attributes.add(KmipObject.linkTo(LinkType.WRAPPING_KEY_LINK, key.id()));
         if (establishment.isReadable()) {

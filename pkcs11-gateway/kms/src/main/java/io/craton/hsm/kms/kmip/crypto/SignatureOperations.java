@@ -1,6 +1,5 @@
 package io.craton.hsm.kms.kmip.crypto;
 
-import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.keys.MechanismChoice;
 import io.craton.hsm.keys.explicit.PartOperations;
 import io.craton.hsm.keys.explicit.PartOperations.Signed;
@@ -38,20 +37,18 @@ public final class SignatureOperations {
     }
 
     private static List<Ttlv> sign(KmipCall call, Ttlv payload, Signed what, Tag result) {
-        KmipObject object = KmipObject.of(call, payload);
+        KmipObject object = KmipObject.online(call, payload);
         MechanismChoice choice = choice(CryptoParameters.of(payload, object), what, MechanismChoice.SALT_OF_HASH);
         byte[] data = data(payload, what);
-        object.use(Operation.SIGN);
         return List.of(
                 object.identifier(),
                 result.of(new PartOperations(call.keys(), object.stored().key()).sign(what, choice, data)));
     }
 
     private static List<Ttlv> verify(KmipCall call, Ttlv payload, Signed what, Tag signature) {
-        KmipObject object = KmipObject.of(call, payload);
+        KmipObject object = KmipObject.online(call, payload);
         MechanismChoice choice = choice(CryptoParameters.of(payload, object), what, MechanismChoice.SALT_ANY);
         byte[] data = data(payload, what);
-        object.use(Operation.VERIFY);
         boolean isValid = new PartOperations(call.keys(), object.stored().key())
                 .verify(what, choice, data, payload.get(signature).bytes());
         return List.of(object.identifier(), (isValid ? ValidityIndicator.VALID : ValidityIndicator.INVALID).item());

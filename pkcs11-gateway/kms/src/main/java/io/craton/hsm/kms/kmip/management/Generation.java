@@ -165,8 +165,9 @@ public final class Generation {
         List<Ttlv> ofPrivate = changes(call, old, payload, ofHalf(payload, Tag.PRIVATE_KEY_ATTRIBUTES));
         List<Ttlv> ofPublic = changes(call, oldPublic, payload, ofHalf(payload, Tag.PUBLIC_KEY_ATTRIBUTES));
         List<Ttlv> identifiers = identifiers(rotate(call, old, ObjectType.PRIVATE_KEY));
-        apply(call, identifiers.getFirst().text(), ofPrivate);
+        // Where the halves share a date, that of the private key stands.
         apply(call, identifiers.getLast().text(), ofPublic);
+        apply(call, identifiers.getFirst().text(), ofPrivate);
         return identifiers;
     }
 

@@ -119,9 +119,7 @@ public final class Lifecycle {
     }
 
     public static List<Ttlv> getUsageAllocation(KmipCall call, Ttlv payload) {
-        KmipObject object = KmipObject.of(call, payload);
-        object.checkPeriod(true);
-        ManagedObjects.requireAvailable(object.stored());
+        KmipObject object = KmipObject.online(call, payload);
         UsageLimit shown = object.usageLimit()
                 .orElseThrow(() -> ResultReason.ATTRIBUTE_NOT_FOUND.because("The object has no Usage Limits."));
         call.keys()

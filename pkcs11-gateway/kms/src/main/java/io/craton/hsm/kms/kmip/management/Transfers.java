@@ -124,7 +124,7 @@ public final class Transfers {
     public static List<Ttlv> export(KmipCall call, Ttlv payload) {
         KmipObject object = KmipObject.of(call, payload);
         List<Ttlv> items = new ArrayList<>(List.of(object.type().item(), object.identifier()));
-        items.addAll(KmipAttributes.write(call.version(), object.attributes()));
+        items.addAll(KmipAttributes.write(call.version(), object.exported()));
         items.add(served(call, object, payload));
         return items;
     }

@@ -7,9 +7,7 @@ import io.craton.hsm.core.key.AvailabilityRules;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.Obstacle;
-import io.craton.hsm.core.lifecycle.KeyState;
-import io.craton.hsm.core.mechanism.Operation;
-import io.craton.hsm.keys.KeyWords;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ManagedObjects;
 import io.craton.hsm.kms.kmip.KmipCall;
@@ -24,6 +22,7 @@ import io.craton.hsm.kms.kmip.ttlv.value.LinkType;
 import io.craton.hsm.kms.kmip.ttlv.value.ObjectType;
 import io.craton.hsm.kms.kmip.ttlv.value.State;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -62,6 +61,13 @@ public final class KmipObject {
     /** The object of a payload, or of the ID placeholder. */
     public static KmipObject of(KmipCall call, Ttlv payload) {
         return withId(call, call.identifier(payload));
+    }
+
+    /** As {@link #of}. The token refuses to use an archived object like any disabled one, but KMIP has its own reason. */
+    public static KmipObject online(KmipCall call, Ttlv payload) {
+        KmipObject object = of(call, payload);
+        object.requireOnline();
+        return object;
     }
 
     public static KmipObject withId(KmipCall call, String id) {
@@ -225,23 +231,7 @@ public final class KmipObject {
         return Material.of(stored.objectClass(), spec().orElse(null), objects.read(stored), form());
     }
 
-    /**
-     * Checks an operation that is about to be done. The token checks the state and
-     * the usage again.
-     */
-    public void use(Operation operation) {
-        boolean protects = !KeyState.DEACTIVATED.permits(operation);
-        checkPeriod(protects);
-        if (attribute(Tag.CRYPTOGRAPHIC_USAGE_MASK)
-                .filter(it -> UsageMask.operations(it.integer()).contains(operation))
-                .isEmpty()) {
-            throw ResultReason.INCOMPATIBLE_CRYPTOGRAPHIC_USAGE_MASK.because(
-                    "The Cryptographic Usage Mask of the object does not allow it to " + KeyWords.word(operation)
-                            + ".");
-        }
-    }
-
-    /** Checks the uses that a client plans. It may ask before it activates the object. */
+    /** Tells a client whether the uses that it plans are allowed. It may ask before it activates the object. */
     public void checkUsages(int mask) {
         int allowed = attribute(Tag.CRYPTOGRAPHIC_USAGE_MASK).map(Ttlv::integer).orElse(0);
         if ((mask & ~allowed) != 0 && !CryptographicUsageMask.UNRESTRICTED.isIn(allowed)) {
@@ -249,24 +239,29 @@ public final class KmipObject {
                     "The Cryptographic Usage Mask of the object does not allow this.");
         }
         if (state() != State.PRE_ACTIVE) {
-            UsageMask.operations(mask).forEach(it -> checkPeriod(!KeyState.DEACTIVATED.permits(it)));
+            UsageMask.operations(mask).forEach(it -> objects.requireInPeriod(stored, it));
         }
     }
 
-    /** @param protects false for processing data that is already protected */
-    public void checkPeriod(boolean protects) {
-        requireOnline();
-        if (protects || state() == State.PRE_ACTIVE) {
-            requireState("be used for this", State.ACTIVE);
-        }
+    /**
+     * The attributes for an Export. Constraints that KMIP does not have become dates that restrict as much, so that an Import keeps them.
+     */
+    public List<Ttlv> exported() {
+        VersionConstraints constraints = stored.constraints();
         Instant now = call.keys().time().instant();
-        Optional<Ttlv> obstacle = protects
-                ? recorded(Tag.PROTECT_STOP_DATE).filter(it -> !now.isBefore(it.time()))
-                : recorded(Tag.PROCESS_START_DATE).filter(it -> now.isBefore(it.time()));
-        if (obstacle.isPresent()) {
-            throw ResultReason.WRONG_KEY_LIFECYCLE_STATE.because("The " + obstacle.get() + " of the object is "
-                    + obstacle.get().time() + ".");
+        List<Ttlv> stricter = new ArrayList<>();
+        if (state() == State.ACTIVE && constraints.notBeforeMillis() > now.toEpochMilli()) {
+            stricter.add(State.PRE_ACTIVE.item());
+            stricter.add(Tag.ACTIVATION_DATE.of(Instant.ofEpochMilli(constraints.notBeforeMillis())));
         }
+        if (constraints.minimum() != VersionConstraints.Minimum.MET
+                && constraints.expiresMillis() > now.toEpochMilli()) {
+            stricter.add(Tag.PROTECT_STOP_DATE.of(now));
+        }
+        return Stream.concat(
+                        attributes().stream().filter(it -> stricter.stream().noneMatch(other -> other.is(it.tag()))),
+                        stricter.stream())
+                .toList();
     }
 
     /** Asks the token for the present count. */

@@ -1,10 +1,10 @@
 package io.craton.hsm.kms.kmip.object;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectMetadata;
-import io.craton.hsm.core.usage.UsageLimits;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ObjectSettings;
@@ -30,11 +30,13 @@ public final class RecordedAttributes {
     /** The note with the identifier that Import has chosen. */
     public static final Tag IMPORTED_ID = Tag.REPLACED_UNIQUE_IDENTIFIER;
 
+    private final boolean isKey;
     private final KeyLimits limits;
     private final ObjectSettings settings;
     private final List<Ttlv> items;
 
     RecordedAttributes(ObjectClass objectClass, KeyLimits limits, List<Ttlv> before) {
+        this.isKey = objectClass.isKey();
         this.limits = limits;
 
         this.settings = new ObjectSettings(objectClass);
@@ -121,6 +123,11 @@ public final class RecordedAttributes {
             settings.start(millis(attribute));
         } else if (attribute.is(Tag.DEACTIVATION_DATE)) {
             settings.end(millis(attribute));
+        } else if (attribute.is(Tag.PROTECT_STOP_DATE) && isKey) {
+            // A secret protects nothing inside the token, and must stay readable after this date (test case BL-M-4).
+            settings.constrain(new KeyEdit.Expires(millis(attribute)));
+        } else if (attribute.is(Tag.PROCESS_START_DATE) && isKey) {
+            settings.constrain(new KeyEdit.ProcessStart(millis(attribute)));
         } else if (attribute.is(Tag.USAGE_LIMITS)) {
             settings.limits(limits.with(UsageLimit.parse(attribute)));
         } else if (attribute.is(Tag.SENSITIVE)) {
@@ -155,6 +162,6 @@ public final class RecordedAttributes {
 
     /** The token knows the years 1970 to 9999. */
     private static long millis(Ttlv date) {
-        return Math.clamp(date.time().toEpochMilli(), 0, UsageLimits.MAX_MILLIS);
+        return Math.clamp(date.time().toEpochMilli(), 0, KeyEdit.MAX_MILLIS);
     }
 }

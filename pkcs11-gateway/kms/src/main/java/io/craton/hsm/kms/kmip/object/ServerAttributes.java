@@ -2,6 +2,7 @@ package io.craton.hsm.kms.kmip.object;
 
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.managed.ManagedObject;
@@ -30,7 +31,7 @@ record ServerAttributes(KeyService keys, KmipObject object) {
     /** Facts override recorded attributes, which override defaults. */
     List<Ttlv> with(List<Ttlv> recorded) {
         List<Ttlv> all = facts();
-        Stream.concat(recorded.stream().filter(it -> !RecordedAttributes.isNote(it)), defaults().stream())
+        Stream.concat(recorded.stream().filter(this::isShown), defaults().stream())
                 .forEach(it -> {
                     boolean isKnown = AttributeTable.is(it.tag(), AttributeTable.Trait.MULTIPLE)
                             ? it.is(Tag.LINK) && all.contains(it)
@@ -41,6 +42,14 @@ record ServerAttributes(KeyService keys, KmipObject object) {
                 });
         all.removeIf(it -> it.is(Tag.ARCHIVE_DATE) && !object.stored().isArchived());
         return List.copyOf(all);
+    }
+
+    /** A PKCS#11 application can store any metadata, which must not look like a restriction of a key. */
+    private boolean isShown(Ttlv item) {
+        boolean isConstraint = item.is(Tag.PROTECT_STOP_DATE) || item.is(Tag.PROCESS_START_DATE);
+        return !RecordedAttributes.isNote(item)
+                && !item.is(Tag.USAGE_LIMITS)
+                && !(isConstraint && object.stored().object().isKey());
     }
 
     private List<Ttlv> facts() {
@@ -66,6 +75,13 @@ record ServerAttributes(KeyService keys, KmipObject object) {
         stored.endMillis().ifPresent(it -> facts.add(date(Tag.DEACTIVATION_DATE, it)));
         stored.changedTo(KeyState.COMPROMISED).ifPresent(it -> facts.add(date(Tag.COMPROMISE_DATE, it)));
 
+        VersionConstraints constraints = stored.constraints();
+        if (constraints.expiresMillis() != VersionConstraints.NEVER) {
+            facts.add(date(Tag.PROTECT_STOP_DATE, constraints.expiresMillis()));
+        }
+        if (constraints.processStartMillis() != VersionConstraints.ALWAYS) {
+            facts.add(date(Tag.PROCESS_START_DATE, constraints.processStartMillis()));
+        }
         if (stored.object().isKey()) {
             facts.add(Tag.CRYPTOGRAPHIC_USAGE_MASK.of(UsageMask.of(
                     stored,

@@ -45,11 +45,15 @@ final class UsageMask {
      */
     static int of(ManagedObject key, int given) {
         Set<Operation> named = operations(given);
-        int lost = bits(it -> named.contains(it) && key.hasUsage(it) && !key.permits(it));
+        int lost = bits(it -> named.contains(it) && key.hasUsage(it) && !permits(key, it));
         int kept = lost == 0 ? given : given & ~lost & ~CryptographicUsageMask.UNRESTRICTED.code();
         Set<Operation> shown = operations(kept);
-        int others = bits(it -> key.permits(it) && !shown.contains(it));
+        int others = bits(it -> permits(key, it) && !shown.contains(it));
         return kept | (others & ~(key.objectClass() == ObjectClass.SECRET_KEY ? OF_PAIRS : OF_SECRET_KEYS));
+    }
+
+    private static boolean permits(ManagedObject key, Operation operation) {
+        return key.permits(operation) && key.constraints().permits(operation);
     }
 
     private static int bits(Predicate<Operation> which) {

@@ -2,7 +2,9 @@ package io.craton.hsm.kms.kmip.server;
 
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.keys.FaultText;
 import io.craton.hsm.kms.kmip.ttlv.KmipError;
 import io.craton.hsm.kms.kmip.ttlv.ResultReason;
@@ -33,11 +35,21 @@ final class Refusals {
             Map.entry(Fault.SESSION_HANDLE_INVALID, ResultReason.GENERAL_FAILURE),
             Map.entry(Fault.SLOT_ID_INVALID, ResultReason.PERMISSION_DENIED));
 
+    /** Reasons for which KMIP is more precise than their fault. */
+    private static final Map<Reason, ResultReason> BY_REASON = Map.of(
+            KeyRule.KEY_PRE_ACTIVE, ResultReason.WRONG_KEY_LIFECYCLE_STATE,
+            KeyRule.KEY_DEACTIVATED, ResultReason.WRONG_KEY_LIFECYCLE_STATE,
+            KeyRule.KEY_COMPROMISED, ResultReason.WRONG_KEY_LIFECYCLE_STATE,
+            KeyRule.KEY_OUTSIDE_PERIOD, ResultReason.WRONG_KEY_LIFECYCLE_STATE,
+            KeyRule.BELOW_MINIMUM_VERSION, ResultReason.WRONG_KEY_LIFECYCLE_STATE,
+            KeyRule.OPERATION_NOT_PERMITTED, ResultReason.INCOMPATIBLE_CRYPTOGRAPHIC_USAGE_MASK);
+
     private Refusals() {}
 
     static KmipError inKmip(Refusal refusal) {
-        return refusal.fault()
-                .map(BY_FAULT::get)
+        return refusal.reason()
+                .map(BY_REASON::get)
+                .or(() -> refusal.fault().map(BY_FAULT::get))
                 .orElseGet(() -> reason(refusal.kind()))
                 .because(FaultText.of(refusal));
     }

@@ -51,6 +51,7 @@ record VaultBackupWriter(VaultCall call, Key key, TransitKeyType type) {
         if (versions.size() != key.current().number() - oldest + 1) {
             throw Refusal.conflict("A backup cannot skip a destroyed version. Trim the older ones, or use \"export\".");
         }
+        versions.forEach(it -> ReadableKey.requireBackable(call.keys(), it));
         KmsRequest.reserveResult((long) versions.size() * (is(KeyType.RSA) ? RSA_VERSION_BYTES : OTHER_VERSION_BYTES));
         ObjectNode policy = policy(oldest);
         ObjectNode usable = policy.putObject("keys");
