@@ -212,9 +212,12 @@ public final class VersionInUse {
                                     : " is in a device, which derives no HMAC key from it. Use a key of the type hmac."));
         }
         return switch (fault) {
-            case KEY_FUNCTION_NOT_PERMITTED ->
-                Refusal.of(fault, subject() + forbidden(call))
-                        .because(refused.reason().orElse(KeyRule.OPERATION_NOT_PERMITTED));
+            case KEY_FUNCTION_NOT_PERMITTED -> {
+                Refusal refusal = Refusal.of(fault, subject() + forbidden(call));
+                yield refused.reason().isEmpty() && lacksUsage()
+                        ? refusal.because(KeyRule.OPERATION_NOT_PERMITTED)
+                        : refusal;
+            }
             case KEY_EXHAUSTED ->
                 Refusal.of(
                         fault,
@@ -249,6 +252,11 @@ public final class VersionInUse {
                         "The wrapped key or ciphertext is damaged, is of another type, or was made with another key or version.");
             default -> token.explained(refused, call);
         };
+    }
+
+    private boolean lacksUsage() {
+        LimitedOperation use = LimitedOperation.of(operation).orElseThrow();
+        return version.parts().stream().noneMatch(it -> use.isPermittedBy(it.attributes()));
     }
 
     private String forbidden(Call call) {

@@ -47,11 +47,12 @@ final class Refusals {
     private Refusals() {}
 
     static KmipError inKmip(Refusal refusal) {
+        String hint = refusal.is(KeyRule.OPERATION_NOT_PERMITTED) ? " See its Cryptographic Usage Mask." : "";
         return refusal.reason()
                 .map(BY_REASON::get)
                 .or(() -> refusal.fault().map(BY_FAULT::get))
                 .orElseGet(() -> reason(refusal.kind()))
-                .because(FaultText.of(refusal));
+                .because(FaultText.of(refusal) + hint);
     }
 
     private static ResultReason reason(ProblemKind kind) {

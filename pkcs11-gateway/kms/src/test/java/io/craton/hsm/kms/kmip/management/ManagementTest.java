@@ -173,8 +173,7 @@ class ManagementTest {
         FIXTURE.operatorKeys().states().set(stored(), KeyState.ACTIVE, "test");
         FIXTURE.operatorKeys().states().setHold(stored(), KeyHold.OPERATOR, true);
         client.call(Operation.REVOKE, key, SUPERSEDED);
-        client.call(Operation.RECOVER, key);
-        assertThat(List.of(Operation.GET, Operation.DESTROY, Operation.REKEY))
+        assertThat(List.of(Operation.RECOVER, Operation.GET, Operation.DESTROY, Operation.REKEY))
                 .map(it -> client.in(Version.V1_4).refused(it, key))
                 .containsOnly(ResultReason.PERMISSION_DENIED);
     }
