@@ -123,7 +123,7 @@ class ApplyIT {
     @Test
     void givesATokenExactlyThePolicyOfTheFile() throws IOException {
         assertThat(converge("tokens: {shop: {key-policy: compatible, allow: [weak-rsa, sha1-signing]}}"))
-                .contains("key-policy strict -> compatible, allow weak-rsa, allow sha1-signing");
+                .contains("key-policy \"strict\" -> \"compatible\", allow weak-rsa, allow sha1-signing");
         assertThat(converge("tokens: {shop: {allow: [weak-rsa]}}")).contains("forbid sha1-signing");
         assertThat(admin.done("token show --token shop")).containsPattern("policy +compatible, allows weak-rsa\n");
         assertThat(ended(ExitCode.USAGE, apply("tokens: {shop: {allow: [md5]}}", "--yes")))

@@ -28,6 +28,9 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.rules.Exemption;
+import io.craton.hsm.core.object.rules.KeyPolicy;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
 import io.craton.hsm.core.secret.Secret;
 import java.io.ByteArrayOutputStream;
@@ -66,6 +69,7 @@ class MechanismUseTest {
         application = new TestApplication(cluster, "n3");
         session = application.openLoggedIn(cluster.commonSlot());
         cluster.setStatefulSigning(cluster.commonSlot(), true);
+        cluster.setPolicy(cluster.commonSlot(), new TokenPolicy(KeyPolicy.STRICT, List.of(Exemption.SHA1_SIGNING)));
     }
 
     @ParameterizedTest

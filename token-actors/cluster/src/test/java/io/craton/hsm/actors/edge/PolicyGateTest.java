@@ -59,7 +59,9 @@ class PolicyGateTest {
     @Test
     void signsWithSha1OnlyWhileItsOwnTokenAllowsIt() {
         ObjectHandle key = application.ecPair(session, true).privateKey();
-        SessionHandle other = application.openLoggedIn(cluster.commonSlot());
+        SlotId otherSlot = cluster.freshSlot();
+        TestApplication.initialize(cluster, otherSlot);
+        SessionHandle other = application.openLoggedIn(otherSlot);
         ObjectHandle otherKey = application.ecPair(other, false).privateKey();
         assertRefusesSha1(session, key);
 
@@ -75,7 +77,6 @@ class PolicyGateTest {
 
         assertRefusesSha1(session, key);
         assertThat(offersSha1(application)).isFalse();
-        application.close(other);
     }
 
     @Test
