@@ -75,10 +75,10 @@ public final class KeyStateGate {
                     call.names().noteState(validity.stateAt(now));
                     UseEffects effects = UseTable.effects(
                             key.attributes(), operation, use.mechanism(), use.parameters(), inputBytes);
+                    var constraints = validity.constraints();
                     return Outcome.enforce(validity.checkUse(key.attributes(), operation, effects, now)
-                            .or(() -> validity.constraints().checkUse(use.constrainedAs(operation), now))
-                            .or(() -> validity.constraints()
-                                    .checkEffects(effects.needPermission(key.attributes()), now)));
+                            .or(() -> constraints.checkUse(use.constrainedAs(operation), now))
+                            .or(() -> constraints.checkEffects(effects.needPermission(key.attributes()), now)));
                 });
     }
 
