@@ -47,6 +47,7 @@ public enum KeyRefusal implements Reason.WithFault {
             "The token's device does not answer, or does not have the key. Try again. If this continues, see 'craton-admin device list'."),
     DISABLED_BY_OPERATOR("The key or secret is disabled by an operator. Only an operator can enable or destroy it."),
     SUSPENDED_BY_OPERATOR("The key or secret is suspended by an operator. Only an operator can change or destroy it."),
+    DELETED_BY_OPERATOR("An operator has scheduled the deletion of the key. Only an operator can change that."),
     DELETION_PROTECTED(
             "Deletion is not allowed for this key. An application can allow it in the key's configuration, and an operator with \"craton-admin key constraint remove --kind deletion-protection\"."),
     IMPORT_ONLY("This imported key does not allow generated versions. Import the next version."),

@@ -107,10 +107,13 @@ final class KeyDecisions {
             case KeyChange.RemoveSchedule _ -> rotation().unschedule(key);
             case KeyChange.ScheduleDeletion it ->
                 access.refusal(allVersions(), Right.LIFECYCLE, Right.DESTROY)
+                        .or(this::deletionByOperator)
                         .or(() -> protection(allVersions()))
                         .orElseGet(() -> scheduleDeletion(it));
             case KeyChange.CancelDeletion _ ->
-                access.refusal(allVersions(), Right.LIFECYCLE).orElseGet(this::cancelDeletion);
+                access.refusal(allVersions(), Right.LIFECYCLE)
+                        .or(this::deletionByOperator)
+                        .orElseGet(this::cancelDeletion);
             case KeyChange.Destroy it ->
                 destroy(
                         it.allVersions() ? allVersions() : version(),
@@ -128,6 +131,12 @@ final class KeyDecisions {
         return access.by().user().isOperator()
                 ? Optional.empty()
                 : Optional.of(Decision.refused(KeyRefusal.OPERATORS_ONLY));
+    }
+
+    private Optional<Decision<TokenEvent>> deletionByOperator() {
+        return keys.deletionOf(key)
+                .filter(it -> it.by().user().isOperator() && !access.by().user().isOperator())
+                .map(_ -> Decision.refused(KeyRefusal.DELETED_BY_OPERATOR));
     }
 
     private RotationDecisions rotation() {

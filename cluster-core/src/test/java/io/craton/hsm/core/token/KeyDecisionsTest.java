@@ -331,6 +331,21 @@ final class KeyDecisionsTest {
     }
 
     @Test
+    void letsNoApplicationCancelOrPostponeTheDeletionOfAnOperator() {
+        ObjectHandle key = create(secret("db"));
+        actAs("anne", ALL);
+        change(key, new KeyChange.ScheduleDeletion(DAY, false));
+        actAs("shop", ALL);
+
+        assertThat(Stream.of(new KeyChange.CancelDeletion(), new KeyChange.ScheduleDeletion(90 * DAY, true))
+                        .map(it -> change(key, it)))
+                .containsOnly(refused(KeyRefusal.DELETED_BY_OPERATOR));
+
+        actAs("anne", ALL);
+        assertThat(change(key, new KeyChange.CancelDeletion())).isEqualTo(objects(key));
+    }
+
+    @Test
     void endsAPurgeableWaitingPeriodOnlyByAPurge() {
         ObjectHandle key = create(secret("db"));
         actAs("shop", ALL);
