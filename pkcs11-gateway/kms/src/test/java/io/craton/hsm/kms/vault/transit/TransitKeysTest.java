@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.Input;
 import io.craton.hsm.core.hsm.OperationSpec;
@@ -13,6 +15,7 @@ import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.keys.TokenAccess;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.vault.VaultClient;
@@ -126,7 +129,7 @@ class TransitKeysTest {
         vault.post("transit/keys/k/rotate", "{}").data();
         assertRefused(decrypt(first), "too old");
         assertRefused(vault.post("transit/decrypt/k.v1", "{'ciphertext':'%s'}", first), "too old");
-        assertThatThrownBy(() -> fixture.keys().operations().verifyMac("k", 1, new byte[0], new byte[32]))
+        assertThatThrownBy(() -> fixture.keys().operations().decrypt("k", 1, new byte[32], new byte[0]))
                 .hasMessageContaining("too old");
 
         configure("{'min_decryption_version':1,'min_encryption_version':0}");
@@ -140,27 +143,33 @@ class TransitKeysTest {
     void enforcesTheMinimumVersionsInTheTokenItself() {
         encrypt(1).data();
         OperationSpec first = new OperationSpec(
-                Mechanism.AES_ECB,
-                MechanismParameters.None.NONE,
+                Mechanism.AES_GCM,
+                new MechanismParameters.Gcm(Octets.wrap(new byte[12]), Octets.EMPTY, 128),
                 key().current().handle());
         TokenAccess token = fixture.keys().token();
         ThrowingCallable encrypt =
                 () -> token.inSession(it -> new HsmRequest.Encrypt(it, first, Input.of(new byte[16])));
-        ThrowingCallable decrypt =
-                () -> token.inSession(it -> new HsmRequest.Decrypt(it, first, Input.of(new byte[16])));
+        byte[] ciphertext = token.inSession(it -> new HsmRequest.Encrypt(it, first, Input.of(new byte[16])));
+        ThrowingCallable decrypt = () -> token.inSession(it -> new HsmRequest.Decrypt(it, first, Input.of(ciphertext)));
         vault.post("transit/keys/k/rotate", "{}").data();
 
         configure("{'min_encryption_version':2}");
-        assertThatThrownBy(encrypt).hasMessageContaining("below-minimum-version");
+        assertBelowMinimum(encrypt);
         assertThatCode(decrypt).doesNotThrowAnyException();
 
         configure("{'min_decryption_version':2}");
         assertDenied(
                 with("use,create,destroy").post("transit/keys/k/config", "{'min_decryption_version':1}"), "lifecycle");
-        assertThatThrownBy(decrypt).hasMessageContaining("below-minimum-version");
+        assertBelowMinimum(decrypt);
 
         configure("{'min_decryption_version':1}");
         assertThatCode(decrypt).doesNotThrowAnyException();
+    }
+
+    private static void assertBelowMinimum(ThrowingCallable use) {
+        assertThatThrownBy(use)
+                .isInstanceOfSatisfying(
+                        Refusal.class, it -> assertThat(it.reason()).contains(KeyRule.BELOW_MINIMUM_VERSION));
     }
 
     @Test
