@@ -182,13 +182,16 @@ class AzureOperationsTest {
     }
 
     @Test
-    void neverUnwrapsAKeyOfTheTokenEvenIfThePolicyAllowsMixedUsages() {
+    void unwrapsNoKeyOfTheTokenWithOnlyTheRightsToEncryptAndDecrypt() {
         fixture = new KmsFixture(InMemoryNode.blank(KeyPolicy.COMPATIBLE));
         client = AzureClient.of(fixture);
         KeyService keys = fixture.keys();
         KeySpec aes = KeySpec.named("aes");
+        AzureClient owner = client;
+        client = client.as("cipher", "slot=0 keys=all allow=encrypt,decrypt");
         keys.generate("inner", aes, KeyProperties.DEFAULT.withExposure(KeyProperties.Exposure.WRAPPED));
         for (String usage : List.of("wrap", "wrap,encrypt")) {
+
             keys.generate(usage, aes, KeyProperties.DEFAULT.withPurposes(KeyPurpose.parse(usage)));
             byte[] wrapped = keys.operations()
                     .establishment()
@@ -196,11 +199,11 @@ class AzureOperationsTest {
                     .value()
                     .toByteArray();
 
-            client.use("/keys/" + usage, "unwrapkey", "A256KWP", wrapped).isError(403, "keys of the token");
-            client.use("/keys/" + usage, "wrapkey", "A256KWP", DATA).isError(403, "keys of the token");
-            ekmUse(usage + "/unwrapkey", "A256KWP", wrapped).isError(403, "OperationNotAllowed");
+            client.use("/keys/" + usage, "unwrapkey", "A256KWP", wrapped).isError(403, "--allow unwrap");
+            client.use("/keys/" + usage, "wrapkey", "A256KWP", DATA).isError(403, "--allow wrap");
+            ekmUse(usage + "/unwrapkey", "A256KWP", wrapped).isError(403, "--allow unwrap");
         }
-        client.create("own", "'kty':'oct','key_ops':['wrapKey','unwrapKey']");
+        owner.create("own", "'kty':'oct','key_ops':['wrapKey','unwrapKey']");
         assertThatThrownBy(() -> keys.operations().establishment().wrap("own", "inner"))
                 .hasMessageContaining("not permitted");
     }
