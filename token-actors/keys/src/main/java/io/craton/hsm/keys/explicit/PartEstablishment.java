@@ -127,6 +127,12 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
                     ProblemKind.NOT_ALLOWED,
                     "A key that you cannot read derives only keys that are not extractable, with 128, 192 or a larger multiple of 64 bits.");
         }
+        if (object.objectClass() == ObjectClass.SECRET_KEY
+                && (object.permits(Operation.SIGN) || object.permits(Operation.ENCRYPT))) {
+            throw new Refusal(
+                    ProblemKind.NOT_ALLOWED,
+                    "A MAC or an encryption with this key could reveal the derived key. Use a key whose only usage is to derive.");
+        }
         if (!derivesItself(how)) {
             throw Refusal.of(
                     Fault.MECHANISM_INVALID, "This derivation needs another type of key, or one that you can read.");
