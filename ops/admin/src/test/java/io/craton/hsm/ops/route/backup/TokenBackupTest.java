@@ -370,7 +370,7 @@ class TokenBackupTest {
                                 + backup.at("/shares/0").asText())));
 
         User after = new User(DEMO);
-        assertThat(after.sign("copy")).isEqualTo(Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED));
+        assertThat(after.sign("copy").isRefused(KeyRule.KEY_SUSPENDED)).isTrue();
         assertThat(after.sign("limited")).isEqualTo(Outcome.refused(Fault.KEY_EXHAUSTED));
         assertThat(after.key("limited")).isGreaterThan(limited);
         value(keys.token()
