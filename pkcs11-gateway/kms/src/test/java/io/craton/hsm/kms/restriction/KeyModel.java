@@ -155,8 +155,10 @@ record KeyModel(
             // An operator also enables what applications have disabled.
             return rest.without(it -> it.restriction.group == Restriction.Group.DISABLING);
         }
-        // As at AWS, a key is disabled after CancelKeyDeletion.
-        return placed.restriction == AWS_DELETION && !rest.equals(this) ? rest.with(new Placed(AWS_DISABLE, 0)) : rest;
+        // CancelKeyDeletion ends either kind of deletion, and leaves the key disabled.
+        return placed.restriction == AWS_DELETION
+                ? rest.without(it -> it.restriction == AZURE_DELETION).with(new Placed(AWS_DISABLE, 0))
+                : rest;
     }
 
     private KeyModel with(Placed placed) {

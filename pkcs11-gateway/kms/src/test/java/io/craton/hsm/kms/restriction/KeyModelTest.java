@@ -46,12 +46,7 @@ class KeyModelTest {
         System.out.println("first seed " + FIRST_SEED);
 
         for (long seed = FIRST_SEED; seed < FIRST_SEED + HISTORIES; seed++) {
-            try {
-                new KeyHistory(seed, callers, threads, acknowledged).run(ROUNDS);
-            } catch (Throwable e) {
-                System.out.println("BAD " + e.getMessage() + "\n"
-                        + (e.getCause() == null ? "" : e.getCause().getCause()) + "\nEND");
-            } // DEBUG
+            new KeyHistory(seed, callers, threads, acknowledged).run(ROUNDS);
         }
 
         assertThat(acknowledged)
@@ -66,12 +61,7 @@ class KeyModelTest {
         for (Restriction staying : KeyHistory.RESTRICTIONS) {
             for (Restriction lifted : KeyHistory.RESTRICTIONS) {
                 if (lifted != staying && lifted.life == Restriction.Life.LIFTABLE) {
-                    try {
-                        new KeyHistory(seed++, callers, threads, new HashSet<>()).runPair(staying, lifted);
-                    } catch (Throwable e) {
-                        System.out.println("BAD " + e.getMessage() + "\n"
-                                + (e.getCause() == null ? "" : e.getCause().getCause()) + "\nEND");
-                    } // DEBUG
+                    new KeyHistory(seed++, callers, threads, new HashSet<>()).runPair(staying, lifted);
                 }
             }
         }
