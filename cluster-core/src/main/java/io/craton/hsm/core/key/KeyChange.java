@@ -95,8 +95,17 @@ public sealed interface KeyChange {
         }
     }
 
-    /** Idempotent. */
-    record CancelDeletion() implements KeyChange {}
+    /**
+     * Idempotent.
+     *
+     * @param isRecovery whether it cancels only a purgeable deletion; otherwise a caller could replace another's waiting period
+     *     with one that it can purge
+     */
+    record CancelDeletion(boolean isRecovery) implements KeyChange {
+        public CancelDeletion() {
+            this(false);
+        }
+    }
 
     /**
      * Applies all edits or none. Idempotent. Constraints of a version apply to the named one. The result lists the main parts

@@ -77,7 +77,8 @@ public enum KeyRefusal implements Reason.WithFault {
     NOT_RENAMABLE("The key is not modifiable, or its name is reserved."),
     OTHER_IDENTITY(
             Fault.TEMPLATE_INCONSISTENT, "A new object cannot take the UID or the permanent name of another key."),
-    OPERATORS_ONLY("Only an operator can make this change.");
+    OPERATORS_ONLY("Only an operator can make this change."),
+    NOT_RECOVERABLE("The deletion was scheduled through another interface. Cancel it there.");
 
     private final Fault fault;
     private final String text;

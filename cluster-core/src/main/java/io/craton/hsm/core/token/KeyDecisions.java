@@ -110,9 +110,12 @@ final class KeyDecisions {
                         .or(this::deletionByOperator)
                         .or(() -> protection(allVersions()))
                         .orElseGet(() -> scheduleDeletion(it));
-            case KeyChange.CancelDeletion _ ->
+            case KeyChange.CancelDeletion it ->
                 access.refusal(allVersions(), Right.LIFECYCLE)
                         .or(this::deletionByOperator)
+                        .or(() -> keys.deletionOf(key)
+                                .filter(deletion -> it.isRecovery() && !deletion.isPurgeable())
+                                .map(_ -> Decision.<TokenEvent>refused(KeyRefusal.NOT_RECOVERABLE)))
                         .orElseGet(this::cancelDeletion);
             case KeyChange.Destroy it ->
                 destroy(

@@ -407,6 +407,11 @@ public final class KeyService {
         return states().setHold(key, KeyHold.VERSION, !isEnabled);
     }
 
+    /** Undoes {@link #softDeleteUntilPurged}, and no other deletion. */
+    public Key recover(Key key) {
+        return after(change(key.selected(), new KeyChange.CancelDeletion(true)));
+    }
+
     public Key cancelDeletion(Key key) {
         return after(change(key.selected(), new KeyChange.CancelDeletion()));
     }

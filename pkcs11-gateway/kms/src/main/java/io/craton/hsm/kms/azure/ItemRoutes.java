@@ -92,7 +92,7 @@ final class ItemRoutes {
     }
 
     static Item recover(AzureCall call) {
-        return current(call, call.keys().cancelDeletion(known(call.deleted())));
+        return current(call, call.keys().recover(known(call.deleted())));
     }
 
     static KmsResponse purge(AzureCall call) {

@@ -139,6 +139,8 @@ class RotationContractTest {
         aws.on(name, "ScheduleKeyDeletion").ok();
 
         AzureClient azure = new AzureClient(fixture, KmsFixture.OWNER, KmsFixture.TOKEN + ".example.org");
+        assertThat(azure.send("POST /deletedkeys/" + name + "/recover").json().toString())
+                .contains("another interface");
         assertThat(azure.send("DELETE /deletedkeys/" + name).json().toString()).contains("waiting period");
         assertThat(List.of(
                         client(Protocol.VAULT).destroy(name),
