@@ -51,6 +51,12 @@ record AwsKeys(AwsClient client) implements KeyClient {
         call("RotateKeyOnDemand", name, "");
     }
 
+    /** AWS only schedules a destruction. */
+    @Override
+    public void destroy(String name) {
+        call("ScheduleKeyDeletion", name, ",'PendingWindowInDays':7");
+    }
+
     @Override
     public void tag(String name, String tag, String value) {
         call("TagResource", name, ",'Tags':[{'TagKey':'%s','TagValue':'%s'}]", tag, value);

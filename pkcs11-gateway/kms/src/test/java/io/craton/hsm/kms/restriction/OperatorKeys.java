@@ -1,5 +1,6 @@
 package io.craton.hsm.kms.restriction;
 
+import com.esotericsoftware.kryo.io.Output;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.Peer;
@@ -92,6 +93,20 @@ final class OperatorKeys implements KeyClient {
 
     void generate(String name, String type, KeyProperties properties) {
         answer(() -> keys().generate(name, KeySpec.named(type), properties));
+    }
+
+    /** Operators sign certificates and requests for them, and verify nothing. */
+    @Override
+    public Output sign(String name) {
+        answer(() -> keys().operations().sign(name, DATA));
+        return _ -> {
+            throw new NotOffered();
+        };
+    }
+
+    @Override
+    public void export(String name) {
+        new Pkcs11Keys(session, this).export(name);
     }
 
     @Override

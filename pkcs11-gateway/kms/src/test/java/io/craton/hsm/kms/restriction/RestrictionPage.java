@@ -25,12 +25,11 @@ final class RestrictionPage {
             - **–** means that the interface has no such operation.
             - **can end it** appears only for waiting periods. An operator can destroy a key before the period
               ends, and an Azure client can purge what it has deleted.
-            - *Can be lifted* says whether the test also lifted the restriction, through the interface that set
-              it. All calls then worked again.
 
-            The test runs in one process. For PKCS#11 it sends the requests that a node makes for the client
-            library, and for operators those of the admin API. [CNG](cng.md) is not tested separately: the
-            provider calls the PKCS#11 library, so that column applies to it.
+            The test also lifts most restrictions, and checks that the calls then work again. It runs in one
+            process: for PKCS#11 it sends the requests that a node makes for the client library, and for
+            operators it calls the key service behind the admin API. [CNG](cng.md) is not tested here. Its
+            provider calls the PKCS#11 library, so the column for PKCS#11 applies to it.
             """;
 
     private RestrictionPage() {}
@@ -40,7 +39,7 @@ final class RestrictionPage {
         StringBuilder page = new StringBuilder(INTRODUCTION);
         for (Restriction.Group group : Restriction.Group.values()) {
             page.append("\n## ").append(group.title).append("\n\n");
-            page.append(header("Restriction", "Set through", "Stops", "Can be lifted"));
+            page.append(header("Restriction", "Set through", "Stops"));
             refusals.forEach((restriction, refused) -> {
                 if (restriction.group == group) {
                     page.append(row(restriction, refused));
@@ -61,13 +60,12 @@ final class RestrictionPage {
     private static String row(Restriction restriction, Map<Use, Set<Interface>> refused) {
         return line(
                 List.of(
-                        restriction.title,
-                        restriction.through.title,
-                        restriction.stopped.stream().map(it -> it.words).collect(Collectors.joining(", "))
+                        restriction.title
                                 + (restriction.scope == Restriction.Scope.OLDER_VERSIONS
-                                        ? " with an older version"
+                                        ? ", for the versions below it"
                                         : ""),
-                        restriction.life == Restriction.Life.LIFTABLE ? "yes" : "no"),
+                        restriction.through.title,
+                        restriction.stopped.stream().map(it -> it.words).collect(Collectors.joining(", "))),
                 through -> restriction.endedBy.contains(through)
                         ? "can end it"
                         : cell(refused.values().stream(), through));
