@@ -142,11 +142,14 @@ record KeyModel(
         return restrictions.contains(new Placed(restriction, 0));
     }
 
-    /** A deleted key has to be recovered first, and applications wait for an operator who has disabled the key. */
+    /** A deleted key has to be recovered first. Applications wait for an operator who has disabled or suspended it. */
     private boolean isLockedAgainst(Placed lifted) {
-        return restrictions.stream()
-                .anyMatch(it -> !it.equals(lifted)
-                        && Set.of(KEY_DISABLE, AWS_DELETION, AZURE_DELETION).contains(it.restriction));
+        boolean isSuspended = restrictions.contains(new Placed(Restriction.KEY_SUSPEND, lifted.version));
+        return (isSuspended && lifted.restriction.group == Restriction.Group.DATES)
+                || restrictions.stream()
+                        .anyMatch(it -> !it.equals(lifted)
+                                && Set.of(KEY_DISABLE, AWS_DELETION, AZURE_DELETION)
+                                        .contains(it.restriction));
     }
 
     private KeyModel lifted(Placed placed) {
