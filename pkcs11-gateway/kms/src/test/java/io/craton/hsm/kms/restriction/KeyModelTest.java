@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.kms.KmsFixture;
+import io.craton.hsm.kms.rpc.NativeClient;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -65,6 +66,25 @@ class KeyModelTest {
                 }
             }
         }
+    }
+
+    @Test
+    void showsTheSameTagsThroughEveryInterface() {
+        Clients owner = callers.getFirst();
+        String text = "a, b=c 100%25";
+        owner.aws().create("orders");
+        owner.operator().tag("orders", "cost centre", text);
+        owner.aws().tag("orders", "other", text);
+        owner.azure().send("PUT /secrets/secret", "{'value':'x','tags':{'cost centre':'%s'}}", text);
+        owner.vault().client().patch("demo/metadata/secret", "{'custom_metadata':{'other':'" + text + "'}}");
+
+        Map<String, String> expected = Map.of("cost centre", text, "other", text);
+        assertThat(List.of(owner.aws().tags("orders"), owner.azure().tags("orders")))
+                .containsOnly(expected);
+        assertThat(List.of(
+                        owner.vault().get("metadata/secret").get("custom_metadata"),
+                        owner.azure().send("GET /secrets/secret", "").at("/tags")))
+                .containsOnly(NativeClient.object("{'cost centre':'%s','other':'%s'}", text, text));
     }
 
     @Test
