@@ -70,6 +70,8 @@ public enum KeyRefusal implements Reason.WithFault {
             "A new version would lack the certificate, the trust, the usage limits or a grant of the current one, and this interface cannot stage it. Have an operator rotate the key."),
     NOT_UNDOABLE(
             "A rotation can be undone only while the previous version of the key exists and is active. Rotate the key again instead."),
+    UNDO_CONSTRAINED(
+            "A constraint stops the previous version, or it permits operations that the current one does not. See 'craton-admin key show'."),
     UNDO_LOSES_LIMITS("The previous version lacks usage limits of the current one. Set them first."),
     RENAME_WHOLE_KEY(
             "This label names a key with several versions, or an AWS key. An operator can rename the whole key."),

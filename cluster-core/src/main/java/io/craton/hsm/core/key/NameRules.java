@@ -45,7 +45,8 @@ public final class NameRules {
         Octets label = Octets.wrap(name.getBytes(StandardCharsets.UTF_8));
         if (label.isEmpty()
                 || label.length() > Rotation.MAX_LABEL_BYTES
-                || name.chars().anyMatch(it -> Printable.isHidden((char) it))) {
+                || name.chars().anyMatch(it -> Printable.isHidden((char) it))
+                || name.codePoints().anyMatch(it -> Character.getType(it) == Character.SURROGATE)) {
             throw Refusal.malformed("A name must have 1 to " + Rotation.MAX_LABEL_BYTES
                     + " bytes, and no control characters or invisible characters.");
         }

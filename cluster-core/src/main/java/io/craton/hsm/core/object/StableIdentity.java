@@ -1,6 +1,7 @@
 package io.craton.hsm.core.object;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.mechanism.KeyType;
 import java.util.Optional;
 
@@ -35,6 +36,16 @@ public final class StableIdentity {
      */
     public static boolean hasFixedValue(Attributes main) {
         return permanentNameOf(main).isPresent() && !main.keyType().equals(Optional.of(KeyType.AES));
+    }
+
+    /**
+     * The SHA-256 of a key's public key or check value, by which a second import is recognised. A check value can be
+     * forged, so for a secret key this guards only against mistakes.
+     */
+    public static Optional<Octets> importCheckOf(Attributes key) {
+        boolean isSecret = key.keyType().filter(KeyType::isSecret).isPresent();
+        return key.bytes(isSecret ? AttributeType.CHECK_VALUE : AttributeType.PUBLIC_KEY_INFO)
+                .map(it -> Octets.wrap(Sha256.newDigest().digest(it.toByteArray())));
     }
 
     /** The attributes that make the name of a new key its permanent name. */

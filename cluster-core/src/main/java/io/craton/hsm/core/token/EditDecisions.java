@@ -51,6 +51,7 @@ record EditDecisions(TokenKeys keys, long nowMillis) {
                 .flatMap(main -> entries(main, edited(main, edits, main.equals(named))))
                 .toList();
         Optional<KeyRefusal> refusal = obstacle(access.by().user(), named)
+                .or(() -> blockedDeletion(access.by().user(), named, edits))
                 .or(() -> problem(named, edits))
                 .or(() -> described.stream()
                         .flatMap(main -> textProblem(main, edits).stream())
@@ -93,6 +94,12 @@ record EditDecisions(TokenKeys keys, long nowMillis) {
         }
         return Optional.of(KeyRefusal.DISABLED_BY_OPERATOR)
                 .filter(_ -> !by.isOperator() && states().of(main).holds().contains(KeyHold.OPERATOR));
+    }
+
+    private Optional<KeyRefusal> blockedDeletion(KeyUser by, ObjectHandle main, List<KeyEdit> edits) {
+        return edits.contains(new KeyEdit.DeletionProtection(true))
+                ? keys.deletionByOperator(main, by)
+                : Optional.empty();
     }
 
     /** A minimum that is already above the current version, as after half an import, does not block other edits. */

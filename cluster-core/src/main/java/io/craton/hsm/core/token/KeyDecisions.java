@@ -137,9 +137,7 @@ final class KeyDecisions {
     }
 
     private Optional<Decision<TokenEvent>> deletionByOperator() {
-        return keys.deletionOf(key)
-                .filter(it -> it.by().user().isOperator() && !access.by().user().isOperator())
-                .map(_ -> Decision.refused(KeyRefusal.DELETED_BY_OPERATOR));
+        return keys.deletionByOperator(key, access.by().user()).map(Decision::<TokenEvent>refused);
     }
 
     private RotationDecisions rotation() {

@@ -10,6 +10,7 @@ import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.Rotation;
 import io.craton.hsm.core.key.Rotation.Member;
 import io.craton.hsm.core.key.VersionRecord;
+import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
@@ -47,10 +48,7 @@ record NameDecisions(TokenKeys keys) {
         }
         Octets name = StableIdentity.permanentNameOf(claims).orElse(null);
         if (name == null) {
-            // A copy stands for its original, and programs make one to change attributes.
-            return claims.has(AttributeType.VENDOR_COPY_OF)
-                    ? Optional.empty()
-                    : labelRefusal(created).or(() -> aliasRefusal(created));
+            return labelRefusal(created).or(() -> aliasRefusal(created));
         }
         boolean isNamedSo = Placeholder.IMPORT.marks(claims)
                 ? claims.text(AttributeType.LABEL)
@@ -74,14 +72,33 @@ record NameDecisions(TokenKeys keys) {
                 .limit(2)
                 .toList();
         return holders.stream()
-                .filter(it -> holders.size() == 1 && (standsFor(it, created) || standsFor(created, it)))
+                .filter(it -> holders.size() == 1 && (fills(created, it) || withdraws(created, it)))
                 .filter(it -> StableIdentity.permanentNameOf(it.attributes())
                         .equals(StableIdentity.permanentNameOf(created.attributes())))
                 .findFirst();
     }
 
+    /** A placeholder that has had a value accepts only the same one again. */
+    private static boolean fills(Part key, Part placeholder) {
+        return standsFor(placeholder, key)
+                && (!placeholder.attributes().has(AttributeType.VENDOR_IMPORT_CHECK) || awaits(placeholder, key));
+    }
+
+    /** Only a key that has filled a placeholder can return to one. */
+    private static boolean withdraws(Part placeholder, Part key) {
+        return standsFor(placeholder, key)
+                && key.attributes().has(AttributeType.VENDOR_IMPORT_CHECK)
+                && awaits(placeholder, key);
+    }
+
     private static boolean standsFor(Part placeholder, Part key) {
         return Placeholder.IMPORT.marks(placeholder.attributes()) && isSecretOrPrivateKey(key);
+    }
+
+    private static boolean awaits(Part placeholder, Part key) {
+        return StableIdentity.importCheckOf(key.attributes())
+                .filter(placeholder.bytes(AttributeType.VENDOR_IMPORT_CHECK)::equals)
+                .isPresent();
     }
 
     private static boolean isSecretOrPrivateKey(Part object) {
@@ -141,13 +158,20 @@ record NameDecisions(TokenKeys keys) {
     private Optional<KeyRefusal> labelRefusal(Part object) {
         return holdsValue(object)
                 ? namesakes(object.label())
-                        .filter(other -> !isOfSameKey(other, object))
+                        .filter(other -> !isOfSameKey(other, object) && !isCopyOf(other, object))
                         .filter(other -> keys.hasSeveralVersions(other.handle())
                                 || other.bytes(AttributeType.VENDOR_PERMANENT_NAME)
                                         .equals(object.label()))
                         .findAny()
                         .map(_ -> KeyRefusal.NAME_TAKEN)
                 : Optional.empty();
+    }
+
+    /** A copy stands for its original, and programs make one to change attributes. */
+    private boolean isCopyOf(Part key, Part object) {
+        return KeyCopies.originals(object.attributes()).stream()
+                .flatMap(original -> keys.part(original).stream())
+                .anyMatch(original -> isOfSameKey(original, key));
     }
 
     private static boolean holdsValue(Part object) {

@@ -26,6 +26,7 @@ import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.lifecycle.StateChange;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -418,6 +419,11 @@ final class RotationDecisions {
         }
         if (isPaused(newer)) {
             return Optional.of(KeyRefusal.WRONG_STATE);
+        }
+        VersionConstraints restored = keys.constraintsOf(previous.version().key());
+        if (KeyValidity.UNRESTRICTED.with(restored).stateAt(clock.millis()) != KeyState.ACTIVE
+                || !keys.constraintsOf(newer.key()).permitted().containsAll(restored.permitted())) {
+            return Optional.of(KeyRefusal.UNDO_CONSTRAINED);
         }
         if (!limitsOf(previous).withoutOneTimeKeys().tighten(limitsOf(current).withoutOneTimeKeys())) {
             return Optional.of(KeyRefusal.UNDO_LOSES_LIMITS);

@@ -218,6 +218,13 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
         return versions().of(mainOf(object)).flatMap(it -> versions().deletionOf(it.series()));
     }
 
+    /** Present if an operator has scheduled the deletion of the key, and the requester is none. */
+    Optional<KeyRefusal> deletionByOperator(ObjectHandle key, KeyUser by) {
+        return deletionOf(key)
+                .filter(it -> it.by().user().isOperator() && !by.isOperator())
+                .map(_ -> KeyRefusal.DELETED_BY_OPERATOR);
+    }
+
     /**
      * Why the version of an object, or its whole key, must not be destroyed now. The current version carries the name, so
      * it goes last or together with the others.

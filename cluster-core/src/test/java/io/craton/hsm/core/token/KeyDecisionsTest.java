@@ -8,6 +8,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.codec.TokenEventCodec;
 import io.craton.hsm.core.codec.TokenStateCodec;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
@@ -16,6 +17,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.key.KeyCreation;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
@@ -26,10 +28,14 @@ import io.craton.hsm.core.key.PartRecord;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.VersionTerms;
+import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Placeholder;
+import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.nio.charset.StandardCharsets;
@@ -331,13 +337,16 @@ final class KeyDecisionsTest {
     }
 
     @Test
-    void letsNoApplicationCancelOrPostponeTheDeletionOfAnOperator() {
+    void letsNoApplicationCancelPostponeOrBlockTheDeletionOfAnOperator() {
         ObjectHandle key = create(secret("db"));
         actAs("anne", ALL);
         change(key, new KeyChange.ScheduleDeletion(DAY, false));
         actAs("shop", ALL);
 
-        assertThat(Stream.of(new KeyChange.CancelDeletion(), new KeyChange.ScheduleDeletion(90 * DAY, true))
+        assertThat(Stream.of(
+                                new KeyChange.CancelDeletion(),
+                                new KeyChange.ScheduleDeletion(90 * DAY, true),
+                                edit(new KeyEdit.DeletionProtection(true)))
                         .map(it -> change(key, it)))
                 .containsOnly(refused(KeyRefusal.DELETED_BY_OPERATOR));
 
@@ -370,6 +379,80 @@ final class KeyDecisionsTest {
         assertThat(TokenStateCodec.decode(TokenStateCodec.encode(token.state())))
                 .isEqualTo(token.state());
         assertThat(key(first).versions()).extracting(Key.Version::label).containsExactly("www", "www.v2");
+    }
+
+    @Test
+    void undoesNoRotationAgainstAConstraint() {
+        ObjectHandle first = create(privateKey("www"));
+        addVersion(first, 1, privateKey("next"));
+        KeyChange undo = new KeyChange.UndoRotation(2, 0);
+
+        change(first, edit(new KeyEdit.MinEncryptionVersion(2)));
+        assertThat(change(first, undo)).isEqualTo(refused(KeyRefusal.UNDO_CONSTRAINED));
+
+        change(first, edit(new KeyEdit.MinEncryptionVersion(0)));
+        change(key(first).current().handle(), edit(new KeyEdit.PermittedOperations(List.of(Operation.VERIFY))));
+        assertThat(change(first, undo)).isEqualTo(refused(KeyRefusal.UNDO_CONSTRAINED));
+    }
+
+    @Test
+    void givesTheNameOfARotatedKeyOnlyToItsOwnCopies() {
+        ObjectHandle first = create(privateKey("www"));
+        addVersion(first, 1, privateKey("next"));
+        ObjectHandle other = create(privateKey("other"));
+        Attributes copy = part(ObjectClass.PRIVATE_KEY, "www", "copy").build();
+
+        assertThat(creation(copy.toBuilder()
+                        .put(AttributeType.VENDOR_COPY_OF, Octets.EMPTY)
+                        .build()))
+                .isEqualTo(refused(KeyRefusal.NAME_TAKEN));
+        assertThat(creation(Refusal.valueOf(KeyCopies.linked(copy, other)))).isEqualTo(refused(KeyRefusal.NAME_TAKEN));
+        assertThat(creation(Refusal.valueOf(KeyCopies.linked(copy, first)))).isInstanceOf(Result.Objects.class);
+    }
+
+    @Test
+    void passesTheIdentityOfAKeyToNoOtherValue() {
+        Attributes value = privateKey("www");
+        Octets check = StableIdentity.importCheckOf(value).orElseThrow();
+        Attributes generated = privateKey("api").toBuilder()
+                .putText(AttributeType.UNIQUE_ID, "a".repeat(32))
+                .build();
+        create(generated);
+        ObjectHandle key = create(value.toBuilder()
+                .putText(AttributeType.UNIQUE_ID, "b".repeat(32))
+                .put(AttributeType.VENDOR_IMPORT_CHECK, check)
+                .build());
+        Attributes imported = key(key).main().attributes();
+        Attributes other = part(ObjectClass.PRIVATE_KEY, "www", "planted")
+                .put(AttributeType.VENDOR_IMPORT_CHECK, check)
+                .build();
+        Object refused = refused(KeyRefusal.OTHER_IDENTITY);
+
+        assertThat(creation(placeholder(
+                        generated, StableIdentity.importCheckOf(generated).orElseThrow())))
+                .isEqualTo(refused);
+        assertThat(creation(placeholder(
+                        imported, StableIdentity.importCheckOf(other).orElseThrow())))
+                .isEqualTo(refused);
+
+        create(placeholder(imported, check));
+        change(key, new KeyChange.Destroy(true));
+        assertThat(creation(StableIdentity.inherited(other, imported))).isEqualTo(refused);
+        assertThat(creation(StableIdentity.inherited(value, imported))).isInstanceOf(Result.Objects.class);
+    }
+
+    private static Attributes placeholder(Attributes key, Octets check) {
+        Attributes marked = Placeholder.IMPORT.attributes("ec-p256 sign").toBuilder()
+                .put(ObjectClass.DATA)
+                .put(AttributeType.TOKEN, true)
+                .putText(AttributeType.LABEL, key.text(AttributeType.LABEL) + Placeholder.IMPORT_SUFFIX)
+                .put(AttributeType.VENDOR_IMPORT_CHECK, check)
+                .build();
+        return StableIdentity.inherited(marked, key);
+    }
+
+    private static KeyChange edit(KeyEdit edit) {
+        return new KeyChange.Edit(List.of(edit), false);
     }
 
     @Test

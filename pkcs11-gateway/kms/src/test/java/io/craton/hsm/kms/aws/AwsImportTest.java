@@ -11,10 +11,14 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.limit.LimitChange;
+import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.keys.KeyEstablishment;
+import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.transfer.DeferredImport;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.aws.AwsClient.Reply;
@@ -24,6 +28,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
@@ -74,6 +79,19 @@ class AwsImportTest {
     }
 
     @Test
+    void keepsTheMaterialOfAKeyWithAUsageLimit() throws GeneralSecurityException {
+        importValue(announce(client, "k", "", OAEP), VALUE).ok();
+        Optional<Long> none = Optional.empty();
+        fixture.loggedInOperator()
+                .limits()
+                .apply(
+                        TokenObject.of(client.stored("k").main()),
+                        new LimitChange.SetLimits(LimitedOperation.ENCRYPT, Optional.of(1L), none, none, none));
+
+        client.on("k", "DeleteImportedKeyMaterial").fails("KMSInvalidState", "usage limits");
+    }
+
+    @Test
     void acceptsOnlyTheSameMaterialAgain() throws GeneralSecurityException {
         Reply parameters = announce(client, "k", "'Description':'mine',", OAEP);
         client.alias("CreateAlias", "k-alias", "k").ok();
@@ -107,9 +125,14 @@ class AwsImportTest {
         Reply parameters = announce(client, "k", "'KeySpec':'HMAC_256','KeyUsage':'GENERATE_VERIFY_MAC',", OAEP);
         importValue(parameters, VALUE).ok();
         DeferredImport steps = new DeferredImport(fixture.keys(), "k");
+        Attributes key = client.stored("k").main().attributes();
         Attributes left = StableIdentity.inherited(
-                Placeholder.IMPORT.attributes(AwsKeySpec.HMAC_256.spec.name() + " sign"),
-                client.stored("k").main().attributes());
+                Placeholder.IMPORT.attributes(AwsKeySpec.HMAC_256.spec.name() + " sign").toBuilder()
+                        .put(
+                                AttributeType.VENDOR_IMPORT_CHECK,
+                                StableIdentity.importCheckOf(key).orElseThrow())
+                        .build(),
+                key);
         fixture.keys().secrets().createPlaceholder("k.import", left, List.of());
         assertThat(steps.placeholder()).isPresent();
         Mac mac = Mac.getInstance("HmacSHA256");

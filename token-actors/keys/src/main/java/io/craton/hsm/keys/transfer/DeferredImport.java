@@ -1,7 +1,6 @@
 package io.craton.hsm.keys.transfer;
 
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
@@ -17,6 +16,7 @@ import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
+import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
@@ -140,11 +140,8 @@ public record DeferredImport(KeyService keys, String name) {
         Attributes facts = WrappedImport.explained(
                 spec.toString(),
                 () -> new SessionKeys(keys).inspect(spec.type(), wrapped.use(wrappingKey.handle()), wrapped.value()));
-        // It guards against mistakes only, because a check value can be forged.
-        Octets check = Octets.wrap(Sha256.newDigest()
-                .digest(facts.bytes(spec.type().isSecret() ? AttributeType.CHECK_VALUE : AttributeType.PUBLIC_KEY_INFO)
-                        .orElseThrow(() -> Refusal.conflict("The token has no check value for keys of this type."))
-                        .toByteArray()));
+        Octets check = StableIdentity.importCheckOf(facts)
+                .orElseThrow(() -> Refusal.conflict("The token has no check value for keys of this type."));
         if (!KeySpec.describe(facts).equals(spec.toString())
                 || !present.main()
                         .attributes()
@@ -186,6 +183,10 @@ public record DeferredImport(KeyService keys, String name) {
         if (!key.current().constraints().equals(VersionConstraints.NONE)) {
             throw Refusal.conflict(
                     "The key has dates or permitted operations, which a second import would undo. Schedule its deletion instead.");
+        }
+        if (key.current().parts().stream().anyMatch(it -> KeyLimits.areOn(it.attributes()))) {
+            throw Refusal.conflict(
+                    "The key has usage limits, which a second import would undo. Schedule its deletion instead.");
         }
         if (key.deletion().isPresent()) {
             throw TokenAccess.refusal(KeyRefusal.WAITING_PERIOD);
