@@ -29,6 +29,8 @@ enum ApplicationService {
             Set.of(),
             Map.of(),
             "isOperational",
+            "isInApprovedMode",
+            "deviceHealth",
             "secrets",
             "slots",
             "mechanisms",
