@@ -43,7 +43,7 @@
   @if(recorded != null && recorded.deactivatesAt() != null)
     @template.ui.fact(name = "Deactivation", content = @`@template.ui.time(frame = frame, at = recorded.deactivatesAt()): ${recorded.deactivationReason()}`)
   @endif
-  @template.ui.fact(name = "Validity", value = KeyFormat.validity(key))
+  @template.ui.fact(name = "Validity", value = key.validFrom() == null && key.validUntil() == null && shown.details().hasDatedConstraint() ? "See the constraints" : KeyFormat.validity(key))
   @if(key.certifiedUntil() != null)
     @template.ui.fact(name = "Certificate", content = @`<a href="${shown.link()}?view=certificates">Valid until ${key.certifiedUntil()} (UTC)</a>`)
   @endif

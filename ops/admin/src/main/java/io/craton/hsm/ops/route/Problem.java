@@ -7,6 +7,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.keys.FaultText;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,9 @@ public record Problem(
 
     public static final String CONTENT_TYPE = "application/problem+json";
 
+    private static final String CURRENT_VERSION =
+            "The current version cannot be destroyed while the key has other versions. Destroy the whole key with 'craton-admin key destroy --all-versions'. Or make another version current with 'key rotate' or 'key rotate --undo', and then destroy this one.";
+
     private static final String ROTATE_INSTEAD =
             " Choose another label or ID, or replace that key with 'craton-admin key rotate'.";
 
@@ -49,7 +53,7 @@ public record Problem(
     /** The problem for a thrown refusal. */
     public static Problem of(Refusal refusal) {
         ProblemKind kind = refusal.kind();
-        String detail = FaultText.of(refusal);
+        String detail = refusal.is(KeyRefusal.CURRENT_VERSION) ? CURRENT_VERSION : FaultText.of(refusal);
         return new Problem(
                 kind.urn(),
                 kind.title(),

@@ -4,8 +4,10 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.Pkcs11Uri;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.usage.KeyHistory;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UsageLimits;
@@ -80,6 +82,12 @@ final class KeyDetailResource {
                 new KeyDescription(version).protection(),
                 new KeyDescription(version).mechanisms(),
                 ManagedObject.uniqueId(key.selecting(version)),
+                key.permanentName().orElse(null),
+                Placeholder.ALIAS
+                        .subject(main.attributes())
+                        .flatMap(uid -> keys.lookUp(new KeySelector.WithUid(uid)))
+                        .map(Key::name)
+                        .orElse(null),
                 Pkcs11Uri.of(
                         keys.tokenLabel(), main.attributes(), version.main().isKey() && !hasOwnLabel(keys, main)),
                 main.publicKeyPem().orElse(null),

@@ -2,16 +2,20 @@ package io.craton.hsm.ops.route.key;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyPurpose;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.TagNotation;
+import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.ops.api.Nothing;
@@ -75,8 +79,8 @@ final class KeyResource {
                 "",
                 () -> {
                     String token = Wording.quote(call.keys().tokenLabel());
-                    Key.Version made = call.keys()
-                            .generate(
+                    Key.Version made = generate(
+                                    call.keys(),
                                     request.label(),
                                     spec,
                                     KeyCall.isSet(request.bound()) ? properties.bound() : properties)
@@ -90,6 +94,34 @@ final class KeyResource {
                             "Generated " + key + " in token " + token + ", with ID "
                                     + made.id().toHex() + ".");
                 });
+    }
+
+    /** A name can be taken although no key is listed under it. */
+    private static Key generate(KeyService keys, String name, KeySpec spec, KeyProperties properties) {
+        try {
+            return keys.generate(name, spec, properties);
+        } catch (Refusal refusal) {
+            if (!refusal.is(KeyRefusal.NAME_TAKEN)) {
+                throw refusal;
+            }
+            throw renamedFrom(keys, name)
+                    .map(it -> new Refusal(
+                                    ProblemKind.NAME_TAKEN,
+                                    KeyWords.capitalized(keys.inWords(it)) + " keeps the name " + Wording.quote(name)
+                                            + " as its AWS key ID.")
+                            .because(KeyRefusal.NAME_TAKEN))
+                    .orElse(refusal);
+        }
+    }
+
+    private static Optional<Key> renamedFrom(KeyService keys, String name) {
+        try {
+            return keys.lookUp(new KeySelector.WithPermanentName(name))
+                    .filter(it -> it.permanentName().equals(Optional.of(name))
+                            && !it.name().equals(name));
+        } catch (Refusal _) {
+            return Optional.empty();
+        }
     }
 
     /** The dates of a key can never be extended. */
@@ -157,8 +189,8 @@ final class KeyResource {
         String change = isReplaced
                 ? "to " + inWords(set)
                 : Stream.of(
-                                set.isEmpty() ? "" : "by setting " + Wording.quote(TagNotation.text(set)),
-                                removed.isEmpty() ? "" : "by removing " + Wording.quote(TagNotation.text(removed)))
+                                set.isEmpty() ? "" : "by setting " + quoted(TagNotation.text(set)),
+                                removed.isEmpty() ? "" : "by removing " + quoted(TagNotation.text(removed)))
                         .filter(it -> !it.isEmpty())
                         .collect(Collectors.joining(" and "));
         return new Plan<>(
@@ -169,7 +201,12 @@ final class KeyResource {
     }
 
     private static String inWords(Map<String, String> tags) {
-        return tags.isEmpty() ? "no tags" : "the tags " + Wording.quote(TagNotation.text(tags));
+        return tags.isEmpty() ? "no tags" : "the tags " + quoted(TagNotation.text(tags));
+    }
+
+    /** The notation has escaped its backslashes already. */
+    private static String quoted(String notation) {
+        return '"' + notation.replace("\"", "\\\"") + '"';
     }
 
     private static Plan<KeyChanged> destroy(KeyCall<Deletion.Destroy> call) {

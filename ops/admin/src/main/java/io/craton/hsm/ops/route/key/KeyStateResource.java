@@ -13,6 +13,7 @@ import io.craton.hsm.keys.KeyStateChanges;
 import io.craton.hsm.keys.KeyWords;
 import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.key.AvailabilityView;
 import io.craton.hsm.ops.api.key.KeyApi;
 import io.craton.hsm.ops.api.key.KeyStateView;
 import io.craton.hsm.ops.api.key.StateChanged;
@@ -28,6 +29,8 @@ import java.util.stream.Collectors;
 
 /** Shows and changes the states of keys. It needs no token session, so a key can be suspended without the PIN. */
 final class KeyStateResource {
+    private static final String SEE_SHOW = " To see whether it works now, run \"key show\".";
+
     private final KeyRoutes routes;
 
     KeyStateResource(KeyRoutes routes) {
@@ -74,12 +77,15 @@ final class KeyStateResource {
             return disables ? holds.contains(KeyHold.OPERATOR) : holds.stream().noneMatch(KeyHold.OPERATOR::lifts);
         });
         Key changed = call.keys().states().setHold(key, KeyHold.OPERATOR, disables);
+        String obstacles = disables ? "" : obstacles(call, List.of(changed));
         return new StateChanged(
                 changed.state().word(),
                 KeyWords.handle(key.current().handle()),
                 KeyWords.capitalized(call.keys().inWords(key))
-                        + (!disables && changed.state() == KeyState.DISABLED ? " stays " : " is ")
-                        + changed.state().word() + " on all nodes" + (disables ? ", in all versions." : ".")
+                        + (obstacles.isEmpty()
+                                ? " is " + changed.selectedVersion().state().word()
+                                : " was enabled")
+                        + " on all nodes" + (disables ? ", in all versions." : ".") + obstacles
                         + (changed.isSoftDeleted()
                                 ? " It is waiting for its deletion; see \"key deletion cancel\"."
                                 : ""));
@@ -181,13 +187,41 @@ final class KeyStateResource {
         for (Key version : covered) {
             changed.addAll(call.keys().states().set(version, to, call.request().reason()));
         }
+        String obstacles = to == KeyState.ACTIVE ? obstacles(call, covered) : "";
         return new StateChanged(
                 to.word(),
                 changed.stream().map(KeyWords::handle).collect(Collectors.joining(",")),
-                name + " is " + to.word() + " on all nodes" + scope(call, key, covered, to)
+                name + (obstacles.isEmpty() ? " is " + to.word() : " was activated") + " on all nodes"
+                        + scope(call, key, covered, to) + obstacles
                         + (key.selectedVersion().state() == KeyState.DISABLED
                                 ? " It stays disabled; see \"key enable\"."
                                 : ""));
+    }
+
+    /** What still stops the selected versions after a change, in sentences after a space. Empty if nothing does. */
+    private static String obstacles(KeyCall<StateRequest> call, List<Key> changed) {
+        try {
+            for (Key version : changed.reversed()) {
+                Key.Version fresh = call.keys()
+                        .find(new KeySelector.WithHandle(version.selected()))
+                        .selectedVersion();
+                AvailabilityView now = KeyRecords.availability(call.keys(), fresh);
+                if (!now.reasons().isEmpty()) {
+                    return " But " + (changed.size() == 1 ? "it" : "version " + fresh.number()) + " is "
+                            + (now.level().equals(AvailabilityView.UNKNOWN) || now.matches("enabled")
+                                    ? "still restricted (" + String.join(", ", now.reasons()) + ")"
+                                    : "still " + now.inWords())
+                            + ". " + now.explanation();
+                }
+                if (!now.unrestricted()) {
+                    return SEE_SHOW;
+                }
+            }
+            return "";
+        } catch (Refusal _) {
+            // The change has been made, so the request must not fail.
+            return SEE_SHOW;
+        }
     }
 
     /** The end of the answer, which must not let anyone believe that a key has stopped while a version still works. */

@@ -4,16 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.Input;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
+import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Placeholder;
+import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.tls.TlsFiles;
@@ -32,6 +40,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -120,6 +129,7 @@ class KeyCommandsTest {
         key("rotation set orders --every 90d --yes");
         assertThat(key("versions orders")).contains("orders.v1", "Rotated every 90d");
         key("rotation remove orders");
+        assertThat(key(ExitCode.FAILED, "destroy orders --yes")).contains("--all-versions", "key rotate --undo");
 
         key(ExitCode.USAGE, "deletion schedule orders --after 30d");
         key("deletion schedule orders --after 30d --yes");
@@ -137,6 +147,54 @@ class KeyCommandsTest {
         keys.as("orders", 1, session -> new HsmRequest.Encrypt(session, use, Input.of(new byte[16])));
 
         assertThat(key("rotate data --yes")).containsOnlyOnce("Warning:").contains("is now current");
+    }
+
+    @Test
+    void saysWhatStillStopsAKeyAfterItIsActivatedOrEnabled() {
+        ObjectHandle handle = new ObjectHandle(Long.parseLong(keys.generate("aes", "k")));
+        key("suspend k --reason test");
+        assertThat(key("activate k --reason test"))
+                .contains("is active on all nodes.")
+                .doesNotContain("But");
+        key("disable k --reason test");
+        assertThat(key("enable k --reason test"))
+                .contains("is active on all nodes.")
+                .doesNotContain("But");
+        KeyChange expiry = new KeyChange.Edit(List.of(new KeyEdit.Expires(2_000)), false);
+        keys.as("shop", 1, session -> new KeyRequest.Change(KeyScope.of(session), handle, expiry));
+
+        key("suspend k --reason test");
+        assertThat(key("activate k --reason test"))
+                .contains("was activated on all nodes. But it is still decrypt-only (expired).");
+        key("disable k --reason test");
+        assertThat(key("enable k --reason test"))
+                .contains("was enabled on all nodes. But it is still decrypt-only (expired).");
+        assertThat(key("show k")).contains("expiry: ").containsPattern("Validity +see the constraints");
+    }
+
+    @Test
+    void showsTheIdAndTheAliasOfARenamedAwsKey() {
+        Attributes aws = KeySpec.named("aes")
+                .template(
+                        "pay",
+                        KeyProperties.DEFAULT.withPart(ObjectClass.SECRET_KEY, StableIdentity.permanentlyNamed("pay")),
+                        ObjectClass.SECRET_KEY);
+        keys.as("shop", 1, session -> new HsmRequest.GenerateKey(session, Mechanism.AES_KEY_GEN, Template.of(aws)));
+        Attributes alias = Placeholder.ALIAS
+                .attributes(keys.show("pay").path("uniqueId").asText())
+                .toBuilder()
+                .put(ObjectClass.DATA)
+                .put(AttributeType.TOKEN, true)
+                .putText(AttributeType.LABEL, "cards")
+                .build();
+        keys.as("shop", 1, session -> new HsmRequest.CreateObject(session, Template.of(alias)));
+        KeyFixture.done(keys.call(AdminOperation.KEY_RENAME, "pay", Map.of("label", "billing")));
+
+        assertThat(key("list")).contains("cards").doesNotContain("disabled");
+        assertThat(key("show cards")).containsPattern("Alias of +billing").doesNotContain("no value");
+        assertThat(key("show billing")).containsPattern("AWS key ID +pay");
+        assertThat(key(ExitCode.FAILED, "generate --type aes --label pay"))
+                .contains("key \"billing\" in token \"demo\" keeps the name \"pay\" as its AWS key ID");
     }
 
     @Test

@@ -47,6 +47,8 @@ class KeyTagsTest {
                         .asText())
                 .isEqualTo("The key \"web\" in token \"demo\" now has the tags \"env=prod,owner=a=b\".");
         assertThat(tags("web")).isEqualTo("env=prod,owner=a=b");
+        assertThat(done(replace("owners=anne\\, \"bo\"")).path("words").asText())
+                .endsWith("the tags \"owners=anne\\, \\\"bo\\\"\".");
         done(change(Map.of("replace", true)));
         assertThat(keys.show("web").at("/key/tags")).isEmpty();
     }

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param constraints what applications have set for the key and for this version
  * @param objects the main object first, each with all its public attributes
  * @param uniqueId the CKA_UNIQUE_ID of the main object, which is its identifier in KMIP
+ * @param awsKeyId the name with which AWS's API created the key, and which it keeps after a rename; otherwise absent
+ * @param aliasOf the name of the key that an AWS alias refers to; otherwise absent
  * @param uri the PKCS#11 URI of the main object (RFC 7512)
  * @param keptIn where the value of the main object is: {@code the cluster}, or {@code device NAME}
  * @param protection sentences on whether the key can leave the token, and on its origin
@@ -35,6 +37,8 @@ public record KeyDetails(
         List<String> protection,
         List<String> mechanisms,
         String uniqueId,
+        @Nullable String awsKeyId,
+        @Nullable String aliasOf,
         String uri,
         @Nullable String publicKey,
         @Nullable String openSshKey,
@@ -43,6 +47,12 @@ public record KeyDetails(
         List<RecentUser> recentUsers,
         @Nullable List<String> permittedUsers,
         String loss) {
+
+    /** Whether a constraint begins or ends a use of this version at a certain time. */
+    public boolean hasDatedConstraint() {
+        return constraints.stream()
+                .anyMatch(it -> List.of("not-before", "expiry", "process-start").contains(it.kind()));
+    }
 
     /**
      * @param kind for example {@code deletion-protection}

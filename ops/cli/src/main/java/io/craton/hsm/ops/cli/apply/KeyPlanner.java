@@ -23,6 +23,8 @@ import io.craton.hsm.ops.cli.client.CliException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -85,7 +87,6 @@ final class KeyPlanner {
     private void generate(DesiredState.Key wanted) {
         Differences settings = new Differences();
         String usage = settings.of("usage", null, wanted.usageText());
-        Boolean extractable = settings.of("extractable", null, wanted.extractable());
         String tags = settings.of(
                 "tags",
                 null,
@@ -100,17 +101,25 @@ final class KeyPlanner {
                 null,
                 usage,
                 null,
-                extractable,
+                wanted.extractable(),
                 null,
                 null,
                 tags,
-                settings.of("bound", null, wanted.bound()));
+                wanted.bound());
         subject.add(
                         Plan.Action.add,
-                        settings.after("generate " + KeySpec.named(wanted.type())),
+                        settings.after(generation(wanted.type(), wanted.bound(), wanted.extractable())),
                         () -> client.call(KeyApi.GENERATE, request, tokens.session(token)))
                 .after(tokens.creation(token));
         subject.barrier();
+    }
+
+    /** For example {@code generate RSA 2048 (bound, not extractable)}. */
+    static String generation(String type, @Nullable Boolean bound, @Nullable Boolean extractable) {
+        StringJoiner flags = new StringJoiner(", ", " (", ")").setEmptyValue("");
+        Optional.ofNullable(bound).ifPresent(it -> flags.add(it ? "bound" : "not bound"));
+        Optional.ofNullable(extractable).ifPresent(it -> flags.add(it ? "extractable" : "not extractable"));
+        return "generate " + KeySpec.named(type) + flags;
     }
 
     private boolean matchesFixedProperties(KeyEntry present, DesiredState.Key wanted) throws CliException {

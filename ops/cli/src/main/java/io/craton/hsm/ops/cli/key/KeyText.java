@@ -14,6 +14,7 @@ import io.craton.hsm.ops.cli.command.TextTable;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -133,8 +134,10 @@ final class KeyText {
                 .row("Objects", parts(details.objects()))
                 .row(cells("Usage", key.usages()))
                 .row("Kept in", details.keptIn())
-                .row("Protection", String.join(" ", details.protection()))
-                .row("State", KeyStateCommands.describe(state(key), details.stateRecord()));
+                .row("Protection", String.join(" ", details.protection()));
+        Optional.ofNullable(details.aliasOf()).ifPresent(it -> table.row("Alias of", it));
+        Optional.ofNullable(details.awsKeyId()).ifPresent(it -> table.row("AWS key ID", it));
+        table.row("State", KeyStateCommands.describe(state(key), details.stateRecord()));
         AvailabilityView now = key.availability();
         if (!now.reasons().isEmpty()) {
             boolean isLimited = now.has(Obstacle.EXHAUSTED) || now.has(Obstacle.BLOCKED);
@@ -144,7 +147,7 @@ final class KeyText {
         table.row(
                         "Validity",
                         key.validFrom() == null && key.validUntil() == null
-                                ? "no dates set"
+                                ? (details.hasDatedConstraint() ? "see the constraints" : "no dates set")
                                 : Objects.toString(key.validFrom(), "any time") + " to "
                                         + Objects.toString(key.validUntil(), "any time"))
                 .row("Deletion", Objects.toString(key.deletionAt(), "not scheduled"))

@@ -28,6 +28,12 @@ class PlanTest {
     }
 
     @Test
+    void namesTheFlagsOfANewKeyInWords() {
+        assertThat(KeyPlanner.generation("aes", true, false)).isEqualTo("generate AES 256 (bound, not extractable)");
+        assertThat(KeyPlanner.generation("aes", null, null)).isEqualTo("generate AES 256");
+    }
+
+    @Test
     void showsAWarningAboveTheChanges() {
         shop.add(Plan.Action.add, "grant", () -> "");
         shop.warn("a gap");
