@@ -222,8 +222,11 @@ static void makes_initialisation_vectors_that_never_repeat(void) {
     CHECK_RV(encrypt_message(s, &any), CKR_MECHANISM_PARAM_INVALID);
     CK_GCM_MESSAGE_PARAMS random = generated(vector, CKG_GENERATE_RANDOM, 8);
     CHECK_RV(encrypt_message(s, &random), CKR_MECHANISM_PARAM_INVALID);
-    random.ulIvFixedBits = 0;
+    CK_BYTE longer[16] = {0}, zeros[16] = {0}; /* the node would choose an IV of 12 bytes */
+    random = generated(longer, CKG_GENERATE_RANDOM, 0);
+    random.ulIvLen = sizeof longer;
     OK(encrypt_message(s, &random));
+    CHECK(memcmp(longer, zeros, sizeof longer) != 0);
     OK(p11->C_Finalize(NULL));
 }
 
