@@ -24,7 +24,7 @@
     @template.ui.dialog(frame = frame, label = "Rename", about = about, action = path + "/rename", cli = row.cli("token rename") + " --label LABEL", content = @`
       @template.ui.field(label = "Label", name = "label", value = row.label(), required = true, hint = "Keys, PINs and grants stay. Update the applications that find the token by its label.")
     `)
-    @template.ui.dialog(frame = frame, label = "Change policy", about = about, submit = "Save", action = path + "/policy", cli = row.cli("token policy") + " --allow EXEMPTION", fields = Map.of("shownKeyPolicy", row.token().policy().keyPolicy(), "shownAllow", String.join(",", row.token().policy().allow())), content = @`
+    @template.ui.dialog(frame = frame, label = "Change policy", about = about, submit = "Save", action = path + "/policy", cli = row.cli("token policy") + " --add-exemption EXEMPTION", fields = Map.of("shownKeyPolicy", row.token().policy().keyPolicy(), "shownAllow", String.join(",", row.token().policy().allow())), content = @`
       @template.ui.select(label = "Key policy", name = "keyPolicy", options = List.of("strict", "Strict", "compatible", "Compatible"), value = row.token().policy().keyPolicy(), hint = "Under the compatible policy, the token's users can find out the value of any extractable key.")
       @for(Exemption exemption : Exemption.values())
         @template.ui.check(label = "Allow " + exemption.description(), name = "allow[]", value = exemption.word(), checked = row.token().policy().allow().contains(exemption.word()))

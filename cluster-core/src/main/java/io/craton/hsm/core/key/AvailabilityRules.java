@@ -2,7 +2,6 @@ package io.craton.hsm.core.key;
 
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.device.DeviceHealth;
-import io.craton.hsm.core.hsm.ModeRefusal;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
@@ -14,6 +13,7 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.rules.ModeRefusal;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;

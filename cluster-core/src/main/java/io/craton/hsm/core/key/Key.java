@@ -282,6 +282,11 @@ public record Key(
         return current().status().record().constraints().ofKey();
     }
 
+    /** That of the current version; empty if it has none. */
+    public String description() {
+        return main().attributes().text(AttributeType.VENDOR_DESCRIPTION);
+    }
+
     /** Those of the current version, in a new map. */
     public SortedMap<String, String> tags() {
         return KeyTags.of(main().attributes());

@@ -81,4 +81,11 @@ public final class VersionLabels {
     private static byte[] suffix(long version) {
         return (".v" + version).getBytes(StandardCharsets.US_ASCII);
     }
+
+    /** An object as grants see it after its key is renamed. One with a label of its own keeps that. */
+    public static Attributes renamed(Attributes object, String former, String name) {
+        return nameOf(object).equals(Octets.wrap(former.getBytes(StandardCharsets.UTF_8)))
+                ? object.toBuilder().putText(AttributeType.LABEL, name).build()
+                : object;
+    }
 }

@@ -89,4 +89,9 @@ public record VersionDetails(Key.Version version) {
                         .anyMatch(part -> part.attributes().flag(AttributeType.valueOf(operation.name())));
         };
     }
+
+    /** That of a secret; empty if it has none. */
+    public String contentType() {
+        return attributes().text(AttributeType.VENDOR_CONTENT_TYPE);
+    }
 }

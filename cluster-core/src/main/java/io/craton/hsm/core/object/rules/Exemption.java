@@ -53,6 +53,7 @@ public enum Exemption {
 
     /** A sentence for a caller whose request needs this exemption. */
     public String advice() {
-        return "An operator can allow " + description + " with 'craton-admin token policy --allow " + word + "'.";
+        return "An operator can allow " + description + " with 'craton-admin token policy --add-exemption " + word
+                + "'.";
     }
 }

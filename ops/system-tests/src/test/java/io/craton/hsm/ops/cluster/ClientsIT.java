@@ -245,7 +245,7 @@ class ClientsIT {
     void openscsToolFindsNothingWrong(String test, String said) throws IOException {
         pkcs11Tool("--keypairgen", "--key-type", "rsa:2048", "--label", "tested", "--id", "41")
                 .run();
-        cluster.changePolicy("--allow sha1-signing");
+        cluster.changePolicy("--add-exemption sha1-signing");
         assertThat(pkcs11Tool(test).run()).contains(said);
     }
 
@@ -263,9 +263,9 @@ class ClientsIT {
                 .run();
         for (String mechanism : List.of("ECDSA", "ECDSA-SHA1")) {
             ClientCommand sign = pkcs11Tool("--sign", "-m", mechanism, "--id", "5a01", "-i", hash, "-o", "/dev/null");
-            cluster.changePolicy("--allow sha1-signing");
+            cluster.changePolicy("--add-exemption sha1-signing");
             at("n3", sign);
-            cluster.changePolicy("--forbid sha1-signing");
+            cluster.changePolicy("--remove-exemption sha1-signing");
             assertThatThrownBy(() -> at("n3", sign)).hasMessageContaining("C_Sign");
         }
     }

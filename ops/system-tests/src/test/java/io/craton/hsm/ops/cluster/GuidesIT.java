@@ -226,11 +226,11 @@ class GuidesIT {
                                 + "/conf.xml");
         guide.follow(SET_UP);
         assertThat(guide.follow(CHECK)).contains("ECDSA/256");
-        cluster.changePolicy("--allow sha1-signing");
+        cluster.changePolicy("--add-exemption sha1-signing");
         try {
             assertThat(guide.follow("Measure the speed")).contains("2 threads, 20 signatures per thread");
         } finally {
-            cluster.changePolicy("--forbid sha1-signing");
+            cluster.changePolicy("--remove-exemption sha1-signing");
         }
     }
 

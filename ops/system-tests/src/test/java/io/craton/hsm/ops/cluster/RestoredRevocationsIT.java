@@ -40,10 +40,10 @@ class RestoredRevocationsIT {
             }
             admin.done("operator grant auditor --provider certificate --name eve");
             admin.done("backup schedule --keep-count 7");
-            cluster.changePolicy("--key-policy compatible --allow sha1-signing,weak-rsa");
+            cluster.changePolicy("--key-policy compatible --add-exemption sha1-signing,weak-rsa");
             Path backup = Path.of(admin.json("backup create").path("file").asText());
             admin.done("key compromise leaked --reason test --yes" + token);
-            cluster.changePolicy("--key-policy strict --forbid sha1-signing");
+            cluster.changePolicy("--key-policy strict --remove-exemption sha1-signing");
             admin.done("key destroy destroyed --yes" + token);
             admin.done("application revoke stolen --yes");
             admin.done("application set renewed --add-credential cn:next --remove-credential cn:renewed");

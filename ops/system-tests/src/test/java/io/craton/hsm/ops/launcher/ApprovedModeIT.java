@@ -102,7 +102,7 @@ class ApprovedModeIT {
                         .out())
                 .contains("old");
         shell(
-                        "eval \"$($0/bin/craton env)\"; $0/bin/craton-admin token policy --token craton-demo --allow prehashed-signing")
+                        "eval \"$($0/bin/craton env)\"; $0/bin/craton-admin token policy --token craton-demo --add-exemption prehashed-signing")
                 .succeeds();
         // Keys are marked only once every node is known to be able to read the mark.
         Awaitility.await()

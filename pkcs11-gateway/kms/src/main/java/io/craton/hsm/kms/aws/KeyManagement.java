@@ -10,7 +10,6 @@ import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
-import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.keys.KeyOperations;
@@ -165,7 +164,7 @@ final class KeyManagement {
                 call.arn(key),
                 AwsKey.createdSeconds(key.key().versions().getFirst()),
                 state.equals("Enabled"),
-                key.key().main().attributes().text(AttributeType.VENDOR_DESCRIPTION),
+                key.key().description(),
                 state,
                 AwsKey.deletionSeconds(key.key()),
                 key.origin(),

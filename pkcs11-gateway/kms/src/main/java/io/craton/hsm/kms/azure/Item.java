@@ -6,7 +6,6 @@ import io.craton.hsm.core.key.Obstacle;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
-import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.keys.VersionDetails;
 import java.time.Duration;
@@ -90,9 +89,7 @@ record Item(
                 isKey && webKey == null ? url : null,
                 isKey ? null : url,
                 null,
-                Optional.of(details.attributes().text(AttributeType.VENDOR_CONTENT_TYPE))
-                        .filter(it -> !it.isEmpty())
-                        .orElse(null),
+                Optional.of(details.contentType()).filter(it -> !it.isEmpty()).orElse(null),
                 Shown.of(details, now),
                 KeyTags.of(details.attributes()),
                 deletion.map(_ -> call.recoveryUrl(key)).orElse(null),

@@ -7,7 +7,6 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.mechanism.Operation;
-import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.VersionDetails;
@@ -83,7 +82,7 @@ record ItemChange(
                 new Chosen(given.enabled(), unless(shown.nbf(), given.nbf()), unless(shown.exp(), given.exp()), false),
                 unless(KeyTags.of(present.attributes()), tags),
                 operations.equals(WebKey.operationsOf(present)) ? Set.of() : operations,
-                unless(present.attributes().text(AttributeType.VENDOR_CONTENT_TYPE), contentType));
+                unless(present.contentType(), contentType));
     }
 
     private static <T> @Nullable T unless(@Nullable T present, @Nullable T given) {

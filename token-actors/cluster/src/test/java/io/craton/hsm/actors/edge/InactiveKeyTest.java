@@ -46,7 +46,11 @@ class InactiveKeyTest {
 
     @AfterEach
     void leaveTheTokenEmpty() {
-        created.forEach(key -> done(keys.ask(new HsmRequest.DestroyObject(keys.session, key))));
+        for (ObjectHandle key : created) {
+            // No application destroys a key that an operator has suspended. Other states refuse the change.
+            var _ = keys.change(key, KeyState.ACTIVE);
+            done(keys.ask(new HsmRequest.DestroyObject(keys.session, key)));
+        }
         keys.app.close(keys.session);
     }
 
@@ -78,7 +82,7 @@ class InactiveKeyTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SUSPENDED", "DEACTIVATED", "COMPROMISED"})
+    @EnumSource(names = {"DEACTIVATED", "COMPROMISED"})
     void gainsNoUseByAChangeOrACopy(KeyState state) {
         ObjectHandle key = signingKey();
         ObjectHandle earlierCopy = done(keys.copy(key, false, Attributes.NONE));
@@ -92,6 +96,24 @@ class InactiveKeyTest {
         assertRefused(keys.copy(key, false, decapsulating), Fault.ATTRIBUTE_READ_ONLY);
         assertRefused(keys.copy(earlierCopy, false, decapsulating), Fault.ATTRIBUTE_READ_ONLY);
         done(keys.set(key, Attributes.builder().put(AttributeType.SIGN, false).build()));
+    }
+
+    @Test
+    void gainsNoUseAndCannotBeChangedWhileAnOperatorSuspendsIt() {
+        ObjectHandle key = signingKey();
+        ObjectHandle earlierCopy = done(keys.copy(key, false, Attributes.NONE));
+        Attributes decapsulating = flags(AttributeType.DECAPSULATE).build();
+
+        keys.bringInto(KeyState.SUSPENDED, key);
+
+        assertRefused(keys.set(key, decapsulating), Fault.ATTRIBUTE_READ_ONLY);
+        assertRefused(keys.set(earlierCopy, decapsulating), Fault.ATTRIBUTE_READ_ONLY);
+        assertRefused(keys.copy(key, false, decapsulating), Fault.ATTRIBUTE_READ_ONLY);
+        assertRefused(keys.copy(earlierCopy, false, decapsulating), Fault.ATTRIBUTE_READ_ONLY);
+        assertRefused(
+                keys.set(
+                        key, Attributes.builder().put(AttributeType.SIGN, false).build()),
+                Fault.ACTION_PROHIBITED);
     }
 
     @Test
@@ -113,14 +135,17 @@ class InactiveKeyTest {
 
     @Test
     void countsAnOperationAgainstTheLimitOfTheOneThatItCanReplace() {
-        ObjectHandle key = aes("sign=2,encrypt=1");
+        ObjectHandle key = aes("sign=2");
         byte[] mac = done(keys.mac(key));
 
         done(verify(key, mac, 1));
         assertRefused(verify(key, mac, 2), Fault.KEY_EXHAUSTED);
         done(verify(key, mac, 16));
-        done(decryptInCounterMode(key));
         assertRefused(decryptInCounterMode(key), Fault.KEY_EXHAUSTED);
+
+        ObjectHandle other = aes("encrypt=1");
+        done(decryptInCounterMode(other));
+        assertRefused(decryptInCounterMode(other), Fault.KEY_EXHAUSTED);
     }
 
     private ObjectHandle aes(String limits) {

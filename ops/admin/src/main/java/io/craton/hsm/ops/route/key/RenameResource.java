@@ -4,7 +4,6 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.NameRules;
-import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.VersionLabels;
@@ -44,7 +43,7 @@ final class RenameResource {
         SortedSet<String> losing = new TreeSet<>();
         for (Key.Version version : key.versions()) {
             Attributes before = call.keys().object(version.handle()).attributes();
-            Attributes after = renamed(before, key.name(), name);
+            Attributes after = VersionLabels.renamed(before, key.name(), name);
             gaining.addAll(call.keys().grants().losing(call.keys().slot(), after, before));
             losing.addAll(call.keys().grants().losing(call.keys().slot(), before, after));
         }
@@ -69,12 +68,5 @@ final class RenameResource {
                     call.keys().rename(key, name);
                     return new KeyChanged(done);
                 });
-    }
-
-    /** As grants will see the main part of a version. One with a label of its own keeps that. */
-    private static Attributes renamed(Attributes main, String former, String name) {
-        return VersionLabels.nameOf(main).equals(KeyWords.utf8(former))
-                ? main.toBuilder().put(AttributeType.LABEL, KeyWords.utf8(name)).build()
-                : main;
     }
 }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
             "Example: craton-admin key rename --token payments card-data --to cards"
         })
 final class KeyRenameCommand extends SelectedKeyCommand.WithPin {
-    @Option(names = "--to", required = true, paramLabel = "LABEL", description = "The new name.")
+    @Option(names = "--to", required = true, paramLabel = "NAME", description = "The new name.")
     private String label = "";
 
     @Option(names = "--force", description = "Even if an application loses access, because its grant has the old name.")

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
         description = {
             "Change the policy of a token. The change applies at once on all nodes, and 'token show' shows the result.",
             "",
-            "Example: craton-admin token policy --token legacy --allow sha1-signing"
+            "Example: craton-admin token policy --token legacy --add-exemption sha1-signing"
         })
 final class TokenPolicyCommand extends AdminCommand {
     @Mixin
@@ -33,7 +33,7 @@ final class TokenPolicyCommand extends AdminCommand {
     private @Nullable String keyPolicy;
 
     @Option(
-            names = "--allow",
+            names = "--add-exemption",
             paramLabel = "EXEMPTION",
             split = ",",
             completionCandidates = Exemptions.class,
@@ -41,7 +41,7 @@ final class TokenPolicyCommand extends AdminCommand {
     private @Nullable List<String> allow;
 
     @Option(
-            names = "--forbid",
+            names = "--remove-exemption",
             paramLabel = "EXEMPTION",
             split = ",",
             completionCandidates = Exemptions.class,
