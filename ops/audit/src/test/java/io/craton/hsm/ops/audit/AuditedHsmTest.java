@@ -9,6 +9,8 @@ import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.catalog.HandleIndex;
+import io.craton.hsm.core.device.Arrangement;
+import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.NodeRefusal;
 import io.craton.hsm.core.fault.Outcome;
@@ -152,7 +154,7 @@ class AuditedHsmTest {
             case "slots" -> 4;
             case "stamp" -> 1L;
             case "sessions" -> 1;
-            case "isGenuine", "isOperational" -> true;
+            case "isGenuine", "isOperational", "isInApprovedMode" -> true;
             default -> null;
         };
     }
@@ -199,6 +201,7 @@ class AuditedHsmTest {
                 Map.entry(ObjectHandle.class, object),
                 Map.entry(HandleIndex.Entry.class, HandleIndex.Entry.START),
                 Map.entry(Role.class, Role.USER),
+                Map.entry(DeviceBinding.class, new DeviceBinding("tpm", Arrangement.SINGLE)),
                 Map.entry(KeyScope.class, KeyScope.of(SESSION)),
                 Map.entry(KeySelector.class, new KeySelector.Named("web")),
                 Map.entry(KeyChange.class, new KeyChange.Destroy(true)),

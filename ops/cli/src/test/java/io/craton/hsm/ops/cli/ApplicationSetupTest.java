@@ -26,7 +26,8 @@ class ApplicationSetupTest {
 
     /** Has the fields of all responses. */
     private static final String ANSWER = "{" + WEB + ", \"applications\": [{" + WEB + "}]," + """
-            "slots": [{"slot": 0, "answers": true, "token": {"initialized": true, "label": "shop"}}],
+            "slots": [{"slot": 0, "answers": true, "token": {"initialized": true, "label": "shop",
+                "policy": {"keyPolicy": "strict", "allow": [], "words": "strict"}}}],
             "missingPermissions": [{"permission": "MANAGE_OBJECTS", "roles": "crypto-officer"}]}
             """;
 

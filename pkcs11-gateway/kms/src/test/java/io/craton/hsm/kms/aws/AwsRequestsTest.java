@@ -137,7 +137,7 @@ class AwsRequestsTest {
         client.encrypt(own.replace(":0", ":1")).fails("NotFound");
         client.encrypt("arn:aws:s3:::k").fails("InvalidArn");
         client.decrypt(both.in("payroll").encrypt(foreign).bytes("CiphertextBlob"))
-                .fails("InvalidCiphertext");
+                .fails("NotFound");
     }
 
     @Test

@@ -76,7 +76,9 @@ record VaultProtocol(KmsFixture fixture, String credential, String token) implem
     @Override
     public Answer destroy(String name) {
         Answer allowed = post("keys/" + name + "/config", "name", "'deletion_allowed':true");
-        return allowed.status() == Status.DONE ? send("DELETE", "keys/" + name, new byte[0], _ -> "") : allowed;
+        return allowed.status() == Status.DONE || allowed.status() == Status.DENIED
+                ? send("DELETE", "keys/" + name, new byte[0], _ -> "")
+                : allowed;
     }
 
     @Override

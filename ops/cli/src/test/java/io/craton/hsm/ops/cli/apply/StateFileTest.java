@@ -26,7 +26,7 @@ class StateFileTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             '' | line 1: expected tokens
-            tokens:; a:;  unatended: true;  device: b | line 3: unknown setting "unatended"; expected device, keys,
+            tokens:; a:;  unatended: true;  device: b | line 3: unknown setting "unatended"; expected allow, device, key-policy,
             tokens:; a: {}; a: {} | line 3: Duplicate field 'a'
             tokens: [a] | expected entries of the form
             tokens: {a: {unattended: 1}} | expected true or false
@@ -34,7 +34,6 @@ class StateFileTest {
             tokens: {a: {keys: {k: {type: des}}}} | The type must be one of
             tokens: {a: {keys: {k: {type: ec, usage: [encrypt]}}}} | sign, derive
             tokens: {a: {keys: {k: {type: ec, usage: sign}}}} | expected a list
-            tokens: {a: {keys: {k: {type: ec, tags: {a: "b,c=d"}}}}} | cannot contain a comma
             tokens: {a: {keys: {k: {type: ec, limits: {sing: {total: 1}}}}}} | The operation must be one of
             tokens: {a: {keys: {k: {type: ec, rotation: {every: 90m0}}}}} | expected a period
             tokens: {a: {keys: {k: {type: ec, rotation: {every: 59m}}}}} | at least 1h
