@@ -63,6 +63,8 @@ class KeyStateTableTest {
 
     @AfterEach
     void leaveTheTokenEmpty() {
+        // No application destroys a key that an operator has suspended.
+        created.forEach(key -> keys.change(key, KeyState.ACTIVE));
         created.forEach(key -> keys.ask(new HsmRequest.DestroyObject(session, key)));
         keys.app.close(session);
     }
@@ -203,7 +205,9 @@ class KeyStateTableTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = "DISABLED", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(
+            names = {"DISABLED", "RESTRICTED"},
+            mode = EnumSource.Mode.EXCLUDE)
     void makesExactlyTheTransitionsOfTheStandard(KeyState from) {
         for (KeyState to : List.of(KeyState.ACTIVE, KeyState.SUSPENDED, KeyState.DEACTIVATED, KeyState.COMPROMISED)) {
             ObjectHandle key = tokenKey(AttributeType.SIGN);

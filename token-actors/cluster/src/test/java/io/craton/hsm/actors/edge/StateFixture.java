@@ -17,6 +17,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
@@ -141,6 +142,9 @@ public final class StateFixture {
             case DISABLED ->
                 done(asOperator(
                         new KeyRequest.Change(KeyScope.of(slot), key, new KeyChange.SetHold(KeyHold.OPERATOR, true))));
+            case RESTRICTED ->
+                done(asOperator(new KeyRequest.Change(
+                        KeyScope.of(slot), key, new KeyChange.Edit(List.of(new KeyEdit.Expires(0)), false))));
             case DESTROYED -> done(ask(new HsmRequest.DestroyObject(session, key)));
         }
     }
