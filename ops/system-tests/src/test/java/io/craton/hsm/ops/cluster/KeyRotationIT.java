@@ -72,7 +72,7 @@ class KeyRotationIT {
             await().atMost(DEADLINE)
                     .pollInterval(Duration.ofSeconds(2))
                     .untilAsserted(() ->
-                            assertThat(admin.run("key inventory").out()).containsPattern("orders.v1 .* deactivated"));
+                            assertThat(admin.run("key inventory").out()).containsPattern("orders.v1 .* decrypt-only"));
 
             await().atMost(DEADLINE)
                     .pollInterval(Duration.ofSeconds(2))

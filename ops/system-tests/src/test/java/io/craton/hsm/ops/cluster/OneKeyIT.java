@@ -190,7 +190,7 @@ class OneKeyIT {
 
     @Test
     void oneLimitAndOneAuditTrailCoverAllEncryptionsWithAnAesKey() throws Exception {
-        Key key = create("counted", AES);
+        Key key = createForAllCiphers("counted");
         operator("limit set " + key.name() + " --operation encrypt --total " + LIMIT + " --yes");
         Map<String, Long> uses = new ConcurrentHashMap<>();
         List<Encryption> encryptions = encryptions(key);
@@ -219,7 +219,7 @@ class OneKeyIT {
     @Test
     void aKeyThatIsDisabledThroughAwsStopsInEveryInterface() throws Exception {
         Key signing = create("switched", P256);
-        Key aes = create("switched-aes", AES);
+        Key aes = createForAllCiphers("switched-aes");
         List<Callable<?>> uses = new ArrayList<>();
         signers.forEach(signer -> uses.add(() -> signer.sign(signing, "message")));
         encryptions(aes).forEach(each -> uses.add(each.request()));
@@ -403,6 +403,12 @@ class OneKeyIT {
     private Key create(String name, String type) throws Exception {
         rest.https().post("/kms/v1/tokens/TOKEN/keys", Map.of("name", name, "type", type));
         return new Key(name, type);
+    }
+
+    /** EKM encrypts with AES key wrap, which a key from the native API does not allow. */
+    private Key createForAllCiphers(String name) {
+        operator("generate --type aes --usage encrypt --label " + name);
+        return new Key(name, AES);
     }
 
     private List<Signer> signersOf(Key key) {
