@@ -29,6 +29,7 @@ class KeyModelTest {
     private static final boolean IS_LONG = Boolean.getBoolean("craton.long");
     private static final long FIRST_SEED = Long.getLong("craton.seed", IS_LONG ? System.currentTimeMillis() : 1);
     private static final int HISTORIES = Integer.getInteger("craton.histories", IS_LONG ? 500 : 12);
+    private static final int MAX_EXTRA_HISTORIES = 100;
     private static final int ROUNDS = 25;
 
     private final KmsFixture fixture = new KmsFixture();
@@ -44,16 +45,17 @@ class KeyModelTest {
     @Test
     void answersAsTheModelDoes() {
         Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+        List<String> steps = Stream.of(KeyModel.Step.class.getPermittedSubclasses())
+                .map(Class::getSimpleName)
+                .toList();
         System.out.println("first seed " + FIRST_SEED);
 
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + HISTORIES; seed++) {
-            new KeyHistory(seed, callers, threads, acknowledged).run(ROUNDS);
+        // Races decide whether a rare step succeeds, so the histories continue until each step has.
+        for (int i = 0; i < HISTORIES + (acknowledged.containsAll(steps) ? 0 : MAX_EXTRA_HISTORIES); i++) {
+            new KeyHistory(FIRST_SEED + i, callers, threads, acknowledged).run(ROUNDS);
         }
 
-        assertThat(acknowledged)
-                .containsExactlyInAnyOrderElementsOf(Stream.of(KeyModel.Step.class.getPermittedSubclasses())
-                        .map(Class::getSimpleName)
-                        .toList());
+        assertThat(acknowledged).containsExactlyInAnyOrderElementsOf(steps);
     }
 
     @Test
