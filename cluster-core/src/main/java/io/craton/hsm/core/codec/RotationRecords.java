@@ -98,11 +98,7 @@ final class RotationRecords {
     static TokenEvent read(KeyRotatedProto proto) {
         Check.known(proto);
         Check.within(0, Rotation.MAX_OBJECTS, proto.getObjectsCount(), "objects of a rotation");
-        Check.within(
-                proto.getObjectsCount() == 0 || proto.hasCreator() ? 1 : 0,
-                MAX_CHANGED_VERSIONS,
-                proto.getVersionsCount(),
-                "versions of a rotation");
+        Check.within(1, MAX_CHANGED_VERSIONS, proto.getVersionsCount(), "versions of a rotation");
         return new TokenEvent.KeyRotated(
                 proto.getObjectsList().stream().map(SharedRecords::read).toList(),
                 read(proto.getVersionsList()),

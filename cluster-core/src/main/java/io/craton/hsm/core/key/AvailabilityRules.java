@@ -13,7 +13,9 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.rules.ModeRefusal;
+import io.craton.hsm.core.object.rules.ObjectRules;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -118,11 +120,11 @@ public record AvailabilityRules(
         Attributes object = version.main().attributes();
         boolean isStopped = stops.operations.containsAll(ALL);
         if (version.main().is(ObjectClass.DATA)) {
-            stops.addIf(object.has(AttributeType.VENDOR_PLACEHOLDER), Obstacle.NO_VALUE, ALL);
             stops.addIf(
-                    object.has(AttributeType.EXTRACTABLE) && !object.flag(AttributeType.EXTRACTABLE),
-                    Obstacle.UNEXTRACTABLE,
+                    object.has(AttributeType.VENDOR_PLACEHOLDER) && !Placeholder.ALIAS.marks(object),
+                    Obstacle.NO_VALUE,
                     ALL);
+            stops.addIf(ObjectRules.isWithheldData(object), Obstacle.UNEXTRACTABLE, ALL);
             isStopped = !version.holds().isEmpty()
                     || !version.status().validity().revealsValueAt(nowMillis, true)
                     || !Collections.disjoint(

@@ -98,8 +98,8 @@ public sealed interface KeyChange {
     /**
      * Idempotent.
      *
-     * @param isRecovery whether it cancels only a purgeable deletion; otherwise a caller could replace another's waiting period
-     *     with one that it can purge
+     * @param isRecovery whether the deletion is purgeable. An application cancels only the kind that its interface schedules,
+     *     and an operator both.
      */
     record CancelDeletion(boolean isRecovery) implements KeyChange {
         public CancelDeletion() {

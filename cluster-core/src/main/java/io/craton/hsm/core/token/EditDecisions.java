@@ -13,7 +13,6 @@ import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.Constraints;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
-import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.object.AttributeType;
@@ -92,8 +91,7 @@ record EditDecisions(TokenKeys keys, long nowMillis) {
                 .isPresent()) {
             return Optional.of(KeyRefusal.NOT_A_KEY);
         }
-        return Optional.of(KeyRefusal.DISABLED_BY_OPERATOR)
-                .filter(_ -> !by.isOperator() && states().of(main).holds().contains(KeyHold.OPERATOR));
+        return Optional.of(KeyRefusal.DISABLED_BY_OPERATOR).filter(_ -> keys.isHeldAgainst(main, by));
     }
 
     private Optional<KeyRefusal> blockedDeletion(KeyUser by, ObjectHandle main, List<KeyEdit> edits) {

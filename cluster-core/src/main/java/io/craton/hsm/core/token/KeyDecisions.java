@@ -114,7 +114,8 @@ final class KeyDecisions {
                 access.refusal(allVersions(), Right.LIFECYCLE)
                         .or(this::deletionByOperator)
                         .or(() -> keys.deletionOf(key)
-                                .filter(deletion -> it.isRecovery() && !deletion.isPurgeable())
+                                .filter(deletion -> it.isRecovery() != deletion.isPurgeable()
+                                        && !access.by().user().isOperator())
                                 .map(_ -> Decision.<TokenEvent>refused(KeyRefusal.NOT_RECOVERABLE)))
                         .orElseGet(this::cancelDeletion);
             case KeyChange.Destroy it ->
@@ -191,7 +192,8 @@ final class KeyDecisions {
         if (it.hold() == KeyHold.DELETION) {
             return Decision.refused(Fault.ARGUMENTS_BAD);
         }
-        if (!it.isPlaced() && isHeldAgainstRequester()) {
+        // An application that lifted its own hold would believe that the key works again.
+        if (!it.isPlaced() && keys.isHeldAgainst(key, access.by().user())) {
             return access.refusal(version(), Right.LIFECYCLE)
                     .orElseGet(() -> Decision.refused(KeyRefusal.DISABLED_BY_OPERATOR));
         }
@@ -211,17 +213,6 @@ final class KeyDecisions {
                                 mains,
                                 holds.flatMap(hold -> new KeyStateDecisions(keys).hold(mains, hold, it.isPlaced())))
                         : Decision.refused(KeyRefusal.NOT_A_KEY));
-    }
-
-    /** An application that lifted its own hold would believe that the key works again. */
-    private boolean isHeldAgainstRequester() {
-        return !access.by().user().isOperator()
-                && keys.state()
-                        .lifecycles()
-                        .states()
-                        .of(keys.mainOf(key))
-                        .holds()
-                        .contains(KeyHold.OPERATOR);
     }
 
     /** An operator can disable an object that the token cannot read without the PIN. */

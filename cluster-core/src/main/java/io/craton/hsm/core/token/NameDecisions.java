@@ -7,7 +7,6 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.Key.Part;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.NameRules;
-import io.craton.hsm.core.key.Rotation;
 import io.craton.hsm.core.key.Rotation.Member;
 import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.KeyCopies;
@@ -24,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
@@ -238,7 +236,6 @@ record NameDecisions(TokenKeys keys) {
         return isTaken ? Decision.refused(KeyRefusal.NAME_TAKEN) : written(renamed);
     }
 
-    /** The events of one decision are written together. */
     private Decision<TokenEvent> written(List<Part> renamed) {
         if (!renamed.stream().allMatch(part -> ObjectRules.fitsOneObject(part.attributes()))) {
             return Decision.refused(KeyRefusal.TOO_LARGE);
@@ -251,10 +248,7 @@ record NameDecisions(TokenKeys keys) {
             return Decision.refused(KeyRefusal.TOO_LARGE_TO_RENAME);
         }
         return new Decision.Accepted<>(
-                objects.stream()
-                        .gather(Gatherers.windowFixed(Rotation.MAX_OBJECTS))
-                        .<TokenEvent>map(some -> new TokenEvent.KeyRotated(some, List.of(), Optional.empty()))
-                        .toList(),
+                List.of(new TokenEvent.AttributesChanged(objects)),
                 new Result.Objects(objects.stream().map(StoredObject::handle).toList()));
     }
 }

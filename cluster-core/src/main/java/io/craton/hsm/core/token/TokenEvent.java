@@ -183,7 +183,7 @@ public sealed interface TokenEvent {
     }
 
     /**
-     * A step of a rotation, a changed schedule, or some of the objects of a renamed key.
+     * A step of a rotation, or a changed schedule.
      *
      * @param objects new objects, and existing ones with another label
      * @param creator of the new objects; empty if there are none

@@ -11,6 +11,7 @@ import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.KeyCopies;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
@@ -212,6 +213,12 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
         return objects.stream()
                 .flatMap(object -> state.lifecycles().protection(object, from.isOperator()).stream())
                 .findFirst();
+    }
+
+    /** Whether an operator has disabled the key, and the requester is none. */
+    boolean isHeldAgainst(ObjectHandle key, KeyUser by) {
+        return !by.isOperator()
+                && state.lifecycles().states().of(mainOf(key)).holds().contains(KeyHold.OPERATOR);
     }
 
     Optional<ScheduledDeletion> deletionOf(ObjectHandle object) {

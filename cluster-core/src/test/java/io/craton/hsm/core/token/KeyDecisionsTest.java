@@ -365,6 +365,22 @@ final class KeyDecisionsTest {
         assertThat(change(key, new KeyChange.Purge())).isEqualTo(objects(key));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void letsAnApplicationCancelOnlyTheKindOfDeletionThatItsInterfaceSchedules(boolean isPurgeable) {
+        ObjectHandle key = create(secret("db"));
+        actAs("shop", ALL);
+        change(key, new KeyChange.ScheduleDeletion(DAY, true, isPurgeable));
+
+        assertThat(change(key, new KeyChange.CancelDeletion(!isPurgeable)))
+                .isEqualTo(refused(KeyRefusal.NOT_RECOVERABLE));
+        assertThat(change(key, new KeyChange.CancelDeletion(isPurgeable))).isEqualTo(objects(key));
+
+        change(key, new KeyChange.ScheduleDeletion(DAY, true, isPurgeable));
+        actAs("anne", ALL);
+        assertThat(change(key, new KeyChange.CancelDeletion())).isEqualTo(objects(key));
+    }
+
     @Test
     void letsNoApplicationRenameAKeyOrUndoARotation() {
         ObjectHandle first = create(privateKey("www"));

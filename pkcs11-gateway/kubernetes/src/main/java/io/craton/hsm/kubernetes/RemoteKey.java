@@ -2,6 +2,7 @@ package io.craton.hsm.kubernetes;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.ByteString;
+import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.kms.rpc.v1.Certificate;
 import io.craton.hsm.kms.rpc.v1.DecryptRequest;
 import io.craton.hsm.kms.rpc.v1.EncryptRequest;
@@ -19,7 +20,6 @@ import io.craton.hsm.kms.rpc.v1.PublicKey;
 import io.craton.hsm.kms.rpc.v1.Secret;
 import io.craton.hsm.kms.rpc.v1.SignRequest;
 import io.craton.hsm.kms.rpc.v1.SignatureScheme;
-import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -103,7 +103,7 @@ record RemoteKey(ClusterClient cluster, Supplier<String> bearer, String token, S
 
     /** For example "decrypt-only (expired)". */
     static String availability(Key key) {
-        List<String> reasons = key.getAvailability().getReasonsList();
-        return key.getAvailability().getLevel() + (reasons.isEmpty() ? "" : " (" + String.join(", ", reasons) + ")");
+        return Availability.inWords(
+                key.getAvailability().getLevel(), key.getAvailability().getReasonsList());
     }
 }

@@ -44,7 +44,7 @@ final class ConnectionLog {
             service.refusals(rule)
                     .log(
                             request.getClass().getSimpleName() + " from " + client.description(),
-                            "key policy rule " + rule.label() + ", " + Ckr.name(answer.code()));
+                            "key policy rule " + rule.wireName() + ", " + Ckr.name(answer.code()));
         } else if (answer.code() == Ckr.KEY_EXHAUSTED) {
             // Some programs retry and report only the error of the second attempt, which hides this one.
             service.exhaustedKeys()

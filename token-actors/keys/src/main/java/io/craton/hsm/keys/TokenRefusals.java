@@ -35,7 +35,7 @@ final class TokenRefusals {
         return refused.reason(KeyRule.class)
                 .map(rule -> Refusal.of(
                         faultOf(rule, fault),
-                        "The key rule " + rule.label() + " forbids this (docs/concepts/key-policy.md)."
+                        "The key rule " + rule.wireName() + " forbids this (docs/concepts/key-policy.md)."
                                 + Exemption.from(rule)
                                         .map(it -> " " + it.advice())
                                         .orElse("")));

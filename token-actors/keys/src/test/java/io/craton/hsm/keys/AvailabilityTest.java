@@ -9,6 +9,7 @@ import io.craton.hsm.actors.edge.FakeCluster;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyEdit;
@@ -22,6 +23,9 @@ import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.Template;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -262,6 +266,18 @@ final class AvailabilityTest {
                         Availability.Level.ENABLED,
                         List.of(Obstacle.OPERATION_FORBIDDEN),
                         List.of(LimitedOperation.ENCRYPT, LimitedOperation.DECRYPT)));
+    }
+
+    @Test
+    void callsASensitiveSecretDisabled() {
+        Key secret = keys().secrets().create("sensitive", Octets.copyOf(DATA));
+        Template sensitive = Template.of(
+                Attributes.builder().put(AttributeType.SENSITIVE, true).build());
+        keys().token().inSession(session -> new HsmRequest.SetAttributes(session, secret.selected(), sensitive));
+
+        Key changed = keys().find(KeySelector.name("sensitive"));
+        assertThat(keys().availability(changed).inWords()).isEqualTo("disabled (unextractable)");
+        assertThat(works(() -> keys().secrets().read(changed.current()))).isFalse();
     }
 
     @Test

@@ -40,6 +40,7 @@ public enum KeyRule implements Reason.WithFault {
     KEY_DATES_EXTENDED(Fault.ATTRIBUTE_READ_ONLY),
 
     // Rules of both policies.
+    MECHANISM_NOT_ALLOWED(Fault.KEY_FUNCTION_NOT_PERMITTED),
     WRAPPED_OBJECT_NOT_SECRET(Fault.KEY_NOT_WRAPPABLE),
     KEY_NOT_EXTRACTABLE(Fault.KEY_UNEXTRACTABLE),
     KEY_ALWAYS_AUTHENTICATES(Fault.KEY_NOT_WRAPPABLE),
@@ -65,10 +66,5 @@ public enum KeyRule implements Reason.WithFault {
     @Override
     public Fault fault() {
         return fault;
-    }
-
-    /** The name in logs and in the documentation, such as {@code key-gains-use}. */
-    public String label() {
-        return wireName();
     }
 }

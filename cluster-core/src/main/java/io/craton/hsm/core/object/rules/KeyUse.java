@@ -144,8 +144,11 @@ final class KeyUse {
             return Outcome.refused(Fault.KEY_TYPE_INCONSISTENT);
         }
         Permission needed = permission.get();
-        if (!needed.classes().contains(objectClass.get()) || !key.flag(needed.flag()) || !allows(key, mechanism)) {
+        if (!needed.classes().contains(objectClass.get()) || !key.flag(needed.flag())) {
             return Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED);
+        }
+        if (!allows(key, mechanism)) {
+            return Outcome.refused(KeyRule.MECHANISM_NOT_ALLOWED);
         }
         OptionalInt size = KeySize.of(key);
         return size.isPresent() && mechanism.allows(operation, size.getAsInt())

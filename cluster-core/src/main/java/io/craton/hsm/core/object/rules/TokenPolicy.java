@@ -9,7 +9,6 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.mechanism.ServedMechanism;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -97,7 +96,7 @@ public record TokenPolicy(KeyPolicy keyPolicy, List<Exemption> exemptions) {
 
     private static boolean isWeakRsa(Attributes key) {
         return key.bytes(AttributeType.MODULUS)
-                .filter(modulus -> LegacyUses.isWeakRsa(new BigInteger(1, modulus.toByteArray()).bitLength()))
+                .filter(modulus -> LegacyUses.isWeakRsa(UnsignedIntegers.bitLength(modulus)))
                 .isPresent();
     }
 

@@ -179,7 +179,7 @@ final class KeyPolicyTest {
     @EnumSource
     void everyRuleIsDocumentedWithItsReturnValue(KeyRule rule) throws IOException {
         assertThat(Files.readAllLines(Path.of("../docs/concepts/key-policy.md")))
-                .anyMatch(line -> line.startsWith("| `" + rule.label() + "` | `CKR_" + rule.fault() + "` |"));
+                .anyMatch(line -> line.startsWith("| `" + rule.wireName() + "` | `CKR_" + rule.fault() + "` |"));
     }
 
     @Test

@@ -112,7 +112,7 @@ final class KeyUseTest {
         assertThat(ObjectRules.usable(careful, Operation.WRAP, Mechanism.AES_KEY_WRAP))
                 .isEqualTo(Outcome.OK);
         assertThat(ObjectRules.usable(careful, Operation.ENCRYPT, Mechanism.AES_ECB))
-                .isEqualTo(Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED));
+                .isEqualTo(Outcome.refused(KeyRule.MECHANISM_NOT_ALLOWED));
     }
 
     @Test

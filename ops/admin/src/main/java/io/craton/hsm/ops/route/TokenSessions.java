@@ -4,7 +4,6 @@ import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.crypto.random.ModuleRandom;
-import io.craton.hsm.ops.api.token.TokenApi;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -76,7 +75,9 @@ public final class TokenSessions implements AutoCloseable {
         return Optional.ofNullable(open.get(id))
                 .filter(session -> session.owner().equals(operator))
                 .filter(session -> !session.isOver(System.nanoTime(), IDLE.toNanos(), LONGEST.toNanos()))
-                .orElseThrow(() -> new Refusal(ProblemKind.NOT_FOUND, TokenApi.NO_SUCH_SESSION));
+                .orElseThrow(() -> new Refusal(
+                        ProblemKind.NOT_FOUND,
+                        "There is no such token session on this node, or it belongs to another operator."));
     }
 
     public void end(TokenSession session) {

@@ -143,6 +143,10 @@ final class Ciphers {
         // A key that was transferred from another token has a new UID, so the named key gets a try if no other has this
         // one.
         boolean isSameKey = cipher.key().key().uid().equals(uid);
+        if (isSameKey && cipher.key().key().version(header.version()).isEmpty()) {
+            throw AwsError.INVALID_CIPHERTEXT.because("The ciphertext names version " + header.version()
+                    + " of the key, which was destroyed or never existed.");
+        }
         return Optional.of(header.version())
                 .filter(version -> cipher.key().key().version(version).isPresent()
                         && (isSameKey || call.withUid(uid).isEmpty()))

@@ -7,6 +7,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -215,6 +216,10 @@ final class KeyManagement {
         AwsKey key = call.managed(request.keyId());
         if (!key.key().isSoftDeleted()) {
             throw AwsError.INVALID_STATE.because("The key is not pending deletion.");
+        }
+        // The token checks this again, but the key would then stay disabled.
+        if (key.key().deletion().filter(ScheduledDeletion::isPurgeable).isPresent()) {
+            throw AwsError.INVALID_STATE.because(KeyRefusal.NOT_RECOVERABLE.text());
         }
         call.keys()
                 .cancelDeletion(key.isPendingImport() ? key.key() : call.keys().setEnabled(key.key(), false));

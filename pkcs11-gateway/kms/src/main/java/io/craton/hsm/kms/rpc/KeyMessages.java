@@ -37,7 +37,7 @@ final class KeyMessages {
         KeyDescription current = new KeyDescription(key.current());
         return io.craton.hsm.kms.rpc.v1.Key.newBuilder()
                 .setName(key.name())
-                .setUid(uid(key))
+                .setUid(key.uid())
                 .setType(type(current))
                 .setCurrentVersion(key.current().number())
                 .setState(key.state().word())
@@ -60,10 +60,6 @@ final class KeyMessages {
                 .addAllRefused(
                         now.refused().stream().map(LimitedOperation::label).toList())
                 .build();
-    }
-
-    static String uid(Key key) {
-        return key.uid();
     }
 
     private static String type(KeyDescription version) {

@@ -136,7 +136,7 @@ final class KeyMethods {
     private static Message destroy(RpcCall call, DestroyKeyRequest request) {
         Fields.require("uid", !request.getUid().isEmpty());
         Key key = call.find(request.getName());
-        if (!KeyMessages.uid(key).equals(request.getUid())) {
+        if (!key.uid().equals(request.getUid())) {
             throw Refusal.conflict(KeyWords.capitalized(call.keys().inWords(key))
                     + " has another uid, so it is not the one that you have seen. Nothing was destroyed.");
         }

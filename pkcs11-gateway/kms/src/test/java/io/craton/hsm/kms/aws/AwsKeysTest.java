@@ -20,6 +20,7 @@ import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.aws.AwsClient.Reply;
 import io.craton.hsm.kms.contract.ProtocolClient;
 import io.craton.hsm.kms.contract.ProtocolClient.Protocol;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -76,6 +77,28 @@ class AwsKeysTest {
         assertThat(client.decrypt(blob).bytes("Plaintext")).isEqualTo(DATA);
         client.on(key, "DisableKey").ok();
         client.encrypt(key).fails("Disabled");
+    }
+
+    @Test
+    void leavesADeletionOfKeyVaultAlone() {
+        String key = client.create();
+        fixture.keys().softDeleteUntilPurged(client.stored(key), Duration.ofDays(90));
+
+        client.on(key, "CancelKeyDeletion").fails("KMSInvalidState", "another interface");
+
+        fixture.keys().recover(client.stored(key));
+        assertThat(client.state(key)).isEqualTo("Enabled");
+    }
+
+    @Test
+    void saysThatTheVersionOfACiphertextWasDestroyed() {
+        String id = client.create();
+        byte[] blob = client.encrypt(id).bytes("CiphertextBlob");
+        client.on(id, "RotateKeyOnDemand").ok();
+        Key key = client.stored(id);
+        fixture.keys().destroy(key.selecting(key.versions().getFirst()), false);
+
+        client.decrypt(blob).fails("InvalidCiphertext", "version 1", "destroyed");
     }
 
     @Test

@@ -158,10 +158,8 @@ record KeyModel(
             // An operator also enables what applications have disabled.
             return rest.without(it -> it.restriction.group == Restriction.Group.DISABLING);
         }
-        // CancelKeyDeletion ends either kind of deletion, and leaves the key disabled.
-        return placed.restriction == AWS_DELETION
-                ? rest.without(it -> it.restriction == AZURE_DELETION).with(new Placed(AWS_DISABLE, 0))
-                : rest;
+        // CancelKeyDeletion leaves the key disabled.
+        return placed.restriction == AWS_DELETION ? rest.with(new Placed(AWS_DISABLE, 0)) : rest;
     }
 
     private KeyModel with(Placed placed) {

@@ -101,6 +101,7 @@ final class MemoryAdmission {
     private static boolean mayBeRefused(TokenEvent event) {
         return event instanceof TokenEvent.ObjectsCreated
                 || event instanceof TokenEvent.ObjectChanged
+                || event instanceof TokenEvent.AttributesChanged
                 || event instanceof TokenEvent.KeyRotated
                 || event instanceof TokenEvent.Restoring
                 || event instanceof TokenEvent.EncryptionsReserved

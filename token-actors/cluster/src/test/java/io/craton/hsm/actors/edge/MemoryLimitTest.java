@@ -19,12 +19,16 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.Input;
+import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
@@ -42,6 +46,7 @@ import io.craton.hsm.core.token.TokenState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -168,6 +173,13 @@ class MemoryLimitTest {
                         greedy.call(),
                         new HsmRequest.SetAttributes(
                                 session, objects.get(next.getAndIncrement()), Template.of(longLabel))));
+        KeyChange longTag =
+                new KeyChange.Edit(List.of(new KeyEdit.SetTags(Map.of("note", "x".repeat(1_000)), false)), false);
+        next.set(0);
+        untilFull(() -> greedy.at()
+                .ask(
+                        greedy.call(),
+                        new KeyRequest.Change(KeyScope.of(session), objects.get(next.getAndIncrement()), longTag)));
 
         destroy(greedy, greedy.open(slot), List.of(objects.removeFirst()));
         objects.add(done(create(greedy, session, true)));

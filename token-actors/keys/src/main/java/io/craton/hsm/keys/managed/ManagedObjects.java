@@ -279,7 +279,7 @@ public record ManagedObjects(KeyService keys) {
     private static Refusal refusal(KeyRule rule, String action) {
         return Refusal.of(
                         rule.fault(),
-                        "The object cannot " + action + ": the key rule " + rule.label()
+                        "The object cannot " + action + ": the key rule " + rule.wireName()
                                 + " forbids that (docs/concepts/key-policy.md).")
                 .because(rule);
     }

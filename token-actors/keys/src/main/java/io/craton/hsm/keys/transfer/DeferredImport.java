@@ -16,7 +16,6 @@ import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
-import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
@@ -184,7 +183,7 @@ public record DeferredImport(KeyService keys, String name) {
             throw Refusal.conflict(
                     "The key has dates or permitted operations, which a second import would undo. Schedule its deletion instead.");
         }
-        if (key.current().parts().stream().anyMatch(it -> KeyLimits.areOn(it.attributes()))) {
+        if (key.hasLimits()) {
             throw Refusal.conflict(
                     "The key has usage limits, which a second import would undo. Schedule its deletion instead.");
         }

@@ -4,13 +4,11 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.Obstacle;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.limit.LimitedOperation;
-import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.usage.KeyHistory;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UsageLimits;
@@ -74,11 +72,7 @@ final class KeyRecords {
 
     static AvailabilityView availability(KeyService keys, Key.Version version) {
         Availability now = keys.availability(version);
-        // An alias never has a value. Like a certificate, it is shown without a state.
-        if (Placeholder.ALIAS.marks(version.main().attributes())
-                && now.obstacles().equals(List.of(Obstacle.NO_VALUE))) {
-            return new AvailabilityView(Availability.Level.ENABLED.word(), List.of(), List.of());
-        }
+
         return new AvailabilityView(
                 version.isLocked() && now.isEnabled()
                         ? AvailabilityView.UNKNOWN

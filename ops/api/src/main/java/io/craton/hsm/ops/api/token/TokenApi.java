@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The operations on tokens and their PINs. All but {@link #LIST} and {@link #CREATE} have the path variable {@code slot}. */
 public final class TokenApi {
-    /** The detail that tells a lost session from a missing key. Both problems are {@code not-found}. */
-    public static final String NO_SUCH_SESSION =
-            "There is no such token session on this node, or it belongs to another operator.";
 
     public static final Endpoint<Nothing, Slots> LIST =
             new Endpoint<>(AdminOperation.TOKEN_LIST, Nothing.class, Slots.class);

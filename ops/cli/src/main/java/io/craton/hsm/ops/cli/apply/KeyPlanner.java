@@ -17,7 +17,6 @@ import io.craton.hsm.ops.api.key.LimitRequest;
 import io.craton.hsm.ops.api.key.Rotations;
 import io.craton.hsm.ops.api.key.TagChange;
 import io.craton.hsm.ops.api.key.VersionList;
-import io.craton.hsm.ops.api.token.TokenApi;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import java.util.List;
@@ -74,7 +73,7 @@ final class KeyPlanner {
         try {
             return read(KeyApi.SHOW).key();
         } catch (CliException e) {
-            if (e.hasKind("not-found") && !String.valueOf(e.getMessage()).contains(TokenApi.NO_SUCH_SESSION)) {
+            if (e.isMissingKey()) {
                 return null;
             }
             throw e.hasKind("ambiguous-name")

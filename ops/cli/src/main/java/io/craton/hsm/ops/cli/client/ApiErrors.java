@@ -15,7 +15,11 @@ final class ApiErrors {
         String detail = problem.path("detail").asText();
         String title = problem.path("title").asText("the node returned status " + status);
         String message = detail.isEmpty() ? title : detail;
-        return new CliException(exitCode(status, kind), PlainText.of(message) + advice(kind), kind);
+        return new CliException(
+                exitCode(status, kind),
+                PlainText.of(message) + advice(kind),
+                kind,
+                problem.path("fault").asText());
     }
 
     /** For a refusal whose problem document was lost. */

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli.client;
 
+import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.ops.program.ExitCode;
 
 /** A command failed. The message is one line for the user and contains no secrets. */
@@ -8,6 +9,7 @@ public final class CliException extends Exception {
 
     private final int exitCode;
     private final String kind;
+    private final String fault;
 
     /** @param exitCode one of {@link io.craton.hsm.ops.program.ExitCode} */
     public CliException(int exitCode, String message) {
@@ -16,19 +18,30 @@ public final class CliException extends Exception {
 
     /** @param kind the problem type that the API returned */
     public CliException(int exitCode, String message, String kind) {
+        this(exitCode, message, kind, "");
+    }
+
+    /** @param fault the token's return value in the problem; empty if it has none */
+    CliException(int exitCode, String message, String kind, String fault) {
         super(message);
+        this.fault = fault;
         this.exitCode = exitCode;
         this.kind = kind;
     }
 
     /** The same failure in other words. */
     public CliException withMessage(String message) {
-        return new CliException(exitCode, message, kind);
+        return new CliException(exitCode, message, kind, fault);
     }
 
     /** Whether the API returned this problem type. */
     public boolean hasKind(String expected) {
         return kind.equals(expected);
+    }
+
+    /** Whether the token has no such key. A session or a slot that is missing has the same problem type. */
+    public boolean isMissingKey() {
+        return fault.equals(Fault.OBJECT_HANDLE_INVALID.name());
     }
 
     /** Whether the command certainly had no effect. */

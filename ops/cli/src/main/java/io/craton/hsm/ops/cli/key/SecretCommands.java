@@ -66,7 +66,7 @@ public final class SecretCommands {
                 return SelectedKey.find(client, session, KeySelector.name(name).text())
                         .handle();
             } catch (CliException e) {
-                if (e.hasKind("not-found")) {
+                if (e.isMissingKey()) {
                     return null;
                 }
                 throw e;
