@@ -147,7 +147,7 @@ class ApplyIT {
         admin.done("key suspend kept --reason test" + login);
         JsonNode before = admin.json("key show kept" + login).path("key");
 
-        assertThat(converge(keys("kept: {type: aes}"))).contains("is suspended");
+        assertThat(converge(keys("kept: {type: aes}"))).contains("is decrypt-only (suspended)");
         converge(keys(""));
         converge("tokens: {}");
         for (String other : List.of("type: aes-128", "type: aes, extractable: true", "type: aes, usage: [wrap]")) {

@@ -58,7 +58,7 @@ final class TestCluster implements AutoCloseable {
     private static final @Nullable String RUN = System.getProperty("craton.test.run");
 
     /** One slot for each class that takes one, plus one. Clients query every slot, so extra slots cost time. */
-    static final int SHARED_SLOTS = 27;
+    static final int SHARED_SLOTS = 28;
 
     /** The node of the shared cluster that continues to verify without a majority. */
     static final String VERIFYING = "n3";

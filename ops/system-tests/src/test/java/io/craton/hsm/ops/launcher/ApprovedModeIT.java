@@ -285,9 +285,9 @@ class ApprovedModeIT {
                 + "'ciphertextDataIntegrityValueAlgorithm':'SHA_256'}";
         String ekm =
                 "{'request_context':{'correlation_id':'1','pool_name':'p'},'alg':'A256KWP','value':'" + digest + "'}";
+shell("eval \"$($0/bin/craton env)\"; $0/bin/craton-admin key generate --type aes --label azure-root" + " --token craton-demo --pin-file user.pin").succeeds();
 
-        assertThat(List.of(
-                        curl(AWS, "Sign", sign.formatted("web", "RAW", digest)),
+assertThat(List.of( curl(AWS, "Sign", sign.formatted("web", "RAW", digest)),
                         curl(AWS, "GenerateDataKey", "{'KeyId':'alias/orders','KeySpec':'AES_256'}"),
                         curl(XKS, "/keys/orders/encrypt", xks),
                         curl(
@@ -295,7 +295,7 @@ class ApprovedModeIT {
                                 "/health",
                                 "{'requestMetadata':{'kmsOperation':'KmsHealthCheck','kmsRequestId':'1'}}"),
                         curl(AZURE, "/keys/orders/encrypt?api-version=7.6", "{'alg':'A256GCM','value':'aGk'}"),
-                        curl(AZURE, "/ekm/craton-demo/orders/wrapkey?api-version=0.1-preview", ekm)))
+                        curl(AZURE, "/ekm/craton-demo/azure-root/wrapkey?api-version=0.1-preview", ekm)))
                 .allMatch(reply -> reply.endsWith("200"));
         assertThat(List.of(curl(AWS, "Sign", sign.formatted("before", "RAW", digest))))
                 .allMatch(refusal -> refusal.matches("(?s).*approved mode.*false 4\\d\\d"));

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** One request to a token: finds keys by their IDs, aliases and ARNs, and wipes plaintexts at its end. Not thread-safe. */
@@ -28,6 +29,8 @@ final class AwsCall implements AutoCloseable {
     private static final int MAX_REFERENCE_CHARS = 2_048;
     private static final Pattern REGION = Pattern.compile("[A-Za-z0-9][A-Za-z0-9-]*+(?<!-)");
     private static final Pattern ARN = Pattern.compile("arn:[^:]+:kms:[^:]+:[^:]+:(key|alias)/.+");
+
+    private static final Pattern WITH_VERSION = Pattern.compile("(.+)\\.v([1-9]\\d{0,8})");
 
     private final KeyService keys;
     private final String arnPrefix;
@@ -53,8 +56,16 @@ final class AwsCall implements AutoCloseable {
         return keys.operations().on(key).using(algorithm.choice);
     }
 
+    KeyOperations using(AwsKey key, AwsAlgorithm algorithm) {
+        return using(key.key(), algorithm).withVersion(key.version());
+    }
+
     String arn(AwsKey key) {
-        return arnPrefix + KEY + key.id();
+        return arn(key, key.chosen().number());
+    }
+
+    String arn(AwsKey key, int version) {
+        return arnPrefix + KEY + key.id() + (key.hasArnPerVersion() && version > 1 ? ".v" + version : "");
     }
 
     String aliasArn(String name) {
@@ -65,7 +76,8 @@ final class AwsCall implements AutoCloseable {
     AwsKey key(String reference) {
         String resource = resource(reference);
         if (resource.startsWith(KEY)) {
-            return withId(resource.substring(KEY.length()));
+            String id = resource.substring(KEY.length());
+            return reference.startsWith(arnPrefix) ? withArn(id) : withId(id);
         }
         String name = resource.substring(ALIAS.length());
         Key named = object(name).orElseThrow(() -> missing(name));
@@ -86,7 +98,30 @@ final class AwsCall implements AutoCloseable {
     }
 
     AwsKey refreshed(AwsKey cached) {
-        return described(keys.find(new KeySelector.WithHandle(cached.key().selected())), cached.id());
+        AwsKey now = described(keys.find(new KeySelector.WithHandle(cached.key().selected())), cached.id());
+        return cached.version() == KeyOperations.CURRENT
+                ? now
+                : now.inVersion(cached.version()).orElseThrow(() -> missing(cached.id()));
+    }
+
+    /** A version comes before a key whose name looks like one, so that a new key cannot take its ARN. */
+    private AwsKey withArn(String id) {
+        Matcher parts = WITH_VERSION.matcher(id);
+        Optional<AwsKey> version = parts.matches()
+                ? object(parts.group(1))
+                        .flatMap(AwsKey::of)
+                        .filter(AwsKey::hasArnPerVersion)
+                        .flatMap(it -> it.inVersion(Integer.parseInt(parts.group(2))))
+                : Optional.empty();
+        return version.orElseGet(() -> {
+            AwsKey key = withId(id);
+            return key.hasArnPerVersion()
+                    ? key.inVersion(1)
+                            .orElseThrow(
+                                    () -> AwsError.NOT_FOUND.because(
+                                            "This ARN names the first version of the key, which no longer exists. The key ID means its current version."))
+                    : key;
+        });
     }
 
     AwsKey withId(String id) {

@@ -5,8 +5,11 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.Obstacle;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.usage.UserAndTime;
+import io.craton.hsm.keys.KeyOperations;
+import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.transfer.DeferredImport;
 import io.craton.hsm.kms.aws.AwsAlgorithm.Usage;
 import java.util.ArrayList;
@@ -21,11 +24,16 @@ import org.jspecify.annotations.Nullable;
  * @param id the permanent name of the key, or else its present one
  * @param key its placeholder while it waits for its import
  * @param usages not empty; only other interfaces make keys with several
+ * @param version the one that an ARN names, or {@link KeyOperations#CURRENT}
  */
-record AwsKey(String id, Key key, AwsKeySpec spec, List<Usage> usages) {
+record AwsKey(String id, Key key, AwsKeySpec spec, List<Usage> usages, int version) {
     enum Origin {
         AWS_KMS,
         EXTERNAL
+    }
+
+    AwsKey(String id, Key key, AwsKeySpec spec, List<Usage> usages) {
+        this(id, key, spec, usages, KeyOperations.CURRENT);
     }
 
     /** Empty for secrets, aliases, and keys that AWS KMS does not have. */
@@ -47,6 +55,31 @@ record AwsKey(String id, Key key, AwsKeySpec spec, List<Usage> usages) {
         List<Usage> usages = new ArrayList<>(spec.usages);
         usages.removeIf(usage -> !isAllowed.test(usage.purpose));
         return usages.isEmpty() || id.isEmpty() ? Optional.empty() : Optional.of(new AwsKey(id, key, spec, usages));
+    }
+
+    /** Signatures, MACs and RSA ciphertexts name no version, so each version of their key has an ARN of its own. */
+    boolean hasArnPerVersion() {
+        return spec != AwsKeySpec.SYMMETRIC_DEFAULT;
+    }
+
+    /** Empty if the key has no such version, or if that is staged. */
+    Optional<AwsKey> inVersion(int number) {
+        return key.version(number)
+                .filter(it -> it.stage() != Key.Stage.STAGED)
+                .map(_ -> new AwsKey(id, key, spec, usages, number));
+    }
+
+    Key.Version chosen() {
+        return key.version(version).orElseGet(key::current);
+    }
+
+    /** The versions to try for a signature, MAC or ciphertext that names none. */
+    List<Integer> candidates(Operation operation) {
+        return version == KeyOperations.CURRENT ? KeyOperations.candidates(key, operation) : List.of(version);
+    }
+
+    Availability availability(KeyService keys) {
+        return version == KeyOperations.CURRENT ? keys.availability(key) : keys.availability(chosen());
     }
 
     Usage usage() {
@@ -108,7 +141,7 @@ record AwsKey(String id, Key key, AwsKeySpec spec, List<Usage> usages) {
     }
 
     AwsKey enabled() {
-        if (notDeleted().withMaterial().key.state() == KeyState.DISABLED) {
+        if (notDeleted().withMaterial().chosen().state() == KeyState.DISABLED) {
             throw AwsError.DISABLED.because("The key is disabled.");
         }
         return this;

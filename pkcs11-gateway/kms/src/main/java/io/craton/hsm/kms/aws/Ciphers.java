@@ -50,8 +50,7 @@ final class Ciphers {
             boolean dryRun)
             implements AwsMessage.WithOptions {}
 
-    private record Encrypted(String keyId, byte[] ciphertextBlob, AwsAlgorithm encryptionAlgorithm)
-            implements AwsMessage {}
+    record Encrypted(String keyId, byte[] ciphertextBlob, AwsAlgorithm encryptionAlgorithm) implements AwsMessage {}
 
     record Decrypted(String keyId, byte[] plaintext, AwsAlgorithm encryptionAlgorithm) implements AwsMessage {}
 
@@ -76,24 +75,23 @@ final class Ciphers {
             return cipher;
         }
 
-        String arn() {
-            return call.arn(key);
-        }
-
-        byte[] encrypt(byte[] plaintext) {
+        Encrypted encrypt(byte[] plaintext) {
             String uid = key.key().uid();
-            KeyOperations.Result result = call.using(key.key(), algorithm)
-                    .encrypt(key.id(), plaintext, version -> headed(uid, version, context));
-            return headed(uid, result.version(), result.value().toByteArray());
+            KeyOperations.Result result =
+                    call.using(key, algorithm).encrypt(key.id(), plaintext, version -> headed(uid, version, context));
+            return new Encrypted(
+                    call.arn(key, result.version()),
+                    headed(uid, result.version(), result.value().toByteArray()),
+                    algorithm);
         }
 
         /** Empty if no version decrypts it. */
         private Optional<Decrypted> decrypt(String uid, List<Integer> versions, byte[] ciphertext) {
             for (int version : versions) {
                 try {
-                    byte[] plaintext = call.using(key.key(), algorithm)
+                    byte[] plaintext = call.using(key, algorithm)
                             .decrypt(key.id(), version, ciphertext, headed(uid, version, context));
-                    return Optional.of(new Decrypted(arn(), call.secret(plaintext), algorithm));
+                    return Optional.of(new Decrypted(call.arn(key, version), call.secret(plaintext), algorithm));
                 } catch (Refusal refusal) {
                     if (!refusal.is(Fault.ENCRYPTED_DATA_INVALID)) {
                         throw refusal;
@@ -116,9 +114,8 @@ final class Ciphers {
 
     static AwsMessage encrypt(AwsCall call, Encrypt request) {
         byte[] plaintext = AwsMessage.sized("Plaintext", call.secret(request.plaintext()), MAX_PLAINTEXT_BYTES);
-        Cipher cipher =
-                Cipher.of(call, call.key(request.keyId()), request.encryptionAlgorithm(), request.encryptionContext());
-        return new Encrypted(cipher.arn(), cipher.encrypt(plaintext), cipher.algorithm());
+        return Cipher.of(call, call.key(request.keyId()), request.encryptionAlgorithm(), request.encryptionContext())
+                .encrypt(plaintext);
     }
 
     static Decrypted decrypt(AwsCall call, Decrypt request) {
@@ -130,7 +127,7 @@ final class Ciphers {
         if (!isSymmetric(request.encryptionAlgorithm())) {
             Cipher cipher =
                     named.orElseThrow(() -> Refusal.malformed("A ciphertext of an RSA key needs the ID of that key."));
-            return cipher.decrypt("", KeyOperations.candidates(cipher.key().key(), Operation.DECRYPT), blob)
+            return cipher.decrypt("", cipher.key().candidates(Operation.DECRYPT), blob)
                     .orElseThrow(AwsError::undecryptable);
         }
         ByteBuffer rest = ByteBuffer.wrap(blob);
@@ -172,9 +169,10 @@ final class Ciphers {
                         request.sourceEncryptionAlgorithm(),
                         null,
                         false));
+        Encrypted result = target.encrypt(source.plaintext());
         return new ReEncrypted(
-                target.arn(),
-                target.encrypt(source.plaintext()),
+                result.keyId(),
+                result.ciphertextBlob(),
                 target.algorithm(),
                 source.keyId(),
                 source.encryptionAlgorithm());

@@ -78,7 +78,8 @@ final class DataKeys {
         Ciphers.Cipher cipher = Ciphers.Cipher.of(call, call.key(request.keyId()), null, request.encryptionContext());
         byte[] key = call.secret(new byte[checked(bytes)]);
         ModuleRandom.fill(key);
-        return new Generated(cipher.arn(), cipher.encrypt(key), withPlaintext ? key : null);
+        Ciphers.Encrypted encrypted = cipher.encrypt(key);
+        return new Generated(encrypted.keyId(), encrypted.ciphertextBlob(), withPlaintext ? key : null);
     }
 
     static AwsMessage pair(AwsCall call, GeneratePair request, boolean withPlaintext) {
@@ -95,11 +96,12 @@ final class DataKeys {
         }
         SessionKeys.DataKeyPair pair = new SessionKeys(call.keys()).dataKeyPair(spec);
         byte[] key = call.secret(pair.privateKey());
+        Ciphers.Encrypted encrypted = cipher.encrypt(key);
         return new GeneratedPair(
-                cipher.arn(),
+                encrypted.keyId(),
                 request.keyPairSpec(),
                 pair.publicKey().toByteArray(),
-                cipher.encrypt(key),
+                encrypted.ciphertextBlob(),
                 withPlaintext ? key : null);
     }
 
@@ -112,11 +114,9 @@ final class DataKeys {
         Octets peer = Octets.wrap(AwsMessage.sized("PublicKey", request.publicKey(), MAX_PUBLIC_KEY_BYTES));
         AwsKey key = call.key(request.keyId()).usedFor(Usage.KEY_AGREEMENT, algorithm);
         var how = new KeyEstablishment.Derivation(peer, Octets.EMPTY, Octets.EMPTY);
-        byte[] secret = call.using(key.key(), algorithm)
-                .establishment()
-                .derive(key.id(), how, 0)
-                .secret();
-        return new Derived(call.arn(key), call.secret(secret), algorithm, key.origin());
+        KeyEstablishment.SharedSecret shared =
+                call.using(key, algorithm).establishment().derive(key.id(), how, 0);
+        return new Derived(call.arn(key, shared.version()), call.secret(shared.secret()), algorithm, key.origin());
     }
 
     private static int checked(int bytes) {

@@ -13,7 +13,6 @@ import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.StableIdentity;
-import io.craton.hsm.keys.KeyOperations;
 import io.craton.hsm.keys.transfer.DeferredImport;
 import io.craton.hsm.kms.aws.AwsAlgorithm.Usage;
 import java.time.Duration;
@@ -158,7 +157,7 @@ final class KeyManagement {
     }
 
     private static Described described(AwsCall call, AwsKey key) {
-        String state = key.state(call.keys().availability(key.key()));
+        String state = key.state(key.availability(call.keys()));
         return new Described(new Metadata(
                 AwsCall.ACCOUNT,
                 key.id(),
@@ -178,7 +177,7 @@ final class KeyManagement {
     static AwsMessage publicKey(AwsCall call, Describe request) {
         AwsKey key = call.key(request.keyId()).enabled();
         AwsError.unsupportedIf(key.spec().spec.type().isSecret(), "GetPublicKey with a symmetric key");
-        Octets info = call.keys().publicKey(key.key(), KeyOperations.CURRENT).info();
+        Octets info = call.keys().publicKey(key.key(), key.version()).info();
         return new Published(call.arn(key), info.toByteArray(), Abilities.of(key));
     }
 

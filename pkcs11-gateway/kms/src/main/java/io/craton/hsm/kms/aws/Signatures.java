@@ -1,6 +1,5 @@
 package io.craton.hsm.kms.aws;
 
-import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.keys.KeyOperations;
 import io.craton.hsm.kms.aws.AwsAlgorithm.Usage;
@@ -69,49 +68,51 @@ final class Signatures {
     static AwsMessage sign(AwsCall call, Sign request) {
         byte[] message = message(call, request.message());
         AwsKey key = call.key(request.keyId()).usedFor(Usage.SIGN_VERIFY, request.signingAlgorithm());
-        KeyOperations operations = call.using(key.key(), request.signingAlgorithm());
+        KeyOperations operations = call.using(key, request.signingAlgorithm());
         KeyOperations.Result signature = request.messageType() == MessageType.DIGEST
                 ? operations.signDigest(key.id(), message)
                 : operations.sign(key.id(), message);
-        return new Signed(call.arn(key), signature.value().toByteArray(), request.signingAlgorithm());
+        return new Signed(
+                call.arn(key, signature.version()), signature.value().toByteArray(), request.signingAlgorithm());
     }
 
     static AwsMessage verify(AwsCall call, Verify request) {
         byte[] message = message(call, request.message());
         byte[] signature = AwsMessage.sized("Signature", request.signature(), MAX_SIGNATURE_BYTES);
         AwsKey key = call.key(request.keyId()).usedFor(Usage.SIGN_VERIFY, request.signingAlgorithm());
-        KeyOperations operations = call.using(key.key(), request.signingAlgorithm());
-        requireValid(
+        KeyOperations operations = call.using(key, request.signingAlgorithm());
+        int valid = validVersion(
                 key,
                 AwsError.INVALID_SIGNATURE,
                 version -> request.messageType() == MessageType.DIGEST
                         ? operations.verifyDigest(key.id(), version, message, signature)
                         : operations.verify(key.id(), version, message, signature));
-        return new Verified(call.arn(key), true, request.signingAlgorithm());
+        return new Verified(call.arn(key, valid), true, request.signingAlgorithm());
     }
 
     static AwsMessage mac(AwsCall call, GenerateMac request) {
         byte[] message = message(call, request.message());
         AwsKey key = call.key(request.keyId()).usedFor(Usage.GENERATE_VERIFY_MAC, request.macAlgorithm());
-        Octets mac = call.using(key.key(), request.macAlgorithm())
-                .mac(key.id(), message)
-                .value();
-        return new GeneratedMac(call.arn(key), mac.toByteArray(), request.macAlgorithm());
+        KeyOperations.Result mac = call.using(key, request.macAlgorithm()).mac(key.id(), message);
+        return new GeneratedMac(call.arn(key, mac.version()), mac.value().toByteArray(), request.macAlgorithm());
     }
 
     static AwsMessage verifyMac(AwsCall call, VerifyMac request) {
         byte[] message = message(call, request.message());
         byte[] mac = AwsMessage.sized("Mac", request.mac(), MAX_SIGNATURE_BYTES);
         AwsKey key = call.key(request.keyId()).usedFor(Usage.GENERATE_VERIFY_MAC, request.macAlgorithm());
-        KeyOperations operations = call.using(key.key(), request.macAlgorithm());
-        requireValid(key, AwsError.INVALID_MAC, version -> operations.verifyMac(key.id(), version, message, mac));
-        return new VerifiedMac(call.arn(key), true, request.macAlgorithm());
+        KeyOperations operations = call.using(key, request.macAlgorithm());
+        int valid = validVersion(
+                key, AwsError.INVALID_MAC, version -> operations.verifyMac(key.id(), version, message, mac));
+        return new VerifiedMac(call.arn(key, valid), true, request.macAlgorithm());
     }
 
-    private static void requireValid(AwsKey key, AwsError error, Predicate<Integer> verifies) {
-        if (KeyOperations.candidates(key.key(), Operation.VERIFY).stream().noneMatch(verifies)) {
-            throw error.because("The signature or MAC does not match the message, the key and the algorithm.");
-        }
+    private static int validVersion(AwsKey key, AwsError error, Predicate<Integer> verifies) {
+        return key.candidates(Operation.VERIFY).stream()
+                .filter(verifies)
+                .findFirst()
+                .orElseThrow(() ->
+                        error.because("The signature or MAC does not match the message, the key and the algorithm."));
     }
 
     private static byte[] message(AwsCall call, byte[] message) {

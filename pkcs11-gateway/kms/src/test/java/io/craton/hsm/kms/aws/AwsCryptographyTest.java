@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.keys.KeyOperations;
@@ -149,6 +152,31 @@ class AwsCryptographyTest {
         client.verify(key, "ECDSA_SHA_256", signatures.get(1)).ok();
         fixture.keys().states().set(client.stored(key + ".v2"), KeyState.COMPROMISED, "test");
         client.verify(key, "ECDSA_SHA_256", signatures.get(1)).fails("KMSInvalidSignature");
+    }
+
+    @Test
+    void keepsThePublicKeyBehindAnArnWhenAnotherInterfaceRotatesItsKey() {
+        Key key = fixture.keys().generate("web", AwsKeySpec.ECC_NIST_P256.spec, KeyProperties.DEFAULT);
+        Reply first = client.on("web", "GetPublicKey");
+        String arn = first.text("KeyId");
+
+        fixture.keys().rotate(key, Duration.ofDays(1));
+        Reply second = client.on("alias/web", "GetPublicKey");
+        fixture.keys().generate("web.v2", AwsKeySpec.ECC_NIST_P256.spec, KeyProperties.DEFAULT);
+
+        assertThat(second.text("KeyId")).isEqualTo(arn + ".v2");
+        assertThat(client.on(arn, "GetPublicKey").bytes("PublicKey")).isEqualTo(first.bytes("PublicKey"));
+        assertThat(client.on(arn + ".v2", "GetPublicKey").bytes("PublicKey"))
+                .isEqualTo(second.bytes("PublicKey"))
+                .isNotEqualTo(first.bytes("PublicKey"));
+        byte[] signature = client.sign(arn, "ECDSA_SHA_256").bytes("Signature");
+        assertThat(client.verify("web", "ECDSA_SHA_256", signature).text("KeyId"))
+                .isEqualTo(arn);
+        client.verify(arn + ".v2", "ECDSA_SHA_256", signature).fails("KMSInvalidSignature");
+        assertThat(client.sign("web", "ECDSA_SHA_256").text("KeyId")).isEqualTo(arn + ".v2");
+
+        fixture.keys().destroy(key, false);
+        client.on(arn, "GetPublicKey").fails("NotFound", "first version");
     }
 
     @ParameterizedTest

@@ -118,7 +118,7 @@ class RotationContractTest {
 
     @ParameterizedTest
     @EnumSource(names = {"P256", "HMAC"})
-    void letsOnlyAnOperatorChangeTheKeyBehindAnArn(KeyKind kind) {
+    void letsOnlyAnOperatorRotateASigningKeyOfAws(KeyKind kind) {
         client(Protocol.AWS).create(name, kind).value();
 
         assertThat(client(Protocol.AZURE).create(name, kind).status()).isEqualTo(Status.REFUSED);
