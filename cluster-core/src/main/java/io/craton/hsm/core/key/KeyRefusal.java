@@ -10,8 +10,8 @@ import java.util.List;
 public enum KeyRefusal implements Reason.WithFault {
     NO_SUCH_KEY(Fault.OBJECT_HANDLE_INVALID, "The key does not exist."),
     AMBIGUOUS("Several keys have this name or ID. Select one by its handle."),
-    NAME_TAKEN("The token already has a key with this name. Rotate that key, or choose another name."),
-    ID_TAKEN("The token already has a key with this ID. Choose another ID."),
+    NAME_TAKEN("The token already has a key with this name."),
+    ID_TAKEN("The token already has a key with this ID."),
     NOT_GRANTED("The grants of the application do not allow this change of the key."),
     NOT_A_KEY("This needs a private, public or secret key."),
     NOT_DESTROYABLE("A part of the key is marked as not destroyable."),

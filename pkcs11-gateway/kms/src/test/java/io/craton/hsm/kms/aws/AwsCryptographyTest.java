@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
-import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.KeyOperations;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.aws.AwsClient.Reply;
@@ -162,7 +165,10 @@ class AwsCryptographyTest {
 
         fixture.keys().rotate(key, Duration.ofDays(1));
         Reply second = client.on("alias/web", "GetPublicKey");
-        fixture.keys().generate("web.v2", AwsKeySpec.ECC_NIST_P256.spec, KeyProperties.DEFAULT);
+        Key other = fixture.keys().generate("other", AwsKeySpec.ECC_NIST_P256.spec, KeyProperties.DEFAULT);
+        Template label = Template.of(
+                Attributes.builder().putText(AttributeType.LABEL, "web.v2").build());
+        fixture.keys().token().inSession(session -> new HsmRequest.SetAttributes(session, other.selected(), label));
 
         assertThat(second.text("KeyId")).isEqualTo(arn + ".v2");
         assertThat(client.on(arn, "GetPublicKey").bytes("PublicKey")).isEqualTo(first.bytes("PublicKey"));
