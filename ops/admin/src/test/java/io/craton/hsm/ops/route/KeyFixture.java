@@ -43,6 +43,7 @@ import io.craton.hsm.ops.route.key.KeyRoutes;
 import io.craton.hsm.ops.route.key.UsageResource;
 import io.craton.hsm.ops.route.token.DeviceResource;
 import io.craton.hsm.ops.route.token.SlotResource;
+import io.craton.hsm.ops.route.token.TokenResource;
 import io.craton.hsm.ops.route.token.UnattendedResource;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -65,6 +66,9 @@ public final class KeyFixture implements AutoCloseable {
     private final Fixture fixture;
     private final int slot;
     private final String session;
+
+    public static final Operator SECURITY_OFFICER = new Operator(
+            new OperatorId("certificate", "sam"), Set.of(Role.SECURITY_OFFICER), SecondFactorUse.NOT_REQUIRED);
 
     public final RouteCaller.Caller caller = new RouteCaller.Caller(
             new Operator(
@@ -108,6 +112,7 @@ public final class KeyFixture implements AutoCloseable {
     private static List<Route<?, ?>> routes(Fixture fixture) {
         return Stream.of(
                         new SlotResource(fixture).routes(),
+                        new TokenResource(fixture).routes(),
                         new DeviceResource(fixture).routes(),
                         new UnattendedResource(fixture).routes(),
                         new TokenSessionResource(fixture, fixture.sessions).routes(),
@@ -127,10 +132,8 @@ public final class KeyFixture implements AutoCloseable {
     }
 
     public Reply asSecurityOfficer(AdminOperation operation, Map<String, ?> fields) {
-        Operator officer = new Operator(
-                new OperatorId("certificate", "sam"), Set.of(Role.SECURITY_OFFICER), SecondFactorUse.NOT_REQUIRED);
         return api.ask(
-                new RouteCaller.Caller(officer, "192.0.2.2"),
+                new RouteCaller.Caller(SECURITY_OFFICER, "192.0.2.2"),
                 operation,
                 Map.of("slot", Integer.toString(slot)),
                 Map.of(),

@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.ops.console.page.Assets;
 import io.craton.hsm.ops.console.page.ConsoleSession;
+import io.craton.hsm.ops.console.page.Form;
+import io.craton.hsm.ops.console.page.FormResult;
 import io.craton.hsm.ops.console.page.PageRequest;
 import io.craton.hsm.ops.console.page.PageWriter;
 import io.craton.hsm.ops.console.page.Routes;
 import io.craton.hsm.ops.console.page.SignedInRequest;
+import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.KeyFixture;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -24,6 +28,30 @@ class TokenPagesTest {
 
             assertThat(page(routes, request, "/slots", "0")).contains("href=\"/slots/0\"", "no objects", "ready");
             assertThat(page(routes, request, "/slots/{slot}", "0")).contains("Serial number", "Attended.", "1 open");
+        }
+    }
+
+    @Test
+    void keepsALaterChangeOfThePolicyWhenAnOldFormIsSent() throws IOException {
+        try (KeyFixture keys = new KeyFixture()) {
+            Routes routes = new Routes(keys.api);
+            new TokenPages(keys.api, new PageWriter(keys.node(), "test", Assets.load())).addTo(routes);
+            RouteCaller.Caller officer = new RouteCaller.Caller(KeyFixture.SECURITY_OFFICER, "192.0.2.2");
+            SignedInRequest request = new SignedInRequest(new ConsoleSession(officer, "form"), officer);
+
+            changePolicy(routes, request, "keyPolicy=compatible&shownAllow=&allow[]=weak-rsa&allow[]=sha1-signing");
+            changePolicy(routes, request, "keyPolicy=strict&shownAllow=sha1-signing");
+
+            assertThat(page(routes, request, "/slots/{slot}", "0")).contains("compatible, allows weak-rsa<");
+        }
+    }
+
+    private static void changePolicy(Routes routes, SignedInRequest request, String fields) {
+        try (Form form = Form.read(("shownKeyPolicy=strict&" + fields).getBytes(StandardCharsets.UTF_8))
+                .orElseThrow()) {
+            assertThat(Objects.requireNonNull(routes.forms().get("/slots/{slot}/policy"))
+                            .handle(request.with(form), new PageRequest(Map.of("slot", "0"), Map.of(), false)))
+                    .isInstanceOf(FormResult.Done.class);
         }
     }
 

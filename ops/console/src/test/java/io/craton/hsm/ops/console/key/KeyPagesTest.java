@@ -300,6 +300,23 @@ class KeyPagesTest {
     }
 
     @Test
+    void undoesARotationAndRenamesTheKey() {
+        String key = keys.generate("ec", "tls");
+        open();
+        assertThat(post("/slots/{slot}/keys/{key}/rotate", "0", key, "overlap=1d"))
+                .isInstanceOf(FormResult.Done.class);
+
+        assertThat(post("/slots/{slot}/keys/{key}/undo-rotation", "0", "name:tls", "overlap=1d"))
+                .isInstanceOf(FormResult.Done.class);
+        assertThat(post("/slots/{slot}/keys/{key}/rename", "0", "name:tls", "label=web"))
+                .isInstanceOf(FormResult.Done.class);
+
+        assertThat(page("/slots/{slot}/keys/{key}", "name:web", Map.of())).contains("1 (current)");
+        assertThat(page("/slots/{slot}/keys/{key}", "name:web", Map.of("view", "versions")))
+                .contains("web.v2");
+    }
+
+    @Test
     void storesReadsAndDestroysTheVersionsOfASecret() {
         open();
         assertThat(page("/keys", "", Map.of())).contains("Store secret");
