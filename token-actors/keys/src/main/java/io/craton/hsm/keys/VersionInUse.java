@@ -197,9 +197,9 @@ public final class VersionInUse {
         if (constrained.isPresent()) {
             return constrained.get();
         }
-        boolean isStopped =
-                call.names().keyState().filter(it -> !it.permits(operation)).isPresent();
-        if (Denial.of(refused).isPresent() || (refused.reason(KeyRule.class).isPresent() && !isStopped)) {
+        boolean hasOwnWords = refused.isRefused(KeyRule.MECHANISM_NOT_ALLOWED)
+                || call.names().keyState().filter(it -> !it.permits(operation)).isPresent();
+        if (Denial.of(refused).isPresent() || (refused.reason(KeyRule.class).isPresent() && !hasOwnWords)) {
             return token.explained(refused, call);
         }
         if (fault == Fault.MECHANISM_INVALID && token.device().isPresent()) {

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.SoftHsm;
@@ -118,9 +119,12 @@ class LostKeyCheckTest {
     void showsAKeyAsDisabledWhileItsDeviceIsDown() {
         String key = keys.generate("ec", "web");
         isDown = true;
-        custodian.refresh();
 
-        assertThat(availability(key)).contains("\"disabled\"", "[\"device-down\"]");
+        // The reply to a request from before the outage marks the device as up until the next refresh.
+        await().untilAsserted(() -> {
+            custodian.refresh();
+            assertThat(availability(key)).contains("\"disabled\"", "[\"device-down\"]");
+        });
         assertThat(signs(key)).isFalse();
         assertThat(findings()).isEmpty();
 

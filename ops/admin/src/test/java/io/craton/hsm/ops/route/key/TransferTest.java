@@ -32,6 +32,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.formats.statement.TransferFile;
 import io.craton.hsm.keys.NewObjects;
@@ -216,7 +217,7 @@ public class TransferTest {
                         new OperationSpec(Mechanism.RSA_PKCS_OAEP, parameters.oaep(), key),
                         new byte[384],
                         Template.of(aes))))
-                .isEqualTo(Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED));
+                .isEqualTo(Outcome.refused(KeyRule.MECHANISM_NOT_ALLOWED));
     }
 
     @Test
