@@ -285,9 +285,12 @@ class ApprovedModeIT {
                 + "'ciphertextDataIntegrityValueAlgorithm':'SHA_256'}";
         String ekm =
                 "{'request_context':{'correlation_id':'1','pool_name':'p'},'alg':'A256KWP','value':'" + digest + "'}";
-shell("eval \"$($0/bin/craton env)\"; $0/bin/craton-admin key generate --type aes --label azure-root" + " --token craton-demo --pin-file user.pin").succeeds();
+        shell("eval \"$($0/bin/craton env)\"; $0/bin/craton-admin key generate --type aes --label azure-root"
+                        + " --token craton-demo --pin-file user.pin")
+                .succeeds();
 
-assertThat(List.of( curl(AWS, "Sign", sign.formatted("web", "RAW", digest)),
+        assertThat(List.of(
+                        curl(AWS, "Sign", sign.formatted("web", "RAW", digest)),
                         curl(AWS, "GenerateDataKey", "{'KeyId':'alias/orders','KeySpec':'AES_256'}"),
                         curl(XKS, "/keys/orders/encrypt", xks),
                         curl(
