@@ -23,6 +23,7 @@ import io.craton.hsm.core.hsm.StageClock;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.crypto.CryptoModule;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -225,6 +226,33 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("org.apache.ratis..", "org.rocksdb.."))
                 .allowEmptyShould(true)
+                .check(classes);
+    }
+
+    /** Other modules open only their own records, for codecs and for the audit log. */
+    @Test
+    void opensPrivateMembersOnlyInTheListedClasses() {
+        noClasses()
+                .that(
+                        not(
+                                nameMatching(
+                                        ROOT
+                                                + "(raft.workaround.PrivateMember|actors.wire.Record(Part|Shape)|ops.http.ApiJson|ops.route.RequestText)(\\$.*)?")))
+                .should()
+                .accessTargetWhere(describe(
+                        "it opens a private member",
+                        access -> access.getName().matches("setAccessible|trySetAccessible|privateLookupIn")))
+                .check(classes);
+    }
+
+    @Test
+    void usesDynamicProxiesOnlyAroundRatisAndJmx() {
+        noClasses()
+                .that(not(resideInAPackage(ROOT + "raft.workaround")))
+                .and()
+                .doNotHaveFullyQualifiedName(ROOT + "ops.jmx.CallGuard")
+                .should()
+                .dependOnClassesThat(equivalentTo(Proxy.class))
                 .check(classes);
     }
 

@@ -1,7 +1,6 @@
 package io.craton.hsm.raft.election;
 
-import static io.craton.hsm.raft.RatisFields.field;
-
+import io.craton.hsm.raft.workaround.RatisElections;
 import java.time.Duration;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -75,17 +74,10 @@ public final class AdaptiveTimeouts implements AutoCloseable {
         return Duration.ofNanos(delays.delayNanos(System.nanoTime()));
     }
 
-    /**
-     * Makes a replica read its timeouts from this object. Ratis 3.3.0 has no API for this, so its field is set by
-     * reflection.
-     */
+    /** Makes a replica read its timeouts from this object. */
     public void install(RaftServer.Division division) {
         leaders.add(division.getMemberId().getGroupId(), division.getInfo()::getCurrentTerm);
-        try {
-            field(division, "divisionProperties").set(division, new Properties(division.properties()));
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("unsupported Ratis version: cannot override its election timeouts", e);
-        }
+        RatisElections.setTimeouts(division, new Properties(division.properties()));
     }
 
     /** Call only after the replicas have stopped: without the timer, all timeouts grow. */

@@ -1,6 +1,7 @@
 package io.craton.hsm.raft.election;
 
 import io.craton.hsm.raft.GroupId;
+import io.craton.hsm.raft.workaround.RatisElections;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Proxy;
@@ -58,7 +59,6 @@ public final class LeaderWatch implements ServerInterceptor {
     private final Duration shortestTimeout;
     private final AdaptiveTimeouts timeouts;
     private final Recoveries recoveries;
-    private final FollowerControl control = new FollowerControl();
     private final Map<RaftGroupId, Replica> replicas = new ConcurrentHashMap<>();
 
     public LeaderWatch(ElectionTimeouts base, AdaptiveTimeouts timeouts, Recoveries recoveries) {
@@ -75,7 +75,7 @@ public final class LeaderWatch implements ServerInterceptor {
     /** Call in every heartbeat interval. */
     public void checkSilence() {
         for (Replica replica : replicas.values()) {
-            if (control.isIdleFor(replica.division, shortestTimeout)) {
+            if (RatisElections.isIdleFor(replica.division, shortestTimeout)) {
                 replica.suspect(replica.watchesSilence, replica::watchSilence);
             }
         }
@@ -191,7 +191,7 @@ public final class LeaderWatch implements ServerInterceptor {
                     .map(peer -> peer.getId().toString())
                     .toList();
             EarlyElection.Follower follower =
-                    control.inTerm(division, term, () -> isRecent(vote, name -> !name.equals(leader)));
+                    FollowerControl.inTerm(division, term, () -> isRecent(vote, name -> !name.equals(leader)));
             return new EarlyElection(
                     follower, division.getId().toString(), leader, voters, name -> isRecent(refused, name::equals));
         }
@@ -212,7 +212,7 @@ public final class LeaderWatch implements ServerInterceptor {
 
         boolean hadContactWithin(Duration limit) {
             if (!division.getInfo().isLeader()) {
-                return division.getInfo().getLeaderId() != null && !control.isIdleFor(division, limit);
+                return division.getInfo().getLeaderId() != null && !RatisElections.isIdleFor(division, limit);
             }
             Collection<RaftPeer> voters = division.getRaftConf().getCurrentPeers();
             long answering = division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()

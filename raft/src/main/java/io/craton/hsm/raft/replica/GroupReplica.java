@@ -16,6 +16,8 @@ import io.craton.hsm.raft.storage.JournalCodec;
 import io.craton.hsm.raft.storage.JournalOp;
 import io.craton.hsm.raft.storage.JournalStateMachine;
 import io.craton.hsm.raft.storage.JournalStore;
+import io.craton.hsm.raft.workaround.DroppedFollowers;
+import io.craton.hsm.raft.workaround.RatisTransfers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

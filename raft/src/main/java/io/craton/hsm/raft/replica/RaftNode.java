@@ -14,6 +14,7 @@ import io.craton.hsm.raft.membership.MembersListener;
 import io.craton.hsm.raft.membership.MembersTracker;
 import io.craton.hsm.raft.membership.MembershipChange;
 import io.craton.hsm.raft.storage.Refounding;
+import io.craton.hsm.raft.workaround.RatisStaging;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

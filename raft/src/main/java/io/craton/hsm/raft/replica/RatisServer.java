@@ -10,7 +10,6 @@ import io.craton.hsm.raft.election.ElectionTimeouts;
 import io.craton.hsm.raft.election.ElectionTimers;
 import io.craton.hsm.raft.election.Followers;
 import io.craton.hsm.raft.election.LeaderWatch;
-import io.craton.hsm.raft.election.LearnerTimers;
 import io.craton.hsm.raft.election.Recoveries;
 import io.craton.hsm.raft.membership.GroupMembers;
 import io.craton.hsm.raft.membership.PeerRecords;
@@ -19,10 +18,14 @@ import io.craton.hsm.raft.storage.Disk;
 import io.craton.hsm.raft.storage.JournalStateMachine;
 import io.craton.hsm.raft.storage.PeerMemory;
 import io.craton.hsm.raft.storage.ReplicaHost;
-import io.craton.hsm.raft.transport.RatisChannels;
 import io.craton.hsm.raft.transport.TermService;
+import io.craton.hsm.raft.workaround.LatchedSignal;
+import io.craton.hsm.raft.workaround.LearnerTimers;
+import io.craton.hsm.raft.workaround.MetadataRace;
+import io.craton.hsm.raft.workaround.PrivateMember;
+import io.craton.hsm.raft.workaround.RatisChannels;
+import io.craton.hsm.raft.workaround.RatisLog;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -120,27 +123,13 @@ final class RatisServer implements AutoCloseable {
                 return startOnce(settings, settling);
             } catch (RaftStartException e) {
                 // Each group may turn out to be damaged once.
-                boolean isRepeatable = e.getCause() instanceof ReplicaStart.Marked || isMetadataRace(e);
+                boolean isRepeatable = e.getCause() instanceof ReplicaStart.Marked || MetadataRace.isCauseOf(e);
                 if (attempt > START_ATTEMPTS + settings.tokenGroups() || !isRepeatable) {
                     throw e;
                 }
                 LOG.warn("retrying the start of the Raft server: {}", e.getMessage());
             }
         }
-    }
-
-    /**
-     * In Ratis 3.3.0, two threads can replace the metadata of a new group at the same time through one temporary file.
-     * The second thread then fails because the file is gone.
-     */
-    static boolean isMetadataRace(Throwable failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof NoSuchFileException
-                    && String.valueOf(cause.getMessage()).contains("raft-meta.conf.tmp")) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private static RatisServer startOnce(RaftSettings settings, Duration settling) {
@@ -150,6 +139,7 @@ final class RatisServer implements AutoCloseable {
         DataDirectory directory = DataDirectory.prepare(settings);
         RatisServer starting;
         try {
+            PrivateMember.requireAll();
             starting = new RatisServer(settings, directory, settling);
         } catch (IOException | RuntimeException e) {
             throw StartFailures.refused(settings, e);

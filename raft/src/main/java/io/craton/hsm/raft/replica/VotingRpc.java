@@ -1,7 +1,7 @@
 package io.craton.hsm.raft.replica;
 
 import io.craton.hsm.raft.election.Recoveries;
-import io.craton.hsm.raft.transport.RatisChannels;
+import io.craton.hsm.raft.workaround.RatisChannels;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Collection;

@@ -34,13 +34,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe. Snapshots are built one at a time, while entries are applied.
  */
-final class CheckpointStorage implements StateMachineStorage {
+public final class CheckpointStorage implements StateMachineStorage {
     static final String MD5_SUFFIX = MD5FileUtil.MD5_SUFFIX;
     /** The suffix that Ratis appends to the name of the directory it replaces. */
     private static final String ASIDE = ".tmp";
 
     /** Name prefix of the directories in which Ratis receives snapshots. */
-    static final String RECEIVED = "snapshot-";
+    public static final String RECEIVED = "snapshot-";
 
     private static final Pattern NAME = Pattern.compile("checkpoint\\.(\\d{1,18})_(\\d{1,18})");
 

@@ -142,7 +142,7 @@ public final class Disk {
     }
 
     /** Forces a file or a directory's entries to the disk. */
-    void sync(Path path) throws IOException {
+    public void sync(Path path) throws IOException {
         hook.beforeStep("sync " + path);
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);

@@ -1,6 +1,5 @@
 package io.craton.hsm.raft.replica;
 
-import static io.craton.hsm.raft.RatisFields.field;
 import static io.craton.hsm.raft.replica.TestCluster.G1;
 import static io.craton.hsm.raft.replica.TestCluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,13 +9,12 @@ import io.craton.hsm.raft.RaftMember;
 import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.membership.MembershipChange.AddLearner;
 import io.craton.hsm.raft.membership.MembershipChange.Promote;
+import io.craton.hsm.raft.workaround.RatisLeaders;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -106,7 +104,7 @@ class StuckLeaderTest {
 
     /** Ratis restarts an appender after an error, and drops it when a node cannot be added, after seven seconds. */
     private void dropTarget() throws ReflectiveOperationException {
-        leaderState().restart(appender());
+        RatisLeaders.state(leader.replica(G1).division()).restart(appender());
         assertDoesNotAnswer(addUnreachableNode(leader));
     }
 
@@ -138,17 +136,7 @@ class StuckLeaderTest {
                 .orElseThrow();
     }
 
-    @SuppressWarnings("unchecked")
     private List<LogAppender> appenders() throws ReflectiveOperationException {
-        return (List<LogAppender>) read(read(leaderState(), "senders"), "senders");
-    }
-
-    private LeaderState leaderState() throws ReflectiveOperationException {
-        return (LeaderState) Objects.requireNonNull(
-                RatisStaging.leaderState(leader.replica(G1).division()));
-    }
-
-    private static Object read(Object owner, String name) throws ReflectiveOperationException {
-        return field(owner, name).get(owner);
+        return RatisLeaders.appenders(leader.replica(G1).division());
     }
 }

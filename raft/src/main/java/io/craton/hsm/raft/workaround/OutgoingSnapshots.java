@@ -1,4 +1,4 @@
-package io.craton.hsm.raft.transport;
+package io.craton.hsm.raft.workaround;
 
 import java.lang.ref.WeakReference;
 import java.time.Duration;

@@ -1,6 +1,4 @@
-package io.craton.hsm.raft.replica;
-
-import static io.craton.hsm.raft.RatisFields.field;
+package io.craton.hsm.raft.workaround;
 
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -15,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  * target has just died or is a {@linkplain DroppedFollowers dropped follower} ({@code TransferLeadership.start},
  * 3.3.0). The leader would then refuse all writes and transfers for the rest of its term. Thread-safe.
  */
-final class RatisTransfers {
+public final class RatisTransfers {
     private RatisTransfers() {}
 
     /** When the result completes, in any way, {@code request} is no longer pending. */
-    static CompletableFuture<RaftClientReply> start(RaftServer.Division division, TransferLeadershipRequest request)
-            throws IOException {
+    public static CompletableFuture<RaftClientReply> start(
+            RaftServer.Division division, TransferLeadershipRequest request) throws IOException {
         return division.getRaftServer()
                 .transferLeadershipAsync(request)
                 .whenComplete((_, _) -> removeIfPending(division, request))
@@ -28,17 +26,12 @@ final class RatisTransfers {
     }
 
     private static void removeIfPending(RaftServer.Division division, TransferLeadershipRequest request) {
-        try {
-            Object transfers = field(division, "transferLeadership").get(division);
-            @SuppressWarnings("unchecked") // only null is written
-            AtomicReference<@Nullable Object> pending = (AtomicReference<@Nullable Object>)
-                    field(transfers, "pending").get(transfers);
-            Object transfer = pending.get();
-            if (transfer != null && request.equals(field(transfer, "request").get(transfer))) {
-                pending.compareAndSet(transfer, null);
-            }
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("unsupported Ratis version: cannot read its leadership transfer", e);
+        @SuppressWarnings("unchecked") // only null is written
+        AtomicReference<@Nullable Object> pending = (AtomicReference<@Nullable Object>)
+                PrivateMember.TRANSFERS_PENDING.get(PrivateMember.SERVER_TRANSFERS.get(division));
+        Object transfer = pending.get();
+        if (transfer != null && request.equals(PrivateMember.TRANSFER_REQUEST.get(transfer))) {
+            pending.compareAndSet(transfer, null);
         }
     }
 }

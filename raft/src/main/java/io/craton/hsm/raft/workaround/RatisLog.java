@@ -1,10 +1,7 @@
-package io.craton.hsm.raft.replica;
-
-import static io.craton.hsm.raft.RatisFields.field;
+package io.craton.hsm.raft.workaround;
 
 import io.craton.hsm.raft.storage.VoteFiles;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
@@ -15,8 +12,8 @@ import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.server.storage.RaftStorageMetadataFile;
 import org.apache.ratis.util.AwaitToRun;
 
-/** Corrects how the log of Ratis 3.3.0 behaves on a failing disk. It has no API for this, so reflection is used. */
-final class RatisLog {
+/** Corrects how the log of Ratis 3.3.0 behaves on a failing disk. */
+public final class RatisLog {
     private RatisLog() {}
 
     /**
@@ -26,19 +23,13 @@ final class RatisLog {
      *
      * @param failed is told when a vote cannot be stored; the replica must then stop
      */
-    static void open(RaftServer.Division division, RaftStorage storage, Consumer<IOException> failed)
+    public static void open(RaftServer.Division division, RaftStorage storage, Consumer<IOException> failed)
             throws IOException {
         Votes votes = new Votes(storage, failed);
         votes.write(storage.getMetadataFile().getMetadata());
-        try {
-            Object state = field(division, "state").get(division);
-            Object log = ((Supplier<?>) field(state, "log").get(state)).get();
-            field(log, "storage").set(log, votes);
-            Field eviction = field(log, "cacheEviction");
-            eviction.set(log, new Eviction((AwaitToRun) eviction.get(log)));
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("unsupported Ratis version: cannot correct its log", e);
-        }
+        Object log = ((Supplier<?>) PrivateMember.STATE_LOG.get(PrivateMember.SERVER_STATE.get(division))).get();
+        PrivateMember.LOG_STORAGE.set(log, votes);
+        PrivateMember.LOG_EVICTION.set(log, new Eviction((AwaitToRun) PrivateMember.LOG_EVICTION.get(log)));
     }
 
     /** Closing a log waits for its eviction thread, under a lock that the thread may need. This removes the wait. */

@@ -1,7 +1,7 @@
-package io.craton.hsm.raft.replica;
+package io.craton.hsm.raft.workaround;
 
 /** Detects that a leader does not replicate to a member, for longer than a reconnection explains. Not thread-safe. */
-final class DroppedFollowers {
+public final class DroppedFollowers {
     /** Number of consecutive checks; about five seconds. */
     static final int CHECKS = 10;
 
@@ -12,7 +12,7 @@ final class DroppedFollowers {
      *
      * @return true if followers were missing in {@value #CHECKS} consecutive checks; the count then restarts
      */
-    boolean check(boolean isMissing) {
+    public boolean check(boolean isMissing) {
         missingChecks = isMissing ? missingChecks + 1 : 0;
         boolean dropped = missingChecks == CHECKS;
         if (dropped) {

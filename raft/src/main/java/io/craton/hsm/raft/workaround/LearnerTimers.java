@@ -1,4 +1,4 @@
-package io.craton.hsm.raft.election;
+package io.craton.hsm.raft.workaround;
 
 import java.util.Arrays;
 import java.util.Objects;

@@ -1,5 +1,7 @@
-package io.craton.hsm.raft.storage;
+package io.craton.hsm.raft.workaround;
 
+import io.craton.hsm.raft.storage.CheckpointStorage;
+import io.craton.hsm.raft.storage.Disk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,17 +11,18 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.MD5FileUtil;
 
 /**
  * Tends the files of the snapshot that one replica receives. Ratis would keep those of every interrupted transfer, and
  * syncing gigabytes at the end would take longer than the leader waits. Thread-safe.
  */
-public final class IncomingSnapshot {
+final class IncomingSnapshot {
     private final Set<Path> synced = new HashSet<>();
     private String current = "";
 
     /** Passes a chunk to Ratis, which stores it under {@code temporary}. */
-    public synchronized InstallSnapshotReplyProto receive(
+    synchronized InstallSnapshotReplyProto receive(
             RaftServer server, Path temporary, InstallSnapshotRequestProto request) throws IOException {
         var chunk = request.getSnapshotChunk();
         String name = CheckpointStorage.RECEIVED + chunk.getRequestId();
@@ -51,7 +54,7 @@ public final class IncomingSnapshot {
         for (Path checkpoint : Disk.entries(received)) {
             for (Path file : Disk.entries(checkpoint)) {
                 if (!synced.contains(file)
-                        && Files.exists(file.resolveSibling(file.getFileName() + CheckpointStorage.MD5_SUFFIX))) {
+                        && Files.exists(file.resolveSibling(file.getFileName() + MD5FileUtil.MD5_SUFFIX))) {
                     Disk.REAL.sync(file);
                     synced.add(file);
                 }

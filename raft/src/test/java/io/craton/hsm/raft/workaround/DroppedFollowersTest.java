@@ -1,4 +1,4 @@
-package io.craton.hsm.raft.replica;
+package io.craton.hsm.raft.workaround;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,13 +1,10 @@
-package io.craton.hsm.raft.transport;
-
-import static io.craton.hsm.raft.RatisFields.field;
+package io.craton.hsm.raft.workaround;
 
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
-import org.jspecify.annotations.Nullable;
 
 /** The outgoing connections of Ratis, two for each peer. It has no API for them, so they are reached by reflection. */
 public final class RatisChannels {
@@ -30,23 +27,13 @@ public final class RatisChannels {
     }
 
     private static void forEach(GrpcServicesImpl services, Consumer<ManagedChannel> action) {
-        if (read(services.getProxies(), "peers") instanceof Map<?, ?> peers) {
-            for (Object peer : peers.values()) {
-                Object client = read(peer, "proxy");
-                for (String name : List.of("channel", "hbChannel")) {
-                    if (client != null && read(client, name) instanceof ManagedChannel channel) {
-                        action.accept(channel);
-                    }
+        for (Object peer : ((Map<?, ?>) PrivateMember.PROXIES_PEERS.get(services.getProxies())).values()) {
+            Object client = PrivateMember.PEER_CLIENT.getOrNull(peer);
+            for (PrivateMember field : List.of(PrivateMember.CLIENT_CHANNEL, PrivateMember.CLIENT_HEARTBEAT_CHANNEL)) {
+                if (client != null && field.getOrNull(client) instanceof ManagedChannel channel) {
+                    action.accept(channel);
                 }
             }
-        }
-    }
-
-    private static @Nullable Object read(Object owner, String name) {
-        try {
-            return field(owner, name).get(owner);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("unsupported Ratis version: cannot reach its connections", e);
         }
     }
 }

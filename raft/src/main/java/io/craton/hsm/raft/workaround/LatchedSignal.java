@@ -1,8 +1,5 @@
-package io.craton.hsm.raft.replica;
+package io.craton.hsm.raft.workaround;
 
-import static io.craton.hsm.raft.RatisFields.field;
-
-import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -14,31 +11,24 @@ import org.apache.ratis.util.AwaitForSignal;
  * the entry then waits for the next heartbeat or poll. This one is kept until the next wait. Thread-safe, for one
  * waiting thread.
  */
-final class LatchedSignal extends AwaitForSignal {
+public final class LatchedSignal extends AwaitForSignal {
     /** Ratis 3.3.0 signals every event that the applying thread waits for, so the poll is only a safeguard. */
     private static final Duration POLL = Duration.ofSeconds(5);
 
     private final Semaphore signals = new Semaphore(0);
     private final Duration shortestTimeout;
 
-    LatchedSignal(Object name, Duration shortestTimeout) {
+    public LatchedSignal(Object name, Duration shortestTimeout) {
         super(name);
         this.shortestTimeout = shortestTimeout;
     }
 
-    /** Replaces the signal of the applying thread. Ratis has no API for this, so its field is set by reflection. */
-    static void installForCommits(RaftServer.Division division) {
-        try {
-            Object state = field(division, "state").get(division);
-            Method getUpdater = state.getClass().getDeclaredMethod("getStateMachineUpdater");
-            getUpdater.setAccessible(true);
-            Object updater = getUpdater.invoke(state);
-            LatchedSignal signal = new LatchedSignal(division.getMemberId(), POLL);
-            field(updater, "awaitForSignal").set(updater, signal);
-            signal.signal(); // in case the former signal has just got one
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("unsupported Ratis version: cannot replace its commit signal", e);
-        }
+    /** Replaces the signal of the applying thread. */
+    public static void installForCommits(RaftServer.Division division) {
+        Object updater = PrivateMember.STATE_UPDATER.call(PrivateMember.SERVER_STATE.get(division));
+        LatchedSignal signal = new LatchedSignal(division.getMemberId(), POLL);
+        PrivateMember.UPDATER_SIGNAL.set(updater, signal);
+        signal.signal(); // in case the former signal has just got one
     }
 
     @Override

@@ -1,6 +1,5 @@
-package io.craton.hsm.raft.transport;
+package io.craton.hsm.raft.workaround;
 
-import io.craton.hsm.raft.storage.IncomingSnapshot;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.reflect.InvocationHandler;

@@ -1,6 +1,6 @@
-package io.craton.hsm.raft.transport;
+package io.craton.hsm.raft.workaround;
 
-import static io.craton.hsm.raft.transport.OutgoingSnapshots.WINDOW;
+import static io.craton.hsm.raft.workaround.OutgoingSnapshots.WINDOW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 

@@ -1,4 +1,4 @@
-package io.craton.hsm.raft.replica;
+package io.craton.hsm.raft.workaround;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,15 +7,15 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import org.junit.jupiter.api.Test;
 
-class RatisServerTest {
+class MetadataRaceTest {
     @Test
     void startsAgainOnlyWhenMetadataWasReplacedTwiceAtOnce() {
-        assertThat(RatisServer.isMetadataRace(
+        assertThat(MetadataRace.isCauseOf(
                         failure(new NoSuchFileException("data/log/group/current/raft-meta.conf.tmp"))))
                 .isTrue();
-        assertThat(RatisServer.isMetadataRace(failure(new NoSuchFileException("data/log/group/current/raft-meta"))))
+        assertThat(MetadataRace.isCauseOf(failure(new NoSuchFileException("data/log/group/current/raft-meta"))))
                 .isFalse();
-        assertThat(RatisServer.isMetadataRace(failure(new IOException("raft-meta.conf.tmp"))))
+        assertThat(MetadataRace.isCauseOf(failure(new IOException("raft-meta.conf.tmp"))))
                 .isFalse();
     }
 
