@@ -52,6 +52,7 @@ public final class IssuerKeys {
     private final JwtIssuer issuer;
     private final InstantSource clock;
     private final Consumer<String> warnings;
+    private final Duration timeout;
     private volatile Fetched known;
 
     /** Guarded by this, like {@link #fetch}. */
@@ -60,6 +61,11 @@ public final class IssuerKeys {
     private CompletableFuture<Boolean> fetch = CompletableFuture.completedFuture(false);
 
     IssuerKeys(JwtIssuer issuer, InstantSource clock, Consumer<String> warnings) {
+        this(issuer, clock, warnings, TIMEOUT);
+    }
+
+    IssuerKeys(JwtIssuer issuer, InstantSource clock, Consumer<String> warnings, Duration timeout) {
+        this.timeout = timeout;
         this.warnings = warnings;
         this.issuer = issuer;
         this.clock = clock;
@@ -140,13 +146,13 @@ public final class IssuerKeys {
         if (fetch.isDone() && isOlder(tried, MIN_INTERVAL)) {
             tried = clock.instant();
             fetch = CompletableFuture.supplyAsync(this::fetch, Thread::startVirtualThread)
-                    .completeOnTimeout(false, 2 * TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+                    .completeOnTimeout(false, 2 * timeout.toMillis(), TimeUnit.MILLISECONDS);
         }
         return fetch;
     }
 
     private boolean fetch() {
-        try (ProviderHttp http = new ProviderHttp(Set.copyOf(CertificatesPem.read(issuer.authorities())), TIMEOUT)) {
+        try (ProviderHttp http = new ProviderHttp(Set.copyOf(CertificatesPem.read(issuer.authorities())), timeout)) {
             String url = issuer.jwksUrl().isEmpty() ? discover(http) : issuer.jwksUrl();
             known = new Fetched(parse(http.get(URI.create(url))), clock.instant());
             return true;

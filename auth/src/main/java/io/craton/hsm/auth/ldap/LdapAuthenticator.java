@@ -3,7 +3,7 @@ package io.craton.hsm.auth.ldap;
 import com.unboundid.ldap.sdk.BindResult;
 import com.unboundid.ldap.sdk.Filter;
 import com.unboundid.ldap.sdk.LDAPBindException;
-import com.unboundid.ldap.sdk.LDAPConnectionPool;
+import com.unboundid.ldap.sdk.LDAPConnection;
 import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.LDAPResult;
 import com.unboundid.ldap.sdk.LDAPSearchException;
@@ -37,18 +37,16 @@ import java.util.Optional;
  * password is never sent, because the bind would succeed without a check (section 5.1.2). Referrals are not followed,
  * because that would send the password to another server. Thread-safe.
  */
-public final class LdapAuthenticator implements Authenticator<NameAndPassword>, ProviderCheck, AutoCloseable {
+public final class LdapAuthenticator implements Authenticator<NameAndPassword>, ProviderCheck {
     private final LdapSettings settings;
-    private final LDAPConnectionPool directory;
-    private final NestedGroups groups;
+    private final DirectoryServers servers;
     private final int timeLimitSeconds;
 
     /** Opens no connection. Sign-ins are refused while the directory is unreachable. */
     public LdapAuthenticator(LdapSettings settings) {
         this.settings = settings;
-        this.directory = DirectoryPool.of(settings);
+        this.servers = new DirectoryServers(settings);
         this.timeLimitSeconds = (int) Math.max(1, settings.timing().answer().toSeconds());
-        this.groups = new NestedGroups(directory, settings.groups(), timeLimitSeconds);
     }
 
     @Override
@@ -66,7 +64,7 @@ public final class LdapAuthenticator implements Authenticator<NameAndPassword>, 
             return Identification.refused(Reason.MALFORMED, "a password of " + length + " characters");
         }
         try {
-            return find(credentials.name(), credentials.password());
+            return servers.call(directory -> find(directory, credentials.name(), credentials.password()));
         } catch (LDAPException e) {
             Reason reason =
                     e.getResultCode().equals(ResultCode.REFERRAL) ? Reason.REFERRAL : Reason.PROVIDER_UNAVAILABLE;
@@ -74,7 +72,7 @@ public final class LdapAuthenticator implements Authenticator<NameAndPassword>, 
         }
     }
 
-    private Identification find(String name, char[] password) throws LDAPException {
+    private Identification find(LDAPConnection directory, String name, char[] password) throws LDAPException {
         SearchRequest request = new SearchRequest(
                 settings.people().base(),
                 SearchScope.SUB,
@@ -85,7 +83,7 @@ public final class LdapAuthenticator implements Authenticator<NameAndPassword>, 
                 settings.people().nameAttribute());
         request.setSizeLimit(2);
         request.setTimeLimitSeconds(timeLimitSeconds);
-        SearchResult result = search(request);
+        SearchResult result = search(directory, request);
         List<SearchResultEntry> entries = Objects.requireNonNull(result.getSearchEntries());
         List<SearchResultReference> elsewhere = Objects.requireNonNull(result.getSearchReferences());
         if (entries.isEmpty() && !elsewhere.isEmpty()) {
@@ -96,11 +94,11 @@ public final class LdapAuthenticator implements Authenticator<NameAndPassword>, 
         if (entries.size() != 1) {
             return Identification.refused(Reason.UNKNOWN_NAME, entries.size() + " entries with that name");
         }
-        return bind(entries.getFirst(), password);
+        return bind(directory, entries.getFirst(), password);
     }
 
     /** Treats an exceeded size limit as a result: the name is ambiguous. */
-    private SearchResult search(SearchRequest request) throws LDAPSearchException {
+    private static SearchResult search(LDAPConnection directory, SearchRequest request) throws LDAPSearchException {
         try {
             return directory.search(request);
         } catch (LDAPSearchException e) {
@@ -111,7 +109,8 @@ public final class LdapAuthenticator implements Authenticator<NameAndPassword>, 
         }
     }
 
-    private Identification bind(SearchResultEntry person, char[] password) throws LDAPException {
+    private Identification bind(LDAPConnection directory, SearchResultEntry person, char[] password)
+            throws LDAPException {
         String[] names = person.getAttributeValues(settings.people().nameAttribute());
         if (names == null || names.length != 1 || !OperatorId.isName(names[0])) {
             return Identification.refused(
@@ -120,17 +119,22 @@ public final class LdapAuthenticator implements Authenticator<NameAndPassword>, 
         }
         byte[] bytes = utf8(password);
         try {
-            BindResult bound = directory.bindAndRevertAuthentication(
+            BindResult bound = directory.bind(
                     new SimpleBindRequest(person.getDN(), bytes, new DraftBeheraLDAPPasswordPolicy10RequestControl()));
             Optional<String> problem = accountProblem(bound);
             if (problem.isPresent()) {
                 return Identification.refused(Reason.ACCOUNT_UNUSABLE, problem.get());
             }
         } catch (LDAPBindException e) {
+            if (!e.getResultCode().isConnectionUsable()) {
+                throw e;
+            }
             return refusedBind(e.getBindResult());
         } finally {
             Arrays.fill(bytes, (byte) 0);
         }
+        servers.bindAsService(directory);
+        NestedGroups groups = new NestedGroups(directory, settings.groups(), timeLimitSeconds);
         return new Identification.Identified(
                 Identity.of(new OperatorId(provider(), names[0]), groups.of(person.getDN())));
     }
@@ -168,28 +172,23 @@ public final class LdapAuthenticator implements Authenticator<NameAndPassword>, 
 
     /** Reads the base entries of people and groups as the service account. */
     @Override
-    public Result check() {
+    public ProviderCheck.Result check() {
         for (String base : List.of(settings.people().base(), settings.groups().base())) {
             SearchRequest request =
                     new SearchRequest(base, SearchScope.BASE, Filter.createPresenceFilter("objectClass"), "1.1");
             request.setTimeLimitSeconds(timeLimitSeconds);
             try {
-                if (directory.search(request).getEntryCount() != 1) {
-                    return new Result(false, "The service account cannot read " + base + ".");
+                if (servers.call(directory -> directory.search(request)).getEntryCount() != 1) {
+                    return new ProviderCheck.Result(false, "The service account cannot read " + base + ".");
                 }
             } catch (LDAPException e) {
-                return new Result(false, base + ": " + describe(e.toLDAPResult()));
+                return new ProviderCheck.Result(false, base + ": " + describe(e.toLDAPResult()));
             }
         }
-        return new Result(true, "The directory answers, and the service account sees people and groups.");
+        return new ProviderCheck.Result(true, "The directory answers, and the service account sees people and groups.");
     }
 
     private static String describe(LDAPResult result) {
         return result.getResultCode() + ": " + result.getDiagnosticMessage();
-    }
-
-    @Override
-    public void close() {
-        directory.close();
     }
 }

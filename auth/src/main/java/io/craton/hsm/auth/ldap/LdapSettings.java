@@ -85,16 +85,16 @@ public record LdapSettings(
     }
 
     /**
-     * @param connect timeout for connecting to one server
-     * @param answer timeout for one response
-     * @param maxConnections size of the connection pool; further callers wait for at most {@code answer}
+     * @param answer the time that one server gets for a whole sign-in, from resolving its name to its last response
+     * @param maxConnections the number of sign-ins at the same time; further callers wait for at most {@code answer}
      */
-    public record Timing(Duration connect, Duration answer, int maxConnections) {
+    public record Timing(Duration answer, int maxConnections) {
         private static final Duration LONGEST = Duration.ofSeconds(60);
-        public static final Timing DEFAULT = new Timing(Duration.ofSeconds(3), Duration.ofSeconds(5), 8);
+        /** Two silent servers leave time for a third within a request to the administration API. */
+        public static final Timing DEFAULT = new Timing(Duration.ofSeconds(6), 8);
 
         public Timing {
-            require(isBounded(connect), "connect-timeout: expected 100 ms to 60 s");
+
             require(isBounded(answer), "answer-timeout: expected 100 ms to 60 s");
             require(maxConnections >= 1 && maxConnections <= 64, "max-connections: expected 1 to 64");
         }

@@ -2,7 +2,7 @@ package io.craton.hsm.auth.ldap;
 
 import com.unboundid.ldap.sdk.DN;
 import com.unboundid.ldap.sdk.Filter;
-import com.unboundid.ldap.sdk.LDAPConnectionPool;
+import com.unboundid.ldap.sdk.LDAPConnection;
 import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.LDAPSearchException;
 import com.unboundid.ldap.sdk.ResultCode;
@@ -24,11 +24,11 @@ final class NestedGroups {
     /** Maximum number of members in one search filter. */
     static final int MAX_MEMBERS_PER_SEARCH = 50;
 
-    private final LDAPConnectionPool directory;
+    private final LDAPConnection directory;
     private final LdapSettings.Groups settings;
     private final int timeLimitSeconds;
 
-    NestedGroups(LDAPConnectionPool directory, LdapSettings.Groups settings, int timeLimitSeconds) {
+    NestedGroups(LDAPConnection directory, LdapSettings.Groups settings, int timeLimitSeconds) {
         this.directory = directory;
         this.settings = settings;
         this.timeLimitSeconds = timeLimitSeconds;

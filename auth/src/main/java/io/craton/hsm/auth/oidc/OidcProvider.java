@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +54,12 @@ public final class OidcProvider implements ProviderCheck, AutoCloseable {
     private final OidcSettings settings;
     private final ProviderHttp http;
     private final Clock clock;
+    /** Fair, so that a caller waits for at most one fetch. Guards the fields below. */
+    private final ReentrantLock lock = new ReentrantLock(true);
+
     private @Nullable Published published;
+    private @Nullable IOException failure;
+    private long failedNanos;
 
     /** @param askedAt time of the last attempt to fetch the metadata */
     private record Published(OIDCProviderMetadata metadata, JWKSource<SecurityContext> keys, Instant askedAt) {}
@@ -92,7 +98,21 @@ public final class OidcProvider implements ProviderCheck, AutoCloseable {
         return new JWSVerificationKeySelector<>(ALGORITHMS, published().keys());
     }
 
-    private synchronized Published published() throws IOException {
+    /** Callers that have waited for a fetch share its failure, instead of each making an attempt in turn. */
+    private Published published() throws IOException {
+        long arrivedNanos = System.nanoTime();
+        lock.lock();
+        try {
+            if (published == null && failure != null && failedNanos - arrivedNanos > 0) {
+                throw new IOException(failure.getMessage(), failure);
+            }
+            return refreshed();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private Published refreshed() throws IOException {
         Instant now = clock.instant();
         Published known = published;
         if (known != null && now.isBefore(known.askedAt().plus(METADATA_AGE))) {
@@ -102,6 +122,8 @@ public final class OidcProvider implements ProviderCheck, AutoCloseable {
             published = fetch(now, Optional.ofNullable(known));
         } catch (IOException e) {
             if (known == null) {
+                failure = e;
+                failedNanos = System.nanoTime();
                 throw e;
             }
             published = new Published(
@@ -150,16 +172,17 @@ public final class OidcProvider implements ProviderCheck, AutoCloseable {
 
     /** Fetches the metadata and the keys, bypassing the cache. */
     @Override
-    public Result check() {
+    public ProviderCheck.Result check() {
         try {
             OIDCProviderMetadata metadata =
                     fetch(clock.instant(), Optional.empty()).metadata();
             int keys = JWKSet.parse(http.get(metadata.getJWKSetURI())).getKeys().size();
             return keys == 0
-                    ? new Result(false, metadata.getIssuer() + " answers, but publishes no signing key.")
-                    : new Result(true, metadata.getIssuer() + " answers; it signs with " + keys + " keys.");
+                    ? new ProviderCheck.Result(false, metadata.getIssuer() + " answers, but publishes no signing key.")
+                    : new ProviderCheck.Result(
+                            true, metadata.getIssuer() + " answers; it signs with " + keys + " keys.");
         } catch (IOException | java.text.ParseException e) {
-            return new Result(false, String.valueOf(e.getMessage()));
+            return new ProviderCheck.Result(false, String.valueOf(e.getMessage()));
         }
     }
 

@@ -6,7 +6,7 @@ import com.nimbusds.oauth2.sdk.http.HTTPRequestSender;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.oauth2.sdk.http.ReadOnlyHTTPRequest;
 import com.nimbusds.oauth2.sdk.http.ReadOnlyHTTPResponse;
-import io.craton.hsm.auth.BoundedHttp;
+import io.craton.hsm.core.outbound.BoundedHttp;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;

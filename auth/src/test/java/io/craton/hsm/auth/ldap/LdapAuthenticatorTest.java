@@ -2,6 +2,7 @@ package io.craton.hsm.auth.ldap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.awaitility.Awaitility.await;
 
 import com.unboundid.ldap.listener.InMemoryDirectoryServer;
 import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
@@ -19,8 +20,12 @@ import io.craton.hsm.auth.ldap.LdapSettings.Security;
 import io.craton.hsm.auth.ldap.LdapSettings.Server;
 import io.craton.hsm.auth.ldap.LdapSettings.ServiceAccount;
 import io.craton.hsm.auth.ldap.LdapSettings.Timing;
+import io.craton.hsm.core.outbound.SlowPeer;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,11 +36,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Different directory layouts, on an in-memory server. */
 @Timeout(60)
 final class LdapAuthenticatorTest {
     private static final String BASE = "dc=example,dc=com";
+
+    /** The start of a successful response to the first bind, with a diagnostic message of 60 000 bytes. */
+    private static final byte[] LONG_MESSAGE =
+            HexFormat.of().parseHex("3082ea70020101" + "6182ea690a01000400" + "0482ea60");
 
     @TempDir
     private Path directory;
@@ -73,47 +84,43 @@ final class LdapAuthenticatorTest {
     void recognisesSomeoneUnderTheNameTheDirectoryWrites() throws Exception {
         group("cn=officers", "uid=alice");
 
-        try (LdapAuthenticator ldap = authenticator(4)) {
-            assertThat(Found.of(ldap, "ALICE", "right").identified().id()).isEqualTo(new OperatorId("ldap", "alice"));
-            assertThat(Found.of(ldap, "alice", "right").identified().groups()).containsExactly(groupDn("cn=officers"));
-            Found.of(ldap, "alice", "wrong").refused(Reason.WRONG_CREDENTIALS, "49");
-            Found.of(ldap, "bob", "right").refused(Reason.UNKNOWN_NAME, "0 entries");
-        }
+        LdapAuthenticator ldap = authenticator(4);
+        assertThat(Found.of(ldap, "ALICE", "right").identified().id()).isEqualTo(new OperatorId("ldap", "alice"));
+        assertThat(Found.of(ldap, "alice", "right").identified().groups()).containsExactly(groupDn("cn=officers"));
+        Found.of(ldap, "alice", "wrong").refused(Reason.WRONG_CREDENTIALS, "49");
+        Found.of(ldap, "bob", "right").refused(Reason.UNKNOWN_NAME, "0 entries");
     }
 
     @Test
     void reportsWithoutASignInWhetherOneCouldWork() throws Exception {
-        try (LdapAuthenticator ldap = authenticator(4)) {
-            assertThat(ldap.check().works()).isTrue();
-            server.delete("ou=groups," + BASE);
-            assertThat(ldap.check().works()).isFalse();
-            assertThat(ldap.check().words()).contains("ou=groups," + BASE);
-            server.shutDown(true);
-            assertThat(ldap.check().works()).isFalse();
-            assertThat(ldap.check().words()).doesNotContain("service").isNotBlank();
-        }
+        LdapAuthenticator ldap = authenticator(4);
+        assertThat(ldap.check().works()).isTrue();
+        server.delete("ou=groups," + BASE);
+        assertThat(ldap.check().works()).isFalse();
+        assertThat(ldap.check().words()).contains("ou=groups," + BASE);
+        server.shutDown(true);
+        assertThat(ldap.check().works()).isFalse();
+        assertThat(ldap.check().words()).doesNotContain("service").isNotBlank();
     }
 
     @Test
     void treatsANameAsANameAndNotAsAFilter() throws Exception {
-        try (LdapAuthenticator ldap = authenticator(4)) {
-            for (String name : List.of("*", "alice)(uid=*", "a*", "alice\\2a", "(|(uid=alice))")) {
-                Found.of(ldap, name, "right").refused(Reason.UNKNOWN_NAME, "0 entries");
-            }
+        LdapAuthenticator ldap = authenticator(4);
+        for (String name : List.of("*", "alice)(uid=*", "a*", "alice\\2a", "(|(uid=alice))")) {
+            Found.of(ldap, name, "right").refused(Reason.UNKNOWN_NAME, "0 entries");
         }
     }
 
     @Test
     void refusesEmptyAndBoundlessInputBeforeTheDirectorySeesIt() throws Exception {
-        try (LdapAuthenticator ldap = authenticator(4)) {
-            server.shutDown(true);
-            Found.of(ldap, "alice", "").refused(Reason.MALFORMED, "0 characters");
-            Found.of(ldap, "", "right").refused(Reason.MALFORMED, "name");
-            Found.of(ldap, "al\u0000ice", "right").refused(Reason.MALFORMED, "name");
-            Found.of(ldap, "a".repeat(257), "right").refused(Reason.MALFORMED, "name");
-            Found.of(ldap, "alice", "x".repeat(1_025)).refused(Reason.MALFORMED, "1025");
-            Found.of(ldap, "alice", "x".repeat(1_024)).refused(Reason.PROVIDER_UNAVAILABLE, "");
-        }
+        LdapAuthenticator ldap = authenticator(4);
+        server.shutDown(true);
+        Found.of(ldap, "alice", "").refused(Reason.MALFORMED, "0 characters");
+        Found.of(ldap, "", "right").refused(Reason.MALFORMED, "name");
+        Found.of(ldap, "al\u0000ice", "right").refused(Reason.MALFORMED, "name");
+        Found.of(ldap, "a".repeat(257), "right").refused(Reason.MALFORMED, "name");
+        Found.of(ldap, "alice", "x".repeat(1_025)).refused(Reason.MALFORMED, "1025");
+        Found.of(ldap, "alice", "x".repeat(1_024)).refused(Reason.PROVIDER_UNAVAILABLE, "");
     }
 
     @Test
@@ -124,13 +131,11 @@ final class LdapAuthenticatorTest {
         person(server, "cn=janus", "uid: janus", "uid: bifrons");
         add(server, "uid=printer,ou=people," + BASE, "objectClass: device", "uid: printer", "userPassword: right");
 
-        try (LdapAuthenticator ldap = authenticator(4)) {
-            Found.of(ldap, "twin", "right").refused(Reason.UNKNOWN_NAME, "2 entries");
-            Found.of(ldap, "janus", "right").refused(Reason.UNKNOWN_NAME, "not exactly one uid");
-            Found.of(ldap, "printer", "right").refused(Reason.UNKNOWN_NAME, "0 entries");
-            assertThat(Found.of(ldap, "third", "right").identified().id().name())
-                    .isEqualTo("third");
-        }
+        LdapAuthenticator ldap = authenticator(4);
+        Found.of(ldap, "twin", "right").refused(Reason.UNKNOWN_NAME, "2 entries");
+        Found.of(ldap, "janus", "right").refused(Reason.UNKNOWN_NAME, "not exactly one uid");
+        Found.of(ldap, "printer", "right").refused(Reason.UNKNOWN_NAME, "0 entries");
+        assertThat(Found.of(ldap, "third", "right").identified().id().name()).isEqualTo("third");
     }
 
     @Test
@@ -140,10 +145,9 @@ final class LdapAuthenticatorTest {
         group("cn=c", groupName("cn=b"));
         group("cn=apart", "uid=nobody");
 
-        try (LdapAuthenticator ldap = authenticator(4)) {
-            assertThat(Found.of(ldap, "alice", "right").identified().groups())
-                    .containsExactlyInAnyOrder(groupDn("cn=a"), groupDn("cn=b"), groupDn("cn=c"));
-        }
+        LdapAuthenticator ldap = authenticator(4);
+        assertThat(Found.of(ldap, "alice", "right").identified().groups())
+                .containsExactlyInAnyOrder(groupDn("cn=a"), groupDn("cn=b"), groupDn("cn=c"));
     }
 
     @Test
@@ -152,11 +156,10 @@ final class LdapAuthenticatorTest {
         group("cn=g2", groupName("cn=g1"));
         group("cn=g3", groupName("cn=g2"));
 
-        try (LdapAuthenticator exact = authenticator(3);
-                LdapAuthenticator shallow = authenticator(2)) {
-            assertThat(Found.of(exact, "alice", "right").identified().groups()).hasSize(3);
-            Found.of(shallow, "alice", "right").refused(Reason.PROVIDER_UNAVAILABLE, "deeper than 2");
-        }
+        LdapAuthenticator exact = authenticator(3);
+        LdapAuthenticator shallow = authenticator(2);
+        assertThat(Found.of(exact, "alice", "right").identified().groups()).hasSize(3);
+        Found.of(shallow, "alice", "right").refused(Reason.PROVIDER_UNAVAILABLE, "deeper than 2");
     }
 
     @Test
@@ -167,45 +170,108 @@ final class LdapAuthenticatorTest {
         group("cn=top", groupName("cn=direct0"));
         group("cn=other", groupName("cn=direct" + NestedGroups.MAX_MEMBERS_PER_SEARCH));
 
-        try (LdapAuthenticator ldap = authenticator(4)) {
-            assertThat(Found.of(ldap, "alice", "right").identified().groups())
-                    .hasSize(NestedGroups.MAX_MEMBERS_PER_SEARCH + 3)
-                    .contains(groupDn("cn=top"), groupDn("cn=other"));
-            for (int i = 0; i <= Groups.MAX_GROUPS; i++) {
-                group("cn=flood" + i, "uid=alice");
-            }
-            Found.of(ldap, "alice", "right").refused(Reason.PROVIDER_UNAVAILABLE, "");
+        LdapAuthenticator ldap = authenticator(4);
+        assertThat(Found.of(ldap, "alice", "right").identified().groups())
+                .hasSize(NestedGroups.MAX_MEMBERS_PER_SEARCH + 3)
+                .contains(groupDn("cn=top"), groupDn("cn=other"));
+        for (int i = 0; i <= Groups.MAX_GROUPS; i++) {
+            group("cn=flood" + i, "uid=alice");
         }
+        Found.of(ldap, "alice", "right").refused(Reason.PROVIDER_UNAVAILABLE, "");
     }
 
     @Test
     void refusesAServersCertificateOfAnotherAuthority() throws Exception {
         TestPki other = new TestPki(directory, "other");
-        try (LdapAuthenticator ldap =
-                new LdapAuthenticator(settings(new Server("127.0.0.1", server.getListenPort()), other, 4))) {
-            Found.of(ldap, "alice", "right").refused(Reason.PROVIDER_UNAVAILABLE, "");
-        }
+        LdapAuthenticator ldap =
+                new LdapAuthenticator(settings(new Server("127.0.0.1", server.getListenPort()), other, 4));
+        Found.of(ldap, "alice", "right").refused(Reason.PROVIDER_UNAVAILABLE, "");
     }
 
     @Test
     void refusesAServersCertificateForAnotherName() throws Exception {
         server.shutDown(true);
         server = serving(pki.serverTls("/CN=directory.example", "elsewhere"), 0);
-        try (LdapAuthenticator ldap = authenticator(4)) {
-            Found.of(ldap, "alice", "right").refused(Reason.PROVIDER_UNAVAILABLE, "127.0.0.1");
-        }
+        LdapAuthenticator ldap = authenticator(4);
+        Found.of(ldap, "alice", "right").refused(Reason.PROVIDER_UNAVAILABLE, "127.0.0.1");
     }
 
     @Test
     void startsWithoutADirectoryAndUsesItOnceItIsThere() throws Exception {
         Server at = new Server("127.0.0.1", server.getListenPort());
         server.shutDown(true);
-        try (LdapAuthenticator ldap = new LdapAuthenticator(settings(at, pki, 4))) {
-            Found.of(ldap, "alice", "right").refused(Reason.PROVIDER_UNAVAILABLE, "");
-            server = serving(pki.serverTls(), at.port());
-            assertThat(Found.of(ldap, "alice", "right").identified().id().name())
-                    .isEqualTo("alice");
+        LdapAuthenticator ldap = new LdapAuthenticator(settings(at, pki, 4));
+        Found.of(ldap, "alice", "right").refused(Reason.PROVIDER_UNAVAILABLE, "");
+        server = serving(pki.serverTls(), at.port());
+        assertThat(Found.of(ldap, "alice", "right").identified().id().name()).isEqualTo("alice");
+    }
+
+    @Test
+    void givesUpOnASlowServerAndAsksTheNextOne() throws Exception {
+        Server working = new Server("127.0.0.1", server.getListenPort());
+
+        SlowPeer.assertGivesUp(LONG_MESSAGE, peer -> {
+            Server slow = new Server(SlowPeer.HOST, peer.port());
+            LdapAuthenticator ldap = impatient(Security.LDAPS, Duration.ofSeconds(1), slow, working);
+
+            // A busy machine can make the working server miss its deadline too.
+            await().until(() -> ldap.check().works());
+            assertThat(peer.connections()).isPositive();
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(Security.class)
+    void reportsAServerThatIsTooSlow(Security security) throws Exception {
+        SlowPeer.assertGivesUp(
+                LONG_MESSAGE,
+                peer -> Found.of(
+                                impatient(security, SlowPeer.LIMIT, new Server(SlowPeer.HOST, peer.port())),
+                                "alice",
+                                "right")
+                        .refused(
+                                Reason.PROVIDER_UNAVAILABLE,
+                                security == Security.LDAPS ? "no answer within 300 ms" : ""));
+    }
+
+    @Test
+    void startsWithTheNextServerAfterAFailure() throws Exception {
+        try (SlowPeer slow = new SlowPeer(SlowPeer.Stall.SILENT, LONG_MESSAGE)) {
+            Server later = new Server("127.0.0.1", server.getListenPort());
+            LdapAuthenticator ldap =
+                    impatient(Security.LDAPS, Duration.ofSeconds(1), new Server(SlowPeer.HOST, slow.port()), later);
+
+            await().untilAsserted(() -> {
+                int before = slow.connections();
+                assertThat(Found.of(ldap, "alice", "right").identified().id().name())
+                        .isEqualTo("alice");
+                assertThat(slow.connections()).isEqualTo(before);
+            });
         }
+    }
+
+    @Test
+    void refusesAServerThatSendsTooMuchInManyMessages() throws Exception {
+        for (int i = 0; i < 3; i++) {
+            group("cn=" + String.valueOf(i).repeat(DirectoryServers.MAX_RECEIVED_BYTES / 3), "uid=alice");
+        }
+
+        Found.of(authenticator(1), "alice", "right").refused(Reason.PROVIDER_UNAVAILABLE, "sent more than");
+    }
+
+    private LdapAuthenticator impatient(Security security, Duration limit, Server... servers) throws Exception {
+        LdapSettings usual = settings(servers[0], pki, 4);
+        Set<X509Certificate> authorities = new HashSet<>(SlowPeer.authorities());
+        authorities.addAll(usual.authorities());
+        return new LdapAuthenticator(new LdapSettings(
+                "ldap",
+                List.of(servers),
+                security,
+                authorities,
+                usual.account(),
+                usual.people(),
+                usual.groups(),
+                new Timing(limit, 4)));
     }
 
     @Test
@@ -231,8 +297,8 @@ final class LdapAuthenticatorTest {
         assertSetting("groups.member-attribute", () -> new Groups(BASE, "", 4));
         assertSetting("groups.max-depth", () -> new Groups(BASE, "member", 17));
         assertSetting("groups.max-depth", () -> new Groups(BASE, "member", 0));
-        assertSetting("answer-timeout", () -> new Timing(Duration.ofSeconds(1), Duration.ofSeconds(61), 1));
-        assertSetting("max-connections", () -> new Timing(Duration.ofSeconds(1), Duration.ofSeconds(1), 65));
+        assertSetting("answer-timeout", () -> new Timing(Duration.ofSeconds(61), 1));
+        assertSetting("max-connections", () -> new Timing(Duration.ofSeconds(1), 65));
     }
 
     private static void assertSetting(String name, ThrowingCallable making) {
@@ -252,7 +318,7 @@ final class LdapAuthenticatorTest {
                 new ServiceAccount("cn=hsm", HeapSecret.of("service")),
                 new People("ou=people," + BASE, "uid", "person"),
                 new Groups("ou=groups," + BASE, "member", maxDepth),
-                new Timing(Duration.ofSeconds(2), Duration.ofSeconds(3), 4));
+                new Timing(Duration.ofSeconds(20), 4));
     }
 
     private static void person(InMemoryDirectoryServer to, String name, String... attributes) throws Exception {

@@ -72,67 +72,62 @@ final class OpenLdapIT {
     @ParameterizedTest
     @EnumSource
     void recognisesSomeoneWithNestedGroupsOverEitherKindOfTls(Security security) throws Exception {
-        try (LdapAuthenticator ldap = new LdapAuthenticator(settings(security, BASE, at(security)))) {
-            var alice = Found.of(ldap, "alice", "right-alice").identified();
-            assertThat(alice.id()).isEqualTo(new OperatorId("ldap", "alice"));
-            assertThat(alice.groups())
-                    .containsExactlyInAnyOrder(
-                            "cn=officers,ou=groups," + BASE,
-                            "cn=security,ou=groups," + BASE,
-                            "cn=everybody,ou=groups," + BASE);
-            assertThat(Found.of(ldap, "carol", "right-carol").identified().groups())
-                    .containsExactly("cn=others,ou=groups," + BASE);
-        }
+        LdapAuthenticator ldap = new LdapAuthenticator(settings(security, BASE, at(security)));
+        var alice = Found.of(ldap, "alice", "right-alice").identified();
+        assertThat(alice.id()).isEqualTo(new OperatorId("ldap", "alice"));
+        assertThat(alice.groups())
+                .containsExactlyInAnyOrder(
+                        "cn=officers,ou=groups," + BASE,
+                        "cn=security,ou=groups," + BASE,
+                        "cn=everybody,ou=groups," + BASE);
+        assertThat(Found.of(ldap, "carol", "right-carol").identified().groups())
+                .containsExactly("cn=others,ou=groups," + BASE);
     }
 
     @Test
     void refusesWrongAndEmptyPasswordsAndUnknownNames() throws Exception {
-        try (LdapAuthenticator ldap =
-                new LdapAuthenticator(settings(Security.LDAPS, "ou=people," + BASE, at(Security.LDAPS)))) {
-            Found.of(ldap, "alice", "wrong").refused(Reason.WRONG_CREDENTIALS, "49");
-            Found.of(ldap, "alice", "").refused(Reason.MALFORMED, "0 characters");
-            Found.of(ldap, "nobody", "right-alice").refused(Reason.UNKNOWN_NAME, "0 entries");
-            assertThat(Found.of(ldap, "alice", "right-alice").identified().groups())
-                    .as("the pool is the service account's again after a failed bind")
-                    .hasSize(3);
-        }
+        LdapAuthenticator ldap =
+                new LdapAuthenticator(settings(Security.LDAPS, "ou=people," + BASE, at(Security.LDAPS)));
+        Found.of(ldap, "alice", "wrong").refused(Reason.WRONG_CREDENTIALS, "49");
+        Found.of(ldap, "alice", "").refused(Reason.MALFORMED, "0 characters");
+        Found.of(ldap, "nobody", "right-alice").refused(Reason.UNKNOWN_NAME, "0 entries");
+        assertThat(Found.of(ldap, "alice", "right-alice").identified().groups())
+                .as("the pool is the service account's again after a failed bind")
+                .hasSize(3);
     }
 
     @Test
     void distinguishesALockedAccountAndAPasswordThatMustBeChangedFromAWrongOne() throws Exception {
-        try (LdapAuthenticator ldap =
-                new LdapAuthenticator(settings(Security.START_TLS, BASE, at(Security.START_TLS)))) {
-            for (int i = 0; i < 3; i++) {
-                Found.of(ldap, "bob", "wrong").refused(Reason.WRONG_CREDENTIALS, "49");
-            }
-            Found.of(ldap, "bob", "right-bob").refused(Reason.ACCOUNT_UNUSABLE, "locked");
-            Found.of(ldap, "dave", "right-dave").refused(Reason.ACCOUNT_UNUSABLE, "change after reset");
+        LdapAuthenticator ldap = new LdapAuthenticator(settings(Security.START_TLS, BASE, at(Security.START_TLS)));
+        for (int i = 0; i < 3; i++) {
+            Found.of(ldap, "bob", "wrong").refused(Reason.WRONG_CREDENTIALS, "49");
         }
+        Found.of(ldap, "bob", "right-bob").refused(Reason.ACCOUNT_UNUSABLE, "locked");
+        Found.of(ldap, "dave", "right-dave").refused(Reason.ACCOUNT_UNUSABLE, "change after reset");
     }
 
     @Test
     void surfacesReferralsAndFollowsNone() throws Exception {
         for (String base : List.of("ou=partners," + BASE, "ou=remote,ou=partners," + BASE)) {
-            try (LdapAuthenticator ldap = new LdapAuthenticator(settings(Security.LDAPS, base, at(Security.LDAPS)))) {
-                Found.of(ldap, "alice", "right-alice").refused(Reason.REFERRAL, "");
-            }
+            LdapAuthenticator ldap = new LdapAuthenticator(settings(Security.LDAPS, base, at(Security.LDAPS)));
+            Found.of(ldap, "alice", "right-alice").refused(Reason.REFERRAL, "");
         }
     }
 
     @Test
     void continuesToTheNextServerWhenTheFirstIsDead() throws Exception {
         Server dead = new Server("127.0.0.1", FreePorts.take());
-        try (LdapAuthenticator ldap = new LdapAuthenticator(settings(Security.LDAPS, BASE, dead, at(Security.LDAPS)))) {
-            assertThat(Found.of(ldap, "alice", "right-alice").identified().id().name())
-                    .isEqualTo("alice");
-        }
+        LdapAuthenticator ldap = new LdapAuthenticator(settings(Security.LDAPS, BASE, dead, at(Security.LDAPS)));
+        assertThat(Found.of(ldap, "alice", "right-alice").identified().id().name())
+                .isEqualTo("alice");
     }
 
     @Test
     void continuesAfterTheServerHasRestarted() throws Exception {
         Slapd first = new Slapd(directory.resolve("first"), pki, ENTRIES);
         Server gone = new Server("127.0.0.1", first.tlsPort());
-        try (LdapAuthenticator ldap = new LdapAuthenticator(settings(Security.LDAPS, BASE, gone, at(Security.LDAPS)))) {
+        try {
+            LdapAuthenticator ldap = new LdapAuthenticator(settings(Security.LDAPS, BASE, gone, at(Security.LDAPS)));
             assertThat(Found.of(ldap, "alice", "right-alice").identified().groups())
                     .hasSize(3);
             assertThat(first.log()).contains("uid=alice");
@@ -147,9 +142,8 @@ final class OpenLdapIT {
     @Test
     void refusesAServerThatSpeaksNoTls() throws Exception {
         Server plain = new Server("127.0.0.1", server.plainPort());
-        try (LdapAuthenticator ldap = new LdapAuthenticator(settings(Security.LDAPS, BASE, plain))) {
-            Found.of(ldap, "alice", "right-alice").refused(Reason.PROVIDER_UNAVAILABLE, "");
-        }
+        LdapAuthenticator ldap = new LdapAuthenticator(settings(Security.LDAPS, BASE, plain));
+        Found.of(ldap, "alice", "right-alice").refused(Reason.PROVIDER_UNAVAILABLE, "");
     }
 
     private static Server at(Security security) {
@@ -165,6 +159,6 @@ final class OpenLdapIT {
                 new ServiceAccount("cn=hsm," + BASE, HeapSecret.of("service")),
                 new People(peopleBase, "uid", "inetOrgPerson"),
                 new Groups("ou=groups," + BASE, "member", 8),
-                new Timing(Duration.ofSeconds(2), Duration.ofSeconds(3), 4));
+                new Timing(Duration.ofSeconds(20), 4));
     }
 }

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.craton.hsm.auth.Authenticator.Identification;
-import io.craton.hsm.auth.BoundedHttp;
 import io.craton.hsm.auth.Credentials.AuthorizationResponse;
 import io.craton.hsm.auth.Credentials.DeviceCode;
 import io.craton.hsm.auth.HeapSecret;
@@ -18,6 +17,7 @@ import io.craton.hsm.auth.oidc.OidcSettings.Claims;
 import io.craton.hsm.auth.oidc.OidcSettings.Client;
 import io.craton.hsm.auth.oidc.OidcSettings.Timing;
 import io.craton.hsm.auth.state.SignInCommand.EndProviderSessions;
+import io.craton.hsm.core.outbound.BoundedHttp;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLDecoder;

@@ -2,6 +2,7 @@ package io.craton.hsm.cryptoki;
 
 import io.craton.hsm.core.Background;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.outbound.Deadline;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.StandardProtocolFamily;
@@ -134,7 +135,7 @@ public final class DeviceProcess implements DeviceTransport {
     private void accept(ServerSocketChannel listener, int count) throws IOException {
         var _ = process.onExit()
                 .orTimeout(START_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                .whenComplete((_, _) -> LocalConnection.discard(listener));
+                .whenComplete((_, _) -> Deadline.abort(listener));
         try {
             while (connections.size() < count) {
                 SocketChannel channel = listener.accept();
@@ -282,7 +283,7 @@ public final class DeviceProcess implements DeviceTransport {
     @Override
     public void close() {
         endReason.compareAndSet(null, new Ending("was stopped", false));
-        LocalConnection.discard(process.getOutputStream());
+        Deadline.abort(process.getOutputStream());
         try {
             var _ = process.waitFor(STOP_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {

@@ -2,6 +2,7 @@ package io.craton.hsm.cryptoki;
 
 import io.craton.hsm.core.Background;
 import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.outbound.Deadline;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.core.tls.TlsMaterial;
@@ -79,7 +80,7 @@ final class DeviceServer {
             while (true) {
                 Socket socket = listener.accept();
                 while (!handshakes.offer(socket)) {
-                    Optional.ofNullable(handshakes.poll()).ifPresent(LocalConnection::discard);
+                    Optional.ofNullable(handshakes.poll()).ifPresent(Deadline::abort);
                 }
                 Background.NOW.execute(() -> admit(socket));
             }

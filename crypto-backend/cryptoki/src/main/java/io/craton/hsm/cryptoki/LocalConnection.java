@@ -1,6 +1,6 @@
 package io.craton.hsm.cryptoki;
 
-import java.io.Closeable;
+import io.craton.hsm.core.outbound.Deadline;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -105,16 +105,8 @@ final class LocalConnection implements AutoCloseable {
     @Override
     public void close() {
         if (registration != null) {
-            discard(registration.selector());
+            Deadline.abort(registration.selector());
         }
-        discard(channel);
-    }
-
-    static void discard(Closeable connection) {
-        try {
-            connection.close();
-        } catch (IOException e) {
-            // The descriptor is released in any case, and nothing remains to be sent.
-        }
+        Deadline.abort(channel);
     }
 }

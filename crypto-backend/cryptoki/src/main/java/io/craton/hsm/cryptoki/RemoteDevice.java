@@ -1,9 +1,9 @@
 package io.craton.hsm.cryptoki;
 
+import io.craton.hsm.core.outbound.Deadline;
 import io.craton.hsm.core.tls.RenewableTls;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -91,13 +91,15 @@ final class RemoteDevice implements DeviceTransport {
     private TlsConnection connect(long deadline) throws IOException {
         Socket socket = new Socket();
         try {
-            int millis = Math.clamp(TimeUnit.NANOSECONDS.toMillis(setUpNanos(deadline)), 1, Integer.MAX_VALUE);
+
             // A request that has timed out must not be delivered when the network is back.
             socket.setSoLinger(true, 0);
-            socket.connect(new InetSocketAddress(settings.host(), settings.port()), millis);
-            TlsConnection connection = new TlsConnection(socket, tls.current(), settings.host());
-            var _ = connection.within(setUpNanos(deadline), connection::handshake);
-            return connection;
+            return Deadline.within(Duration.ofNanos(setUpNanos(deadline)), setUp -> {
+                TlsConnection connection = new TlsConnection(
+                        setUp.connect(socket, settings.host(), settings.port()), tls.current(), settings.host());
+                var _ = connection.handshake();
+                return connection;
+            });
         } catch (IOException e) {
             socket.close();
             throw e;

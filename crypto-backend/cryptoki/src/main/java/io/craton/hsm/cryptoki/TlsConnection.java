@@ -1,5 +1,6 @@
 package io.craton.hsm.cryptoki;
 
+import io.craton.hsm.core.outbound.Deadline;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TlsFiles;
 import io.craton.hsm.core.tls.TlsMaterial;
@@ -7,20 +8,15 @@ import io.craton.hsm.core.tls.TlsUse;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /** Messages, each with its length, over mutual TLS 1.3. Use it from one thread at a time. */
 final class TlsConnection implements AutoCloseable {
-    interface Step<T> {
-        T run() throws IOException;
-    }
 
     private final Socket socket;
     private final SSLSocket tls;
@@ -53,20 +49,9 @@ final class TlsConnection implements AutoCloseable {
         });
     }
 
-    /** Closes the connection if the step takes too long. A socket's timeout covers neither writes nor a slow sender. */
-    <T> T within(long nanos, Step<T> step) throws IOException {
-        CompletableFuture<Boolean> timer = new CompletableFuture<>();
-        var _ = timer.orTimeout(nanos, TimeUnit.NANOSECONDS).exceptionally(_ -> {
-            close();
-            return false;
-        });
-        try {
-            return step.run();
-        } catch (IOException e) {
-            throw timer.isDone() ? new SocketTimeoutException("no answer in time") : e;
-        } finally {
-            timer.complete(true);
-        }
+    /** Closes the connection if the step takes too long. */
+    <T> T within(long nanos, Deadline.Step<T> step) throws IOException {
+        return Deadline.within(Duration.ofNanos(nanos), socket, step);
     }
 
     /** Returns the peer's certificate. */
@@ -99,6 +84,6 @@ final class TlsConnection implements AutoCloseable {
     /** Sends no alert, because that could block. */
     @Override
     public void close() {
-        LocalConnection.discard(socket);
+        Deadline.abort(socket);
     }
 }

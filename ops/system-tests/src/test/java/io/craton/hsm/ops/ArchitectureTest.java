@@ -192,7 +192,8 @@ class ArchitectureTest {
     @Test
     void keepsFrameworksAndProvidersOutOfTheCore() {
         noClasses()
-                .that(resideInAPackage(ROOT + "core..").and(not(resideInAPackage(ROOT + "core.tls.."))))
+                .that(resideInAPackage(ROOT + "core..")
+                        .and(not(resideInAnyPackage(ROOT + "core.tls..", ROOT + "core.outbound.."))))
                 // Only benchmarks make it write its file.
                 .and(not(equivalentTo(StageClock.class)))
                 .should()
@@ -204,6 +205,28 @@ class ArchitectureTest {
                         call -> call.getTargetOwner().isEquivalentTo(InetAddress.class)
                                 && !call.getName().matches("ofLiteral|getAddress")))
                 .allowEmptyShould(true)
+                .check(classes);
+    }
+
+    /** Only a deadline covers name resolution, writes, and a peer that sends one byte at a time. */
+    @Test
+    void makesOutboundCallsOnlyUnderADeadline() {
+        String connects = "java.net.Socket.(connect\\(|<init>\\(java.(lang.String|net.InetAddress)).*"
+                + "|javax.net.(ssl.SSLSocket.connect\\(|(ssl.SSL)?SocketFactory.createSocket\\(java.(lang.String|net.InetAddress)).*"
+                + "|java.net.(URL.open\\w+|http.HttpClient.new\\w+)\\(.*|java.lang.(ProcessBuilder.start|Runtime.exec)\\(.*";
+        String allowed = "Deadline|BoundedHttp"
+                // They pass the connection or the process to a Deadline or a ProgramResult.
+                + "|ApiTransport|TpmTools|Systemd|CleanBuild"
+                // They start processes that keep running.
+                + "|DeviceProcess|Invitation"
+                // It only connects, within a few milliseconds.
+                + "|LeaderWatch";
+        noClasses()
+                .that(not(nameMatching(".*\\.(" + allowed + ")(\\$.*)?")))
+                .should()
+                .accessTargetWhere(describe(
+                        "it connects or starts a program",
+                        access -> access.getTarget().getFullName().matches(connects)))
                 .check(classes);
     }
 

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.craton.hsm.core.FreePorts;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.outbound.SlowPeer;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.tls.TlsFiles;
 import io.craton.hsm.kms.KmsAdapter;
@@ -101,6 +102,18 @@ abstract class ClusterClientCases {
             eventuallyWithin(400, () -> assertReaches(key));
         } finally {
             end.complete(null);
+        }
+    }
+
+    @Test
+    void givesUpOnASlowNode() throws Exception {
+        byte[] longSettingsFrame = {0, 0x30, 0, 4, 0, 0, 0, 0, 0};
+        for (SlowPeer.Stall stall : SlowPeer.Stall.values()) {
+            try (SlowPeer peer = new SlowPeer(stall, longSettingsFrame)) {
+                assertUnavailable(
+                        owned(token.client(SlowPeer.files().authorities(), null, SlowPeer.HOST + ":" + peer.port())),
+                        "no answer");
+            }
         }
     }
 

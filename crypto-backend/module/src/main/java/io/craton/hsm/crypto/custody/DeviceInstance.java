@@ -53,6 +53,9 @@ final class DeviceInstance {
     volatile Optional<String> outage = Optional.empty();
     private volatile Verified verified = new Verified();
 
+    /** When it was last found to be down. Guarded by this. */
+    private long downNanos;
+
     DeviceInstance(String node, DeviceSetup setup, DeviceTransport transport) {
         this.node = node;
         this.setup = setup;
@@ -68,6 +71,7 @@ final class DeviceInstance {
     }
 
     Seen examine(DeviceClient client) throws Pkcs11Exception {
+        long askedNanos = System.nanoTime();
         DeviceDescription description = client.describe();
         DeviceToken token = description.token();
         Seen now = new Seen(
@@ -79,8 +83,8 @@ final class DeviceInstance {
             verified = new Verified();
         }
         seen = Optional.of(now);
-        markUp();
-        isSuspect = false;
+        markUp(askedNanos);
+        isSuspect = outage.isPresent();
         return now;
     }
 
@@ -102,9 +106,12 @@ final class DeviceInstance {
         }
     }
 
-    /** Any answer ends an outage, so that the requests after it get their full time. */
-    void markUp() {
-        if (outage.isPresent()) {
+    /**
+     * Any answer ends an outage, so that the requests after it get their full time. The answer to a request from before
+     * the device was found to be down says nothing about the device now.
+     */
+    synchronized void markUp(long askedNanos) {
+        if (outage.isPresent() && askedNanos - downNanos > 0) {
             outage = Optional.empty();
             LOG.info("{} is available again", this);
         }
@@ -115,7 +122,8 @@ final class DeviceInstance {
         verified = new Verified();
     }
 
-    void markDown(String reason) {
+    synchronized void markDown(String reason) {
+        downNanos = System.nanoTime();
         if (outage.isEmpty()) {
             LOG.warn("{} is unavailable: {}", this, reason);
         }

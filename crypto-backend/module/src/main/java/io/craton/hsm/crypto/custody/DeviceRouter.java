@@ -140,8 +140,9 @@ final class DeviceRouter {
                         throw new IOException("the deadline of the request has passed");
                     }
                     try {
+                        long askedNanos = System.nanoTime();
                         byte[] reply = instance.transport.exchange(request, Duration.ofNanos(nanos));
-                        instance.markUp();
+                        instance.markUp(askedNanos);
                         return reply;
                     } catch (IOException e) {
                         instance.markFailed();

@@ -56,7 +56,7 @@ public sealed interface ProviderClient extends ProviderCheck, AutoCloseable {
 
         @Override
         public void close() {
-            directory.close();
+
             password.close();
         }
     }

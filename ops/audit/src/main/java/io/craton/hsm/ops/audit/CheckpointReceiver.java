@@ -1,7 +1,7 @@
 package io.craton.hsm.ops.audit;
 
-import io.craton.hsm.auth.BoundedHttp;
 import io.craton.hsm.core.audit.Checkpoint;
+import io.craton.hsm.core.outbound.BoundedHttp;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -18,8 +18,12 @@ public final class CheckpointReceiver implements CheckpointPublisher.Target {
 
     /** @param authorities the CAs trusted for the endpoint */
     public CheckpointReceiver(URI url, Set<X509Certificate> authorities) {
+        this(url, authorities, DEADLINE);
+    }
+
+    CheckpointReceiver(URI url, Set<X509Certificate> authorities, Duration timeout) {
         this.url = url;
-        this.http = new BoundedHttp(authorities, DEADLINE);
+        this.http = new BoundedHttp(authorities, timeout);
     }
 
     @Override

@@ -2,9 +2,9 @@ package io.craton.hsm.ops.audit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.craton.hsm.auth.BoundedHttp;
 import io.craton.hsm.core.audit.Checkpoint;
 import io.craton.hsm.core.audit.Link;
+import io.craton.hsm.core.outbound.BoundedHttp;
 import io.craton.hsm.formats.record.AuditRecord;
 import io.craton.hsm.formats.record.OtlpLogs;
 import java.io.IOException;
@@ -24,8 +24,10 @@ import org.slf4j.LoggerFactory;
  * @param node the node whose log is sent
  * @param url for example {@code https://collector.example:4318/v1/logs}
  * @param authorities the CAs trusted for the collector
+ * @param timeout for each request
  */
-public record OtlpCollector(String node, URI url, Set<X509Certificate> authorities) implements Destination {
+public record OtlpCollector(String node, URI url, Set<X509Certificate> authorities, Duration timeout)
+        implements Destination {
     /** The maximum number of records per request. */
     static final int BATCH = 500;
 
@@ -35,6 +37,10 @@ public record OtlpCollector(String node, URI url, Set<X509Certificate> authoriti
 
     public OtlpCollector {
         authorities = Set.copyOf(authorities);
+    }
+
+    public OtlpCollector(String node, URI url, Set<X509Certificate> authorities) {
+        this(node, url, authorities, DEADLINE);
     }
 
     @Override
@@ -53,11 +59,11 @@ public record OtlpCollector(String node, URI url, Set<X509Certificate> authoriti
     }
 
     @Override
-    public Connection connect() {
-        return new Open(node, url, new BoundedHttp(authorities, DEADLINE));
+    public Destination.Connection connect() {
+        return new Open(node, url, new BoundedHttp(authorities, timeout));
     }
 
-    private static final class Open implements Connection {
+    private static final class Open implements Destination.Connection {
         private final String node;
         private final URI url;
         private final BoundedHttp http;

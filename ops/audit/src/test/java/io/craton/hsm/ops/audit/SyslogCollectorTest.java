@@ -2,7 +2,6 @@ package io.craton.hsm.ops.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.craton.hsm.auth.TrustedTls;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
@@ -12,6 +11,7 @@ import io.craton.hsm.core.audit.MerkleHash;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.tls.TlsFiles;
+import io.craton.hsm.core.tls.TrustedTls;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

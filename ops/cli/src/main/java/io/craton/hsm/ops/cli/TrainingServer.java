@@ -97,7 +97,7 @@ public final class TrainingServer implements AutoCloseable {
                 bodyBytes = Long.parseLong(line.substring(LENGTH.length()));
             }
         }
-        if (request.skip(bodyBytes) < bodyBytes) {
+        if (head.isEmpty() || request.skip(bodyBytes) < bodyBytes) {
             return;
         }
         client.getOutputStream().write(responses.apply(head).getBytes(StandardCharsets.US_ASCII));

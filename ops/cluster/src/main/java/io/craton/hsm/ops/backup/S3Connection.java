@@ -5,8 +5,10 @@ import com.github.davidmoten.aws.lw.client.Credentials;
 import com.github.davidmoten.aws.lw.client.Request;
 import com.github.davidmoten.aws.lw.client.Response;
 import com.github.davidmoten.aws.lw.client.ResponseInputStream;
+import io.craton.hsm.core.outbound.BoundedHttp;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TlsFilesException;
+import io.craton.hsm.core.tls.TrustedTls;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.ops.config.BackupSettings;
 import java.io.ByteArrayInputStream;
@@ -14,28 +16,20 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URL;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * a time limit and a bounded response. Messages contain neither credentials nor free text from the server.
  */
 final class S3Connection implements AutoCloseable {
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+
     private static final int MAX_RESPONSE_BYTES = 2 * BackupStore.MAX_READ_BYTES;
     private static final int ATTEMPTS = 3;
     private static final long RETRY_MILLIS = 500;
@@ -56,18 +50,13 @@ final class S3Connection implements AutoCloseable {
     private static final Pattern ERROR_CODE = Pattern.compile("<Code>([A-Za-z]{1,64})</Code>");
 
     private final BackupSettings.S3 settings;
-    private final HttpClient http;
+    private final BoundedHttp http;
     private final Client client;
 
     S3Connection(BackupSettings.S3 settings) throws IOException {
         Credentials credentials = S3Credentials.read(settings.credentialsFile());
         this.settings = settings;
-        this.http = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .proxy(HttpClient.Builder.NO_PROXY)
-                .connectTimeout(CONNECT_TIMEOUT)
-                .sslContext(tls(settings.authorities()))
-                .build();
+        this.http = BoundedHttp.direct(tls(settings.authorities()), settings.timeout(), MAX_RESPONSE_BYTES);
         this.client = Client.s3()
                 .region(settings.region())
                 .credentials(credentials)
@@ -81,20 +70,9 @@ final class S3Connection implements AutoCloseable {
 
     private static SSLContext tls(Optional<Path> authorities) throws IOException {
         try {
-            KeyStore trusted = null;
-            if (authorities.isPresent()) {
-                trusted = KeyStore.getInstance("PKCS12");
-                trusted.load(null, null);
-                for (X509Certificate authority : PemFiles.certificates(authorities.get())) {
-                    trusted.setCertificateEntry("ca-" + trusted.size(), authority);
-                }
-            }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-            trust.init(trusted);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), ModuleRandom.secure());
-            return context;
-        } catch (GeneralSecurityException | TlsFilesException e) {
+            return TrustedTls.of(
+                    Set.copyOf(authorities.map(PemFiles::certificates).orElse(List.of())), ModuleRandom.secure());
+        } catch (TlsFilesException e) {
             throw new IOException("cannot read the certificate authorities: " + e.getMessage(), e);
         }
     }
@@ -117,7 +95,10 @@ final class S3Connection implements AutoCloseable {
             while (cause instanceof RuntimeException && cause.getCause() != null) {
                 cause = cause.getCause();
             }
-            throw new IOException("no usable response from " + settings.bucketUrl() + ": " + cause, e);
+            throw new IOException(
+                    "no usable response from " + settings.bucketUrl() + ": "
+                            + Objects.requireNonNullElse(cause.getCause(), cause),
+                    e);
         }
         if (!response.isOk() && !List.of(tolerated).contains(response.statusCode())) {
             throw refusal(response);
@@ -140,9 +121,7 @@ final class S3Connection implements AutoCloseable {
                 request.header(name, value);
             }
         });
-        HttpResponse<byte[]> response = await(http.sendAsync(
-                request.build(),
-                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES)));
+        HttpResponse<byte[]> response = http.exchange(request.build());
         // The library reads a body only if it finds this header, in this spelling.
         Map<String, List<String>> received = new HashMap<>(response.headers().map());
         received.remove("content-length");
@@ -151,22 +130,8 @@ final class S3Connection implements AutoCloseable {
         return new ResponseInputStream(content, response.statusCode(), received, content);
     }
 
-    private <T> T await(CompletableFuture<T> response) throws IOException {
-        try {
-            return response.get(settings.timeout().toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            response.cancel(true);
-            throw new IOException("timeout after " + settings.timeout().toSeconds() + " s", e);
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        }
-    }
-
     @Override
     public void close() {
-        http.shutdownNow();
+        http.close();
     }
 }

@@ -1,11 +1,10 @@
 package io.craton.hsm.ops.keyring;
 
+import io.craton.hsm.core.outbound.ProgramResult;
 import io.craton.hsm.crypto.seal.KeyDevice;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +24,6 @@ final class TpmTools implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static final int MAX_BYTES = KeyDevice.MAX_BLOB_BYTES / 4;
-    private static final String ERRORS = "errors";
 
     private final String tcti;
     private final Path directory;
@@ -64,32 +62,22 @@ final class TpmTools implements AutoCloseable {
 
     private byte[] execute(List<String> arguments, byte[] input) throws IOException {
         Process process = launch(arguments);
-        try (InputStream output = process.getInputStream()) {
-            try (OutputStream in = process.getOutputStream()) {
-                in.write(input);
-            } catch (IOException e) {
-                // The program has already ended, and its exit code and message say why.
-            }
-            if (!process.waitFor(TIMEOUT)) {
-                throw new IOException("the TPM at " + tcti + " did not answer within " + TIMEOUT.toSeconds() + " s");
-            }
-            if (process.exitValue() != 0) {
-                throw new IOException(failure(arguments.getFirst()));
-            }
-            return output.readNBytes(MAX_BYTES);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for the TPM");
-        } finally {
-            process.destroyForcibly();
+        ProgramResult result;
+        try {
+            result = ProgramResult.await(process, input, TIMEOUT, MAX_BYTES);
+        } catch (SocketTimeoutException e) {
+            throw new IOException("the TPM at " + tcti + " did not answer within " + TIMEOUT.toSeconds() + " s", e);
         }
+        if (result.exitCode() != 0) {
+            throw new IOException(failure(arguments.getFirst(), result.errors()));
+        }
+        return result.output();
     }
 
     private Process launch(List<String> arguments) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(
                         Stream.concat(Stream.of("tpm2"), arguments.stream()).toList())
-                .directory(directory.toFile())
-                .redirectError(directory.resolve(ERRORS).toFile());
+                .directory(directory.toFile());
         // The environment could turn on a trace that contains the key.
         builder.environment().clear();
         builder.environment().put("TPM2TOOLS_TCTI", tcti);
@@ -101,8 +89,7 @@ final class TpmTools implements AutoCloseable {
         }
     }
 
-    private String failure(String command) throws IOException {
-        String errors = new String(read(ERRORS), StandardCharsets.UTF_8);
+    private String failure(String command, String errors) {
         return errors.contains("Could not load tcti")
                 ? "cannot open the TPM at " + tcti
                 : "tpm2 " + command + " failed: "

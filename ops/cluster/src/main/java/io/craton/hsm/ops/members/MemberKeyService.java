@@ -5,8 +5,8 @@ import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.actors.agreed.AgreedStates;
 import io.craton.hsm.actors.journal.PersistedType;
-import io.craton.hsm.core.Background;
 import io.craton.hsm.core.codec.MemberKeysCodec;
+import io.craton.hsm.core.outbound.Deadline;
 import io.craton.hsm.core.tls.MemberKeys;
 import io.craton.hsm.core.tls.NodeCredential;
 import io.craton.hsm.core.tls.NodeProfile;
@@ -14,7 +14,6 @@ import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.replica.RaftNode;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.time.Duration;
@@ -54,7 +53,6 @@ public final class MemberKeyService implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MemberKeyService.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration AGREEMENT_TIMEOUT = Duration.ofSeconds(3);
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
     /** For the connection and the handshake together. A node that has just started is slow. */
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(7);
@@ -179,7 +177,7 @@ public final class MemberKeyService implements AutoCloseable {
     Optional<String> admit(RaftPeer peer) throws UnavailableException {
         NodeCredential shown;
         try {
-            shown = probe(peer, tls);
+            shown = probe(peer, tls, PROBE_TIMEOUT);
         } catch (IOException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
@@ -187,12 +185,12 @@ public final class MemberKeyService implements AutoCloseable {
     }
 
     /** @throws IOException with a message for operators */
-    static NodeCredential probe(RaftPeer peer, RenewableTls tls) throws IOException {
+    static NodeCredential probe(RaftPeer peer, RenewableTls tls, Duration timeout) throws IOException {
         String node = peer.name() + " at " + peer.address();
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            Background.after(PROBE_TIMEOUT).execute(() -> close(socket));
+        try (Deadline deadline = Deadline.after(timeout);
+                Socket socket = new Socket(Proxy.NO_PROXY)) {
             try {
-                socket.connect(new InetSocketAddress(peer.host(), peer.raftPort()), (int) CONNECT_TIMEOUT.toMillis());
+                var _ = deadline.connect(socket, peer.host(), peer.raftPort());
             } catch (IOException e) {
                 throw new IOException(
                         "cannot connect to " + node + "; it is not running yet, or a firewall blocks the port", e);
@@ -209,18 +207,11 @@ public final class MemberKeyService implements AutoCloseable {
                     throw new IOException(mismatch.getMessage(), e);
                 }
                 throw new IOException(
-                        "the TLS handshake with " + node + " failed (" + e.getMessage()
+                        "the TLS handshake with " + node + " failed ("
+                                + (deadline.hasPassed() ? "no answer in time" : e.getMessage())
                                 + "); check that this is its Raft port, and that its certificate is from the cluster's CA",
                         e);
             }
-        }
-    }
-
-    private static void close(Socket socket) {
-        try {
-            socket.close();
-        } catch (IOException e) {
-            LOG.debug("cannot close a socket: {}", e.toString());
         }
     }
 

@@ -1,9 +1,9 @@
 package io.craton.hsm.ops.node;
 
-import io.craton.hsm.auth.TrustedTls;
 import io.craton.hsm.core.audit.Checkpoint;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TlsFilesException;
+import io.craton.hsm.core.tls.TrustedTls;
 import io.craton.hsm.ops.audit.AuditLog;
 import io.craton.hsm.ops.audit.CheckpointFile;
 import io.craton.hsm.ops.audit.CheckpointPublisher;

@@ -1,12 +1,8 @@
 package io.craton.hsm.ops.status;
 
-import java.io.ByteArrayOutputStream;
+import io.craton.hsm.core.outbound.Deadline;
 import java.io.IOException;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
-import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
+import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,39 +20,15 @@ public final class StatusClient {
      * @throws IOException if the connection fails, or the response is invalid or not complete within {@code deadline}
      */
     public static NodeReport ask(Path socket, Duration deadline) throws IOException {
-        long end = System.nanoTime() + deadline.toNanos();
-        try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
-                Selector selector = Selector.open()) {
-            channel.connect(UnixDomainSocketAddress.of(socket));
-            channel.configureBlocking(false);
-            channel.register(selector, SelectionKey.OP_READ);
-            return ReportJson.decode(readAll(channel, selector, end));
-        }
-    }
 
-    private static byte[] readAll(SocketChannel channel, Selector selector, long end) throws IOException {
-        ByteArrayOutputStream document = new ByteArrayOutputStream();
-        ByteBuffer buffer = ByteBuffer.allocate(8 * 1024);
-        while (true) {
-            int read = channel.read(buffer.clear());
-            if (read < 0) {
-                return document.toByteArray();
+        byte[] report = Deadline.within(deadline, it -> {
+            try (SocketChannel channel = it.connect(socket)) {
+                return Channels.newInputStream(channel).readNBytes(MAX_REPORT_BYTES + 1);
             }
-            document.write(buffer.array(), 0, read);
-            if (document.size() > MAX_REPORT_BYTES) {
-                throw new IOException("the report is longer than " + MAX_REPORT_BYTES + " bytes");
-            }
-            if (read == 0) {
-                await(selector, end);
-            }
+        });
+        if (report.length > MAX_REPORT_BYTES) {
+            throw new IOException("the report is longer than " + MAX_REPORT_BYTES + " bytes");
         }
-    }
-
-    private static void await(Selector selector, long end) throws IOException {
-        long millis = (end - System.nanoTime()) / 1_000_000;
-        if (millis <= 0 || selector.select(millis) == 0) {
-            throw new IOException("timed out waiting for the status report");
-        }
-        selector.selectedKeys().clear();
+        return ReportJson.decode(report);
     }
 }

@@ -103,7 +103,7 @@ class StatusServerTest {
         try (ServerSocketChannel silent = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             silent.bind(UnixDomainSocketAddress.of(socket));
             assertThatThrownBy(() -> StatusClient.ask(socket, Duration.ofMillis(100)))
-                    .hasMessage("timed out waiting for the status report");
+                    .hasMessageStartingWith("no answer within");
         }
     }
 

@@ -110,7 +110,7 @@ class S3StoreIT {
             BackupStore store = BackupStore.of(new BackupSettings(
                     Duration.ZERO, Duration.ZERO, directory, Optional.of(s3), 0, Duration.ZERO, false));
 
-            assertThatThrownBy(() -> store.list("prod")).hasMessageContaining("timeout after 1 s");
+            assertThatThrownBy(() -> store.list("prod")).hasMessageContaining("no answer within 1000 ms");
         }
     }
 }

@@ -1,10 +1,13 @@
 package io.craton.hsm.ops.cert.build;
 
+import io.craton.hsm.core.outbound.ProgramResult;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +19,8 @@ import java.util.regex.Pattern;
 /** Builds a commit in a fresh clone, the same way as {@code bin/craton}. */
 public final class CleanBuild {
     private static final long BUILD_TIMEOUT_MINUTES = 60;
-    private static final long COMMAND_TIMEOUT_SECONDS = 300;
+    private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(5);
+    private static final int MAX_OUTPUT_BYTES = 1 << 20;
 
     /** The line that Maven prints when it starts a module. */
     private static final Pattern MODULE = Pattern.compile("\\[INFO] Building (.+?) +\\[(\\d+/\\d+)]");
@@ -94,15 +98,11 @@ public final class CleanBuild {
                 .directory(directory.toFile())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
-        CompletableFuture.delayedExecutor(COMMAND_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .execute(process::destroyForcibly);
-        try (BufferedReader output = process.inputReader()) {
-            List<String> lines = output.lines().toList();
-            if (exitCode(process) != 0) {
-                throw new IOException(String.join(" ", command) + " failed");
-            }
-            return lines;
+        ProgramResult result = ProgramResult.await(process, new byte[0], COMMAND_TIMEOUT, MAX_OUTPUT_BYTES);
+        if (result.exitCode() != 0) {
+            throw new IOException(String.join(" ", command) + " failed");
         }
+        return new String(result.output(), StandardCharsets.UTF_8).lines().toList();
     }
 
     private static int exitCode(Process process) throws IOException {

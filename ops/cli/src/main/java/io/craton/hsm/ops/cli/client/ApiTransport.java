@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.cli.client;
 
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.outbound.Deadline;
 import io.craton.hsm.core.tls.NodeCredential;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TlsFilesException;
@@ -11,7 +12,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
-import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.Proxy;
 import java.net.Socket;
@@ -23,6 +23,8 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -35,10 +37,14 @@ import javax.net.ssl.TrustManagerFactory;
 
 /** Sends one request to one node over HTTPS. {@link AdminClient} chooses the node, and repeats. Thread-safe. */
 final class ApiTransport {
+    /** For TCP alone, so that a machine that is off is passed quickly. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
+    /** For connecting with TLS, even if the request itself may take hours. */
+    private static final Duration SET_UP_TIMEOUT = Duration.ofSeconds(20);
+
     /** How long to wait for a TLS alert that rejects the client certificate. */
-    private static final int ALERT_MILLIS = 2_000;
+    private static final Duration ALERT_TIMEOUT = Duration.ofSeconds(3);
 
     private static final int MAX_RESPONSE_BYTES = 8 * 1024 * 1024;
 
@@ -74,6 +80,15 @@ final class ApiTransport {
         }
     }
 
+    /** The response has begun, but has not arrived completely. */
+    private static final class IncompleteException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        IncompleteException(IOException cause) {
+            super("the response is incomplete: " + cause.getMessage(), cause);
+        }
+    }
+
     private final SSLSocketFactory sockets;
     private final Optional<String> token;
     private volatile Set<String> revokedKeys = Set.of();
@@ -88,18 +103,24 @@ final class ApiTransport {
     ApiReply exchange(String endpoint, Request request, Map<String, String> headers)
             throws CliException, NoAnswerException {
         boolean isConnected = false;
-        try {
+        try (Deadline deadline = Deadline.after(request.timeout())) {
             HttpsURLConnection connection = open(endpoint, request);
             headers.forEach(connection::setRequestProperty);
-            connection.connect();
+            Duration setUp = Collections.min(List.of(request.timeout(), SET_UP_TIMEOUT));
+            var _ = Deadline.within(
+                    setUp,
+                    it -> it.call(() -> {
+                        connection.connect();
+                        return connection;
+                    }));
             requireUnrevoked(connection, endpoint);
             isConnected = true;
-            if (request.body().length > 0) {
-                try (OutputStream out = connection.getOutputStream()) {
-                    out.write(request.body());
-                }
-            }
-            return withExplanation(answer(connection, endpoint), request.path());
+            Optional<ApiReply> reply = deadline.call(() -> send(connection, request, endpoint));
+            return withExplanation(
+                    reply.orElseThrow(() -> new CliException(
+                            ExitCode.FAILED,
+                            endpoint + " sent a response of more than " + MAX_RESPONSE_BYTES + " bytes")),
+                    request.path());
         } catch (IOException e) {
             throw explain(endpoint, e, isConnected);
         }
@@ -125,6 +146,7 @@ final class ApiTransport {
     private NoAnswerException explain(String endpoint, IOException failure, boolean wasSent) throws CliException {
         String message = PlainText.of(String.valueOf(failure.getMessage()));
         return switch (failure) {
+            case IncompleteException _ -> new NoAnswerException(message, true, true);
             case UnknownHostException _ -> new NoAnswerException("unknown host name", wasSent, false);
             case ConnectException _, NoRouteToHostException _, SocketTimeoutException _ ->
                 new NoAnswerException(message, wasSent, false);
@@ -145,16 +167,20 @@ final class ApiTransport {
      */
     private void requireAcceptedCertificate(String endpoint) throws CliException {
         URI address = URI.create(endpoint);
-        try (Socket socket = sockets.createSocket()) {
-            socket.connect(new InetSocketAddress(address.getHost(), address.getPort()), ALERT_MILLIS);
-            socket.setSoTimeout(ALERT_MILLIS);
+        Deadline deadline = Deadline.after(ALERT_TIMEOUT);
+        int port = address.getPort() < 0 ? ConnectionReport.HTTPS_PORT : address.getPort();
+        try (deadline;
+                Socket plain = deadline.connect(address.getHost(), port);
+                Socket socket = sockets.createSocket(plain, address.getHost(), port, true)) {
             int unexpected = socket.getInputStream().read();
             if (unexpected >= 0) {
                 throw new CliException(
                         ExitCode.UNAVAILABLE, endpoint + " sent data before the request; it is not a Craton HSM node");
             }
         } catch (SSLException e) {
-            requireNoAlert(endpoint, e);
+            if (!deadline.hasPassed()) {
+                requireNoAlert(endpoint, e);
+            }
         } catch (IOException e) {
             // Timeout or unreachable: the certificate was not the problem.
             return;
@@ -178,7 +204,7 @@ final class ApiTransport {
                 URI.create(endpoint + request.path()).toURL().openConnection(Proxy.NO_PROXY);
         connection.setSSLSocketFactory(sockets);
         connection.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
-        connection.setReadTimeout((int) request.timeout().toMillis());
+
         connection.setInstanceFollowRedirects(false);
         connection.setUseCaches(false);
         connection.setRequestProperty("Accept", "application/json, application/problem+json");
@@ -203,22 +229,26 @@ final class ApiTransport {
         return reply;
     }
 
-    private static ApiReply answer(HttpURLConnection connection, String endpoint)
-            throws IOException, CliException, NoAnswerException {
+    /** Empty if the response is too large. */
+    private static Optional<ApiReply> send(HttpURLConnection connection, Request request, String endpoint)
+            throws IOException {
+        if (request.body().length > 0) {
+            try (OutputStream out = connection.getOutputStream()) {
+                out.write(request.body());
+            }
+        }
         int status = connection.getResponseCode();
         try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
             byte[] bytes = in == null ? new byte[0] : in.readNBytes(MAX_RESPONSE_BYTES + 1);
-            if (bytes.length > MAX_RESPONSE_BYTES) {
-                throw new CliException(
-                        ExitCode.FAILED, endpoint + " sent a response of more than " + MAX_RESPONSE_BYTES + " bytes");
-            }
-            return new ApiReply(
-                    endpoint, status, bytes, connection.getHeaderFields().keySet());
+            return bytes.length > MAX_RESPONSE_BYTES
+                    ? Optional.empty()
+                    : Optional.of(new ApiReply(
+                            endpoint,
+                            status,
+                            bytes,
+                            connection.getHeaderFields().keySet()));
         } catch (IOException e) {
-            throw new NoAnswerException(
-                    "the response is incomplete: " + PlainText.of(String.valueOf(e.getMessage())),
-                    true,
-                    !(e instanceof SocketTimeoutException));
+            throw new IncompleteException(e);
         }
     }
 

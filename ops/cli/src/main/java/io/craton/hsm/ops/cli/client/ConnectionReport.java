@@ -1,19 +1,19 @@
 package io.craton.hsm.ops.cli.client;
 
+import io.craton.hsm.core.outbound.Deadline;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.ops.program.ProgramVersion;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -26,8 +26,8 @@ import javax.net.ssl.SSLSocket;
  * @param failure empty if the TLS handshake succeeded
  */
 public record ConnectionReport(String text, Optional<String> failure) {
-    private static final int TIMEOUT_MILLIS = 10_000;
-    private static final int HTTPS_PORT = 443;
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    static final int HTTPS_PORT = 443;
 
     /** Describes this program and the certificates that it uses. */
     public static String ofClient(ConnectionSettings settings, boolean signedIn) {
@@ -53,23 +53,29 @@ public record ConnectionReport(String text, Optional<String> failure) {
 
     /** Connects to the first endpoint of {@code settings}, without sending a request. */
     public static ConnectionReport ofEndpoint(ConnectionSettings settings) {
+        return ofEndpoint(settings, TIMEOUT);
+    }
+
+    static ConnectionReport ofEndpoint(ConnectionSettings settings, Duration timeout) {
         List<String> lines = new ArrayList<>();
         String step = "Name resolution";
-        try (Socket plain = new Socket()) {
+        Deadline deadline = Deadline.after(timeout);
+        try (deadline;
+                Socket plain = new Socket()) {
             URI endpoint = URI.create(settings.endpoints().getFirst());
-            InetAddress[] addresses = InetAddress.getAllByName(endpoint.toURL().getHost());
+            List<InetAddress> addresses = deadline.resolve(endpoint.toURL().getHost());
             lines.add(step + ": "
-                    + Arrays.stream(addresses).map(InetAddress::getHostAddress).toList());
+                    + addresses.stream().map(InetAddress::getHostAddress).toList());
             step = "TCP connection";
             long start = System.nanoTime();
             int port = endpoint.getPort() < 0 ? HTTPS_PORT : endpoint.getPort();
-            plain.connect(new InetSocketAddress(addresses[0], port), TIMEOUT_MILLIS);
+            var _ = deadline.connect(plain, addresses.getFirst().getHostAddress(), port);
             lines.add(step + ": " + (System.nanoTime() - start) / 1_000_000 + " ms");
             step = "TLS handshake";
             lines.addAll(handshake(settings, plain, endpoint.toURL().getHost()));
             return new ConnectionReport(text(lines), Optional.empty());
         } catch (IOException | IllegalArgumentException | CliException e) {
-            String failure = step + " failed: " + e.getMessage();
+            String failure = step + " failed: " + (deadline.hasPassed() ? "no answer in time" : e.getMessage());
             lines.add(failure);
             return new ConnectionReport(text(lines), Optional.of(failure));
         }
@@ -77,7 +83,7 @@ public record ConnectionReport(String text, Optional<String> failure) {
 
     private static List<String> handshake(ConnectionSettings settings, Socket plain, String host)
             throws IOException, CliException {
-        plain.setSoTimeout(TIMEOUT_MILLIS);
+
         try (SSLSocket socket =
                 (SSLSocket) ApiTransport.sockets(settings).createSocket(plain, host, plain.getPort(), true)) {
             SSLParameters parameters = socket.getSSLParameters();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.outbound.SlowPeer;
 import io.craton.hsm.core.tls.NodeCredential;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.ops.cli.TrainingCertificates;
@@ -12,6 +13,7 @@ import io.craton.hsm.ops.cli.TrainingServer;
 import io.craton.hsm.ops.cli.client.ConnectionSettings.ClientKey;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -120,5 +122,29 @@ class AdminClientTest {
                     .hasMessageContainingAll(
                             sealed.endpoint() + " (The node is sealed.", DOWN + " (Connection refused");
         }
+    }
+
+    @Test
+    void givesUpOnASlowNodeAndKnowsWhetherAChangeWasSent() throws Exception {
+        SlowPeer.assertGivesUp(SlowPeer.HTTP, peer -> {
+            String endpoint = peer.url().toString();
+            ConnectionSettings settings =
+                    new ConnectionSettings(List.of(endpoint), SlowPeer.files().authorities(), Optional.empty());
+            ApiTransport transport = new ApiTransport(settings, Optional.empty());
+            ApiTransport.Request change = new ApiTransport.Request("POST", "/", new byte[1], SlowPeer.LIMIT);
+
+            assertThatThrownBy(() -> transport.exchange(endpoint, change, Map.of()))
+                    .hasMessage("no answer within 300 ms")
+                    .isInstanceOfSatisfying(
+                            ApiTransport.NoAnswerException.class,
+                            it -> assertThat(it.wasSent() && peer.stallsHandshake())
+                                    .isFalse());
+            if (peer.stallsHandshake()) {
+                assertThat(ConnectionReport.ofEndpoint(settings, SlowPeer.LIMIT)
+                                .failure()
+                                .orElseThrow())
+                        .endsWith("no answer in time");
+            }
+        });
     }
 }

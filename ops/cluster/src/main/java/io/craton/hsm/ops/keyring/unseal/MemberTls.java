@@ -2,18 +2,15 @@ package io.craton.hsm.ops.keyring.unseal;
 
 import io.craton.hsm.actors.system.NodeAddress;
 import io.craton.hsm.actors.system.Roster;
-import io.craton.hsm.core.Background;
 import io.craton.hsm.core.tls.MemberKeys;
 import io.craton.hsm.core.tls.NodeCredential;
 import io.craton.hsm.core.tls.RenewableTls;
-import java.io.Closeable;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import org.slf4j.LoggerFactory;
 
 /** Mutual TLS between the members of a cluster, for {@link UnsealProtocol}. Thread-safe. */
 record MemberTls(String self, Roster roster, RenewableTls tls) {
@@ -22,20 +19,6 @@ record MemberTls(String self, Roster roster, RenewableTls tls) {
 
     List<NodeAddress> others() {
         return roster.nodes().stream().filter(node -> !node.name().equals(self)).toList();
-    }
-
-    /** Ends every wait on the socket after {@link #TIMEOUT}, however slowly the other side sends. */
-    static Socket withDeadline(Socket socket) {
-        Background.after(TIMEOUT).execute(() -> close(socket));
-        return socket;
-    }
-
-    static void close(Closeable socket) {
-        try {
-            socket.close();
-        } catch (IOException e) {
-            LoggerFactory.getLogger(MemberTls.class).debug("cannot close a socket: {}", e.toString());
-        }
     }
 
     SSLSocket handshake(Socket socket, boolean isClient) throws IOException {

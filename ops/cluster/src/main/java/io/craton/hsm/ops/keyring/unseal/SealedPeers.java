@@ -4,6 +4,7 @@ import io.craton.hsm.actors.system.NodeAddress;
 import io.craton.hsm.actors.system.Roster;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.core.outbound.Deadline;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.tls.MemberKeys;
 import io.craton.hsm.core.tls.NodeCredential;
@@ -14,8 +15,8 @@ import io.craton.hsm.ops.keyring.unseal.UnsealProtocol.Request;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +36,9 @@ import org.slf4j.LoggerFactory;
 /** Sends requests to the other members, if they are sealed. Every method blocks for a bounded time. Thread-safe. */
 public final class SealedPeers {
     private static final Logger LOG = LoggerFactory.getLogger(SealedPeers.class);
-    private static final int CONNECT_MILLIS = 2_000;
+
+    /** A machine that is off must not delay the others by the time of a whole exchange. */
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
     /** Gives the file key for the challenges of a key file. */
     @FunctionalInterface
@@ -138,8 +141,9 @@ public final class SealedPeers {
 
     /** Empty if the node is down or running. */
     private Optional<Reply> ask(NodeAddress node, Request request) {
-        try (Socket socket = MemberTls.withDeadline(new Socket())) {
-            socket.connect(new InetSocketAddress(node.host(), node.actorPort()), CONNECT_MILLIS);
+        try (Deadline deadline = Deadline.after(MemberTls.TIMEOUT);
+                Socket socket = deadline.guard(
+                        Deadline.within(CONNECT_TIMEOUT, it -> it.connect(node.host(), node.actorPort())))) {
             try (SSLSocket secured = members.handshake(socket, true)) {
                 if (!MemberTls.speaksProtocol(secured)) {
                     return Optional.empty();

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.keyring.unseal;
 
+import io.craton.hsm.core.outbound.Deadline;
 import io.craton.hsm.core.tls.OpenConnections;
 import io.craton.hsm.crypto.seal.ClusterKeyException;
 import java.io.DataInputStream;
@@ -54,7 +55,7 @@ public final class UnsealListener implements AutoCloseable {
         while (!server.isClosed()) {
             try {
                 Socket socket = server.accept();
-                open.opened(socket, socket.getInetAddress(), () -> MemberTls.close(socket));
+                open.opened(socket, socket.getInetAddress(), () -> Deadline.abort(socket));
                 Thread.ofVirtual().name("craton-unseal-peer").start(() -> serve(socket));
             } catch (IOException e) {
                 LOG.debug("cannot accept a connection: {}", e.toString());
@@ -64,7 +65,8 @@ public final class UnsealListener implements AutoCloseable {
 
     private void serve(Socket accepted) {
         Optional<SealedNode.Handled> handled = Optional.empty();
-        try (Socket socket = MemberTls.withDeadline(accepted);
+        try (Deadline deadline = Deadline.after(MemberTls.TIMEOUT);
+                Socket socket = deadline.guard(accepted);
                 SSLSocket secured = members.handshake(socket, false)) {
             var _ = open.identified(accepted);
             handled = handle(secured);
@@ -101,7 +103,7 @@ public final class UnsealListener implements AutoCloseable {
     /** The port is free when this returns. */
     @Override
     public void close() {
-        MemberTls.close(server);
+        Deadline.abort(server);
         try {
             var _ = acceptor.join(MemberTls.TIMEOUT);
         } catch (InterruptedException e) {

@@ -1,11 +1,10 @@
 package io.craton.hsm.ops.setup.cluster;
 
+import io.craton.hsm.core.outbound.Deadline;
 import io.craton.hsm.ops.setup.files.SetupException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
@@ -20,7 +19,7 @@ final class LocalPorts {
     private static final int BLOCK = 64;
     private static final int BLOCKS = 187;
     private static final int MAX_TRIES = 1_000;
-    private static final int TIMEOUT_MILLIS = 200;
+    private static final Duration TIMEOUT = Duration.ofMillis(200);
 
     private LocalPorts() {}
 
@@ -39,8 +38,7 @@ final class LocalPorts {
 
     /** Connects instead of binding, which could take the port from a node that is just starting. */
     private static boolean listens(int port) {
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(new InetSocketAddress(InetAddress.ofLiteral(Node.LOOPBACK), port), TIMEOUT_MILLIS);
+        try (Socket _ = Deadline.within(TIMEOUT, it -> it.connect(Node.LOOPBACK, port))) {
             return true;
         } catch (IOException e) {
             return false;

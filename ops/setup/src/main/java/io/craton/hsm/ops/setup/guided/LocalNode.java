@@ -2,20 +2,18 @@ package io.craton.hsm.ops.setup.guided;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.core.outbound.Deadline;
 import io.craton.hsm.ops.setup.cluster.Installation;
 import io.craton.hsm.ops.setup.cluster.NodeFile;
 import io.craton.hsm.ops.setup.files.Access;
 import io.craton.hsm.ops.setup.files.SafeFiles;
 import io.craton.hsm.ops.setup.files.SetupException;
 import java.io.IOException;
-import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -124,21 +122,12 @@ final class LocalNode {
 
     /** Empty if the node does not answer. */
     private Optional<JsonNode> status() {
-        try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(installation.statusSocket()))) {
-            CompletableFuture.delayedExecutor(STATUS_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                    .execute(() -> abort(channel));
+        try (Deadline deadline = Deadline.after(STATUS_TIMEOUT);
+                SocketChannel channel = deadline.connect(installation.statusSocket())) {
             JsonNode status = JSON.readTree(Channels.newInputStream(channel).readNBytes(MAX_STATUS_BYTES));
             return Optional.of(status).filter(JsonNode::isObject);
         } catch (IOException e) {
             return Optional.empty();
-        }
-    }
-
-    private static void abort(SocketChannel channel) {
-        try {
-            channel.close();
-        } catch (IOException e) {
-            // The read fails either way.
         }
     }
 }

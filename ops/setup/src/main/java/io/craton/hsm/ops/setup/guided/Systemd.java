@@ -2,16 +2,13 @@ package io.craton.hsm.ops.setup.guided;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.craton.hsm.core.outbound.ProgramResult;
 import io.craton.hsm.ops.setup.files.SetupException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** Runs the programs of systemd. */
 final class Systemd {
@@ -32,33 +29,19 @@ final class Systemd {
         return new String(pipe(new byte[0], command), UTF_8);
     }
 
-    /** Returns the standard output. Input and error output must fit into a pipe. */
+    /** Returns the standard output.  */
     static byte[] pipe(byte[] input, String... command) {
         String line = String.join(" ", command);
         try {
-            Process process = new ProcessBuilder(command).start();
-            CompletableFuture.delayedExecutor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                    .execute(process::destroyForcibly);
-            try (OutputStream in = process.getOutputStream()) {
-                in.write(input);
+            ProgramResult result =
+                    ProgramResult.await(new ProcessBuilder(command).start(), input, TIMEOUT, MAX_OUTPUT_BYTES);
+            if (result.exitCode() != 0) {
+                throw new SetupException(
+                        line + " failed: " + result.errors().strip().replace('\n', ' '));
             }
-            byte[] output = read(process.getInputStream());
-            String errors = new String(read(process.getErrorStream()), UTF_8);
-            if (process.waitFor() != 0) {
-                throw new SetupException(line + " failed: " + errors.strip().replace('\n', ' '));
-            }
-            return output;
+            return result.output();
         } catch (IOException e) {
             throw new SetupException("cannot run " + line + ": " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new SetupException("interrupted while running " + line, e);
-        }
-    }
-
-    private static byte[] read(InputStream stream) throws IOException {
-        try (stream) {
-            return stream.readNBytes(MAX_OUTPUT_BYTES);
         }
     }
 

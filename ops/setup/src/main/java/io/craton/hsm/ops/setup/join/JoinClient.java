@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.setup.join;
 
+import io.craton.hsm.core.outbound.Deadline;
 import io.craton.hsm.ops.setup.files.SetupException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -15,23 +16,33 @@ import javax.net.ssl.TrustManager;
 
 /** Connects to a join listener. Every connection has a full handshake, before which nothing is sent. */
 public final class JoinClient {
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
     /** The listener may wait for other joins, and makes several requests to the cluster. */
     private static final Duration REPLY_TIMEOUT = Duration.ofMinutes(3);
 
     private final InetSocketAddress listener;
     private final String pin;
+    private final Duration connectTimeout;
+    private final Duration timeout;
 
     public JoinClient(InetSocketAddress listener, JoinToken token) {
+        this(listener, token.pin(), JoinListener.TIMEOUT, REPLY_TIMEOUT);
+    }
+
+    /**
+     * @param connectTimeout for connecting with TLS
+     * @param timeout for a whole request
+     */
+    JoinClient(InetSocketAddress listener, String pin, Duration connectTimeout, Duration timeout) {
+        this.connectTimeout = connectTimeout;
+        this.timeout = timeout;
         this.listener = listener;
-        this.pin = token.pin();
+        this.pin = pin;
     }
 
     /** Whether the listener of the token's cluster answers. The token is not sent. */
     public boolean isListening() {
         try (Socket socket = new Socket(Proxy.NO_PROXY);
-                Deadline _ = new Deadline(socket, JoinListener.TIMEOUT);
                 SSLSocket _ = connect(socket)) {
             return true;
         } catch (IOException e) {
@@ -41,8 +52,8 @@ public final class JoinClient {
 
     /** @throws SetupException if the server is not the listener of the token's cluster */
     JoinReply send(JoinRequest request, PrivateKey key) throws IOException {
-        try (Socket socket = new Socket(Proxy.NO_PROXY);
-                Deadline _ = new Deadline(socket, REPLY_TIMEOUT);
+        try (Deadline deadline = Deadline.after(timeout);
+                Socket socket = deadline.guard(new Socket(Proxy.NO_PROXY));
                 SSLSocket secure = connect(socket)) {
             JoinCodec codec = new JoinCodec(secure);
             codec.write(request, key);
@@ -68,12 +79,14 @@ public final class JoinClient {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("cannot set up TLS", e);
         }
-        socket.connect(listener, (int) CONNECT_TIMEOUT.toMillis());
-        SSLSocket secure = (SSLSocket)
-                context.getSocketFactory().createSocket(socket, listener.getHostString(), listener.getPort(), true);
-        secure.setEnabledProtocols(new String[] {"TLSv1.3"});
-        secure.startHandshake();
-        return secure;
+        return Deadline.within(connectTimeout, deadline -> {
+            String host = listener.getHostString();
+            SSLSocket secure = (SSLSocket) context.getSocketFactory()
+                    .createSocket(deadline.connect(socket, host, listener.getPort()), host, listener.getPort(), true);
+            secure.setEnabledProtocols(new String[] {"TLSv1.3"});
+            secure.startHandshake();
+            return secure;
+        });
     }
 
     @Override

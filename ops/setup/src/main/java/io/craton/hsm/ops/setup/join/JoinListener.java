@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.setup.join;
 
+import io.craton.hsm.core.outbound.Deadline;
 import io.craton.hsm.core.tls.OpenConnections;
 import io.craton.hsm.ops.setup.files.SetupException;
 import java.io.IOException;
@@ -73,8 +74,9 @@ final class JoinListener implements AutoCloseable {
             SSLSocket secure = (SSLSocket) context.get().getSocketFactory().createSocket(socket, null, true);
             secure.setEnabledProtocols(new String[] {"TLSv1.3"});
             JoinReply reply = answer(socket, secure);
-            try (Deadline _ = new Deadline(socket, timeout);
+            try (Deadline deadline = Deadline.after(timeout);
                     secure) {
+                var _ = deadline.guard(socket);
                 new JoinCodec(secure).write(reply);
             }
         } catch (IOException e) {
@@ -86,7 +88,8 @@ final class JoinListener implements AutoCloseable {
 
     private JoinReply answer(Socket socket, SSLSocket secure) throws IOException {
         JoinRequest request;
-        try (Deadline _ = new Deadline(socket, timeout)) {
+        try (Deadline deadline = Deadline.after(timeout)) {
+            var _ = deadline.guard(socket);
             secure.startHandshake();
             request = new JoinCodec(secure).readRequest();
         } catch (ProtocolException e) {

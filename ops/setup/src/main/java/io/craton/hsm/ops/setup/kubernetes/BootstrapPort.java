@@ -1,16 +1,17 @@
 package io.craton.hsm.ops.setup.kubernetes;
 
+import io.craton.hsm.core.outbound.Deadline;
 import io.craton.hsm.ops.setup.cluster.Member;
 import io.craton.hsm.ops.setup.kubernetes.Bootstrap.State;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.function.Supplier;
 
 /** The port at which a waiting pod tells the others its {@link State}: one byte for each connection. */
 final class BootstrapPort implements AutoCloseable {
-    private static final int TIMEOUT_MILLIS = 3000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final int EMPTY = 'E';
     private static final int MARKED = 'M';
 
@@ -41,30 +42,19 @@ final class BootstrapPort implements AutoCloseable {
 
     /** The state of the pod of {@code member}. Its node has started if its Raft port is open. */
     static State ask(Member member, int port) {
-        try (Socket waiting = connect(member.host(), port)) {
+        try (Deadline deadline = Deadline.after(TIMEOUT);
+                Socket waiting = deadline.connect(member.host(), port)) {
             return switch (waiting.getInputStream().read()) {
                 case EMPTY -> State.EMPTY;
                 case MARKED -> State.MARKED;
                 default -> State.UNKNOWN;
             };
         } catch (IOException _) {
-            try (Socket _ = connect(member.host(), member.raftPort())) {
+            try (Socket _ = Deadline.within(TIMEOUT, it -> it.connect(member.host(), member.raftPort()))) {
                 return State.STARTED;
             } catch (IOException _) {
                 return State.UNKNOWN;
             }
-        }
-    }
-
-    private static Socket connect(String host, int port) throws IOException {
-        Socket socket = new Socket();
-        try {
-            socket.connect(new InetSocketAddress(host, port), TIMEOUT_MILLIS);
-            socket.setSoTimeout(TIMEOUT_MILLIS);
-            return socket;
-        } catch (IOException e) {
-            socket.close();
-            throw e;
         }
     }
 

@@ -134,7 +134,7 @@ public final class PodCommand {
             @Option(names = "--timeout", required = true, paramLabel = "SECONDS", description = "The longest wait.")
                     int seconds)
             throws InterruptedException {
-        StopGuard guard = new StopGuard(StopGuard.https(url, ca), INTERVAL);
+        StopGuard guard = new StopGuard(StopGuard.https(url, ca, StopGuard.ANSWER_TIMEOUT), INTERVAL);
         say(guard.await(Duration.ofSeconds(seconds)));
     }
 

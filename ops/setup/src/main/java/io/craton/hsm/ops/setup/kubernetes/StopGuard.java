@@ -1,29 +1,25 @@
 package io.craton.hsm.ops.setup.kubernetes;
 
+import io.craton.hsm.core.outbound.BoundedHttp;
+import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.core.tls.TlsFilesException;
+import io.craton.hsm.core.tls.TrustedTls;
 import io.craton.hsm.ops.setup.files.SetupException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.net.Proxy;
 import java.net.URI;
-import java.nio.file.Files;
+import java.net.http.HttpRequest;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
-import javax.net.ssl.HttpsURLConnection;
+import java.util.Set;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
 
 /**
  * Delays the stop of a pod while the cluster needs its node for a majority. A node that does not answer, or that has no
  * majority anyway, is not held back: that would only delay the recovery.
  */
 record StopGuard(Health health, Duration interval) {
-    private static final int ANSWER_MILLIS = 10_000;
+    static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
 
     /** A node that is busy or in an election must not pass for one that has failed. */
     static final int FAILURES_IN_A_ROW = 5;
@@ -64,38 +60,25 @@ record StopGuard(Health health, Duration interval) {
     }
 
     /** The health checks at {@code url}, whose certificate is issued by an authority in the file {@code ca}. */
-    static Health https(URI url, Path ca) {
+    static Health https(URI url, Path ca, Duration timeout) {
         if (!"https".equals(url.getScheme())) {
             throw new SetupException(url + " is not an https URL");
         }
-        SSLSocketFactory sockets = trusting(ca);
+        SSLContext tls = trusting(ca);
         return check -> {
-            var connection =
-                    (HttpsURLConnection) url.resolve("/health/" + check).toURL().openConnection(Proxy.NO_PROXY);
-            connection.setSSLSocketFactory(sockets);
-            connection.setConnectTimeout(ANSWER_MILLIS);
-            connection.setReadTimeout(ANSWER_MILLIS);
-            try {
-                return connection.getResponseCode() == HttpURLConnection.HTTP_OK;
-            } finally {
-                connection.disconnect();
+            try (BoundedHttp http = BoundedHttp.direct(tls, timeout, BoundedHttp.MAX_ANSWER_BYTES)) {
+                return http.exchange(HttpRequest.newBuilder(url.resolve("/health/" + check))
+                                        .build())
+                                .statusCode()
+                        == HttpURLConnection.HTTP_OK;
             }
         };
     }
 
-    private static SSLSocketFactory trusting(Path ca) {
-        try (InputStream pem = Files.newInputStream(ca)) {
-            KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
-            authorities.load(null, null);
-            for (Certificate authority : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
-                authorities.setCertificateEntry("ca" + authorities.size(), authority);
-            }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-            trust.init(authorities);
-            SSLContext context = SSLContext.getInstance("TLSv1.3");
-            context.init(null, trust.getTrustManagers(), null);
-            return context.getSocketFactory();
-        } catch (IOException | GeneralSecurityException e) {
+    private static SSLContext trusting(Path ca) {
+        try {
+            return TrustedTls.of(Set.copyOf(PemFiles.certificates(ca)));
+        } catch (TlsFilesException e) {
             throw new SetupException("cannot use the certificates in " + ca + ": " + e.getMessage(), e);
         }
     }

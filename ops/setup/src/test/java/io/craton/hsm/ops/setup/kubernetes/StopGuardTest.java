@@ -3,6 +3,7 @@ package io.craton.hsm.ops.setup.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.craton.hsm.core.outbound.SlowPeer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -54,5 +55,15 @@ class StopGuardTest {
 
     private static StopGuard guard(StopGuard.Health health) {
         return new StopGuard(health, Duration.ZERO);
+    }
+
+    @Test
+    void givesUpOnASlowHealthCheck() throws Exception {
+        SlowPeer.assertGivesUp(SlowPeer.HTTP, peer -> {
+            StopGuard.Health health =
+                    StopGuard.https(peer.url(), SlowPeer.files().authorities(), SlowPeer.LIMIT);
+
+            assertThatThrownBy(() -> health.passes("quorum")).hasMessageContaining("no answer within 300 ms");
+        });
     }
 }
