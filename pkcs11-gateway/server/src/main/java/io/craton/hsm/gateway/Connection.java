@@ -26,9 +26,7 @@ import io.craton.hsm.gateway.wire.WireWriter;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.channels.ByteChannel;
-import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.ClosedChannelException;
-import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -263,14 +261,9 @@ final class Connection implements Runnable {
                 service.end(Objects.requireNonNull(application));
                 return false;
             }
-            Duration pause = encodeReply(header, request, isUsable, frames);
-            try {
-                flush(sender);
-                service.counters().requests.increment();
-            } finally {
-                // Also if the client has closed the connection to avoid the pause.
-                pause(pause);
-            }
+            encodeReply(header, request, isUsable, frames);
+            flush(sender);
+            service.counters().requests.increment();
             return true;
         } catch (MalformedFrameException e) {
             service.counters().framesMalformed.increment();
@@ -281,25 +274,9 @@ final class Connection implements Runnable {
         }
     }
 
-    private void pause(Duration time) throws ClosedByInterruptException {
-        if (time.isPositive()) {
-            progress.enter(Progress.Phase.IDLE);
-            try {
-                Thread.sleep(time);
-            } catch (InterruptedException e) {
-                throw new ClosedByInterruptException();
-            }
-        }
-    }
-
-    /**
-     * Leaves only the encoded reply in memory, because the client may take long to read it.
-     *
-     * @return the pause before the next request; see {@link AbandonedRequests}
-     */
-    private Duration encodeReply(RequestHeader header, Request request, boolean isUsable, FrameReader frames)
+    /** Leaves only the encoded reply in memory, because the client may take long to read it. */
+    private void encodeReply(RequestHeader header, Request request, boolean isUsable, FrameReader frames)
             throws IOException {
-        long startNanos = System.nanoTime();
         WireResult answer = isUsable ? service.forClient(answer(header, request)) : GatewayService.RETRY;
         log.answered(request, answer);
         encode(header, answer);
@@ -308,14 +285,6 @@ final class Connection implements Runnable {
             out = new WireWriter();
             encode(header, service.refused(admitted().quota(), Ckr.DEVICE_MEMORY, "request memory"));
         }
-        if (answer.code() != Ckr.DEVICE_ERROR) {
-            return Duration.ZERO;
-        }
-        long nowNanos = System.nanoTime();
-        Duration waited = Duration.ofNanos(nowNanos - startNanos);
-        return waited.toMillis() < header.deadlineMillis()
-                ? Duration.ZERO
-                : service.abandoned().pauseAfter(waited, nowNanos);
     }
 
     /**

@@ -47,7 +47,7 @@ final class GatewayService {
     private final HandshakeHandler handshakes;
     private final Quotas quotas;
     private final GatewayDirectory gateways;
-    private final AbandonedRequests abandoned = new AbandonedRequests();
+
     private final RefusalLog refusals = new RefusalLog();
     private final RefusalLog exhaustedKeys = new RefusalLog();
     private final Map<KeyRule, RefusalLog> ruleRefusals = new ConcurrentHashMap<>();
@@ -74,10 +74,6 @@ final class GatewayService {
 
     Applications applications() {
         return applications;
-    }
-
-    AbandonedRequests abandoned() {
-        return abandoned;
     }
 
     Quotas quotas() {

@@ -291,22 +291,6 @@ class GatewayLifeIT {
     }
 
     @Test
-    void slowsDownAClientThatDoesNotWaitForItsRequests() throws IOException, GatewayStartException {
-        try (RunningGateway gateway = quick();
-                GatewayClient client = gateway.client()) {
-            client.setDeadlineMillis(0);
-            gateway.hsm.interceptor = (_, _, _) -> Outcome.refused(Fault.DEVICE_ERROR);
-            long startNanos = System.nanoTime();
-
-            for (int i = 0; i < AbandonedRequests.ALLOWED + 2; i++) {
-                assertThat(client.code(new Request.OpenSession(0, true))).isEqualTo(Ckr.DEVICE_ERROR);
-            }
-
-            assertThat(System.nanoTime() - startNanos).isGreaterThanOrEqualTo(AbandonedRequests.PERIOD.toNanos());
-        }
-    }
-
-    @Test
     void aNodeWithoutAMajoritySendsTheClientElsewhereWithTheCodeOfTheFunction()
             throws IOException, GatewayStartException {
         try (RunningGateway gateway = quick();

@@ -18,11 +18,9 @@ import io.craton.hsm.core.token.KeyCommand;
 import io.craton.hsm.core.token.Requester;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent.Cause;
-import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.UnattendedChange;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -36,13 +34,24 @@ public sealed interface TokenMessage extends ClusterMessage {
         ActorRef<TokenReply> replyTo();
     }
 
+    /** A request that names the process that has caused it. */
+    sealed interface FromApplication extends Asked {
+        ApplicationId application();
+    }
+
+    /** A request whose result the token records, so that a retry finds it. */
+    sealed interface Requested extends Asked {
+        Cause cause();
+    }
+
     /** A change that needs neither a key nor a PIN and goes directly to the token's state machine. */
     record Change(TokenCommand command, ActorRef<TokenReply> replyTo) implements Asked {}
 
     /** Asks the leader of a group for {@link TokenReply.Slots}. It reaches no token actor. */
     record ListSlots(ActorRef<TokenReply> replyTo) implements Asked {}
 
-    record InitializeToken(Cause cause, Octets soPin, String label, ActorRef<TokenReply> replyTo) implements Asked {}
+    record InitializeToken(Cause cause, Octets soPin, String label, ActorRef<TokenReply> replyTo)
+            implements Requested {}
 
     /** See {@link TokenCommand.CreateToken}. */
     record CreateToken(
@@ -54,10 +63,10 @@ public sealed interface TokenMessage extends ClusterMessage {
             Octets userPin,
             Optional<DeviceBinding> device,
             ActorRef<TokenReply> replyTo)
-            implements Asked {}
+            implements Requested {}
 
     record LogIn(Cause cause, SessionHandle session, Role role, Octets pin, ActorRef<TokenReply> replyTo)
-            implements Asked {}
+            implements Requested {}
 
     /**
      * A context-specific login for one use of a CKA_ALWAYS_AUTHENTICATE key.
@@ -66,9 +75,10 @@ public sealed interface TokenMessage extends ClusterMessage {
      */
     record LogInForUse(
             Cause cause, SessionHandle session, ObjectHandle key, long use, Octets pin, ActorRef<TokenReply> replyTo)
-            implements Asked {}
+            implements Requested {}
 
-    record SetUserPin(Cause cause, SessionHandle session, Octets pin, ActorRef<TokenReply> replyTo) implements Asked {}
+    record SetUserPin(Cause cause, SessionHandle session, Octets pin, ActorRef<TokenReply> replyTo)
+            implements Requested {}
 
     /** @param mayChangeShared false if the application may change only its own PIN; refused with ACTION_PROHIBITED otherwise */
     record ChangePin(
@@ -78,12 +88,10 @@ public sealed interface TokenMessage extends ClusterMessage {
             Octets newPin,
             boolean mayChangeShared,
             ActorRef<TokenReply> replyTo)
-            implements Asked {}
+            implements Requested {}
 
     /** A request that only an unattended token serves, or that makes a token unattended or attended. */
-    sealed interface AboutUnattended extends Asked {
-        Cause cause();
-    }
+    sealed interface AboutUnattended extends Requested {}
 
     /** See {@link TokenCommand.LogInWithoutPin}. */
     record LogInWithoutPin(Cause cause, SessionHandle session, ActorRef<TokenReply> replyTo)
@@ -110,7 +118,7 @@ public sealed interface TokenMessage extends ClusterMessage {
 
     record ChangeAttributes(
             Cause cause, SessionHandle session, ObjectHandle object, Attributes changes, ActorRef<TokenReply> replyTo)
-            implements Asked {}
+            implements Requested {}
 
     /**
      * One step of the restore of a token backup.
@@ -139,7 +147,7 @@ public sealed interface TokenMessage extends ClusterMessage {
             ObjectHandle after,
             int limit,
             ActorRef<TokenReply> replyTo)
-            implements Question {}
+            implements Question, FromApplication {}
 
     /**
      * Like {@link FindObjects}, without the objects that the application's grants hide.
@@ -147,10 +155,16 @@ public sealed interface TokenMessage extends ClusterMessage {
      * @param grants the text of each grant
      * @param showsRetired whether to include the certificates of other versions that applications do not find
      */
-    record FindGranted(FindObjects search, List<String> grants, boolean showsRetired) implements Question {
+    record FindGranted(FindObjects search, List<String> grants, boolean showsRetired)
+            implements Question, FromApplication {
         @Override
         public ActorRef<TokenReply> replyTo() {
             return search.replyTo();
+        }
+
+        @Override
+        public ApplicationId application() {
+            return search.application();
         }
     }
 
@@ -169,10 +183,10 @@ public sealed interface TokenMessage extends ClusterMessage {
             boolean needsLease,
             boolean wantsToCache,
             ActorRef<TokenReply> replyTo)
-            implements Question {}
+            implements Question, FromApplication {}
 
     record ReadSession(ApplicationId application, SessionHandle session, ActorRef<TokenReply> replyTo)
-            implements Question {}
+            implements Question, FromApplication {}
 
     /**
      * The application continues one of its sessions on another node.
@@ -186,14 +200,15 @@ public sealed interface TokenMessage extends ClusterMessage {
             String node,
             boolean wantsAll,
             ActorRef<TokenReply> replyTo)
-            implements Asked {}
+            implements FromApplication {}
 
     /**
      * The application continues on another node, with all its sessions.
      *
      * @param node the name of its residency there
      */
-    record AttachApplication(ApplicationId application, String node, ActorRef<TokenReply> replyTo) implements Asked {}
+    record AttachApplication(ApplicationId application, String node, ActorRef<TokenReply> replyTo)
+            implements FromApplication {}
 
     /**
      * Requests an object and, if the node has none, a lease.
@@ -208,12 +223,12 @@ public sealed interface TokenMessage extends ClusterMessage {
             boolean needsLease,
             long heldStamp,
             ActorRef<TokenReply> replyTo)
-            implements Question {}
+            implements Question, FromApplication {}
 
     /** Requests the material of a CKA_ALWAYS_AUTHENTICATE key for the use that the PIN was entered for. */
     record LendKey(
             ApplicationId application, SessionHandle session, ObjectHandle key, long use, ActorRef<TokenReply> replyTo)
-            implements Question {}
+            implements Question, FromApplication {}
 
     /** @param incarnation identifies the node's running process, which keeps its applications from being detached */
     record RenewLease(String node, String incarnation, long heldStamp, ActorRef<TokenReply> replyTo)
@@ -329,29 +344,6 @@ public sealed interface TokenMessage extends ClusterMessage {
     /** The node has applied all invalidations of cached searches up to {@code version}. */
     record ConfirmInvalidation(String node, long term, long version) implements TokenMessage {}
 
-    /** Messages from the actor to itself. They never leave the node. */
-    sealed interface Internal extends TokenMessage {
-        /** Decide and persist every change that is waiting. */
-        enum Flush implements Internal {
-            FLUSH
-        }
-
-        /** Check the unsettled revocations. */
-        enum Tick implements Internal {
-            TICK
-        }
-
-        /** Check the changes that wait for search leases to expire. */
-        enum Release implements Internal {
-            RELEASE
-        }
-
-        /** Look for applications whose nodes are permanently gone. */
-        enum FindOrphans implements Internal {
-            FIND_ORPHANS
-        }
-
-        /** Continue with the current state. */
-        record Continue(Consumer<TokenState> next) implements Internal {}
-    }
+    /** A task of the actor for itself. It never leaves the node. */
+    record Internal(Runnable task) implements TokenMessage {}
 }

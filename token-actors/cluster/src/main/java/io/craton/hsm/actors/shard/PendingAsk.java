@@ -25,6 +25,9 @@ final class PendingAsk<T extends ClusterMessage, R> {
     /** A leader that refuses but names itself is committing its first entry. It is asked this often without backoff. */
     static final int PROMPT_RETRIES = 20;
 
+    /** The longest pause after {@link Busy}. Many requests may be waiting, and their retries must not add to the load. */
+    private static final Duration MAX_BUSY_PAUSE = Duration.ofMillis(500);
+
     private final ShardRouter<T> router;
     private final int group;
     private final int slot;
@@ -60,6 +63,8 @@ final class PendingAsk<T extends ClusterMessage, R> {
     private Optional<String> knownLeader = Optional.empty();
 
     private int pauses;
+
+    private int busyReplies;
 
     PendingAsk(
             ShardRouter<T> router,
@@ -124,6 +129,7 @@ final class PendingAsk<T extends ClusterMessage, R> {
             if (!leader.equals(knownLeader)) {
                 knownLeader = leader;
                 pauses = 0;
+                busyReplies = 0;
             }
             node = hint.or(() -> leader);
             hint = Optional.empty();
@@ -165,7 +171,7 @@ final class PendingAsk<T extends ClusterMessage, R> {
                 remaining, LATE_ANSWER_FACTOR * router.limits().attemptTimeout().toNanos()));
     }
 
-    /** Despite the static types, {@code reply} may be a {@link NotLeader} instead of an {@code R}. */
+    /** Despite the static types, {@code reply} may be {@link NotLeader} or {@link Busy} instead of an {@code R}. */
     @SuppressWarnings("unchecked")
     private void ended(int number, @Nullable Object reply, @Nullable Throwable problem) {
         if (problem != null) {
@@ -179,6 +185,9 @@ final class PendingAsk<T extends ClusterMessage, R> {
         } else if (reply instanceof NotLeader(int ignored, Optional<String> leader)) {
             setSent(number, false);
             pause(number, leader);
+        } else if (reply instanceof Busy) {
+            setSent(number, false);
+            backOff(number);
         } else if (over.compareAndSet(false, true)) {
             router.ended(this);
             if (wasSentBefore(number)) {
@@ -208,6 +217,15 @@ final class PendingAsk<T extends ClusterMessage, R> {
         long nanos = limits.backoffMin().toNanos() << Math.min(pauses++, 16);
         resumeNanos = System.nanoTime()
                 + (isPrompt ? 0 : Math.min(nanos, limits.backoffMax().toNanos()));
+    }
+
+    /** Like {@link #pause}, after {@link Busy}. */
+    private synchronized void backOff(int number) {
+        if (number == attempts) {
+            asked = null;
+            long nanos = router.limits().backoffMin().toNanos() << Math.min(busyReplies++, 16);
+            resumeNanos = System.nanoTime() + Math.min(nanos, MAX_BUSY_PAUSE.toNanos());
+        }
     }
 
     private void expire() {

@@ -113,6 +113,10 @@ public final class ShardRouter<T extends ClusterMessage> implements AutoCloseabl
         return new RouterStatus(underWay.get(), retries.sum(), refused.sum(), timedOut.sum());
     }
 
+    public boolean isClosed() {
+        return closed;
+    }
+
     /** Fails pending requests. */
     @Override
     public void close() {

@@ -1,9 +1,9 @@
 package io.craton.hsm.actors.token;
 
 import io.craton.hsm.actors.protocol.EdgeMessage;
-import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.leader.TokenLeader;
 import io.craton.hsm.core.limit.LimitedKey;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.token.TokenState;
@@ -13,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /**
  * Asks nodes to give up their blocks of uses, and waits for them. Owned by the token actor; not thread-safe.
@@ -42,13 +41,13 @@ final class BlockRecalls {
 
     private final TokenEnvironment environment;
     private final SlotId slot;
-    private final ActorContext<TokenMessage> context;
+    private final TokenLeader leader;
     private final SequencedMap<EdgeMessage.RecallUses, Recall> recalls = new LinkedHashMap<>();
 
-    BlockRecalls(TokenEnvironment environment, SlotId slot, ActorContext<TokenMessage> context) {
+    BlockRecalls(TokenEnvironment environment, SlotId slot, TokenLeader leader) {
         this.environment = environment;
         this.slot = slot;
-        this.context = context;
+        this.leader = leader;
     }
 
     /** Recalls the open blocks of a key. Returns those that are worth waiting for. */
@@ -78,8 +77,7 @@ final class BlockRecalls {
         if (open.isEmpty()) {
             next.accept(state);
         } else {
-            var _ = context.scheduleOnce(
-                    POLL, context.getSelf(), new TokenMessage.Internal.Continue(now -> await(now, open, next)));
+            leader.later(POLL, now -> await(now, open, next));
         }
     }
 

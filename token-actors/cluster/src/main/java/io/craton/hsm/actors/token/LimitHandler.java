@@ -3,10 +3,12 @@ package io.craton.hsm.actors.token;
 import io.craton.hsm.actors.protocol.EdgeMessage;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
+import io.craton.hsm.actors.shard.Busy;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.leader.TokenLeader;
 import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.Limit;
@@ -26,10 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,70 +37,57 @@ final class LimitHandler {
     private static final Logger LOG = LoggerFactory.getLogger(LimitHandler.class);
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
-    /** Queues a change for the next write, and continues after its commit. */
-    interface Writer {
-        void enqueue(
-                Function<TokenState, Decision<TokenEvent>> decide, BiConsumer<TokenState, TokenActor.Decided> next);
-    }
-
     private final ClusterTime time;
     private final LimitDecisions decisions;
     private final ObjectVault vault;
-    private final ReadHandler reads;
-    private final BlockRecalls recalls;
-    private final Writer writer;
 
-    LimitHandler(
-            TokenEnvironment environment,
-            SlotId slot,
-            int group,
-            ActorContext<TokenMessage> context,
-            ObjectVault vault,
-            ReadHandler reads,
-            Writer writer) {
+    private final BlockRecalls recalls;
+    private final TokenLeader leader;
+
+    LimitHandler(TokenEnvironment environment, SlotId slot, int group, ObjectVault vault, TokenLeader leader) {
         this.time = environment.time();
         this.decisions = new LimitDecisions(environment.consensus().epoch(group));
         this.vault = vault;
-        this.reads = reads;
-        this.recalls = new BlockRecalls(environment, slot, context);
-        this.writer = writer;
+
+        this.recalls = new BlockRecalls(environment, slot, leader);
+        this.leader = leader;
     }
 
     /** Call when the actor has recovered its state, before any other change. */
     void begin(TokenState state) {
         if (!decisions.fence(state).equals(Decision.unchanged())) {
             LOG.warn("{} was restored or recovered: its keys with usage limits are blocked", state.name());
-            writer.enqueue(decisions::fence, (_, _) -> {});
+            leader.change(decisions::fence, (_, _) -> {});
         }
     }
 
     void handle(TokenState state, TokenMessage.AboutLimits message) {
         if (!time.isAgreed() && dependsOnTheDay(state, message)) {
-            reads.askAgain(message.replyTo());
+            Busy.tell(message.replyTo());
             return;
         }
         switch (message) {
             case TokenMessage.ReserveUses it ->
-                writer.enqueue(now -> decisions.reserve(now, it.request(), today()), (now, _) -> reserved(now, it));
+                leader.change(now -> decisions.reserve(now, it.request(), today()), (now, _) -> reserved(now, it));
             case TokenMessage.TakeIndex it ->
-                writer.enqueue(
+                leader.change(
                         now -> decisions.takeIndex(now, it.key()),
                         (_, decided) -> it.replyTo()
                                 .tell(
                                         decided.decision() instanceof Decision.Accepted<TokenEvent> taken
                                                 ? new TokenReply.IndexTaken(LimitDecisions.indexOf(taken))
-                                                : TokenActor.replyOf(decided.decision())));
+                                                : TokenReplies.of(decided.decision())));
             case TokenMessage.StatefulSigning it -> statefulSigning(it);
             case TokenMessage.ReadLimits it ->
                 recalls.await(
                         state,
                         recalls.recall(state, it.key(), List.of(LimitedOperation.values())),
-                        _ -> reads.whileLeading(now -> it.replyTo().tell(status(now, it.key()))));
+                        _ -> leader.whileLeading(now -> it.replyTo().tell(status(now, it.key()))));
         }
     }
 
     private void statefulSigning(TokenMessage.StatefulSigning it) {
-        writer.enqueue(
+        leader.change(
                 now -> decisions.setStatefulSigning(
                         now, it.change().orElse(now.lifecycles().limits().signsStatefully())),
                 (now, decided) -> it.replyTo()
@@ -109,7 +95,7 @@ final class LimitHandler {
                                 decided.decision() instanceof Decision.Accepted<TokenEvent>
                                         ? new TokenReply.StatefulSigningIs(
                                                 now.lifecycles().limits().signsStatefully())
-                                        : TokenActor.replyOf(decided.decision())));
+                                        : TokenReplies.of(decided.decision())));
     }
 
     private boolean dependsOnTheDay(TokenState state, TokenMessage.AboutLimits message) {

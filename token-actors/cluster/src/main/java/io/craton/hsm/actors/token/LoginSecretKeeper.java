@@ -6,25 +6,30 @@ import io.craton.hsm.actors.seal.LoginKeys;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.leader.TokenLeader;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.crypto.seal.LoginSecrets;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Looks after the login secret of a token for its leader: gets it from other nodes if this one lacks it, and hands it to
  * nodes that have joined or lost their disk. Owned by the token actor; not thread-safe.
  */
 final class LoginSecretKeeper {
+    private static final Logger LOG = LoggerFactory.getLogger(LoginSecretKeeper.class);
     private static final Duration RETRY = Duration.ofMillis(500);
 
     private final LoginSecretService service;
     private final LoginKeys keys;
-    private final ActorContext<TokenMessage> context;
+    private final TokenLeader leader;
+    private final Executor mailbox;
     private final Consumer<TokenCommand> writer;
 
     /** The secret of the logins that this leader has taken over, until it has the secret or they have ended. */
@@ -33,11 +38,13 @@ final class LoginSecretKeeper {
     LoginSecretKeeper(
             LoginSecretService service,
             LoginKeys keys,
-            ActorContext<TokenMessage> context,
+            TokenLeader leader,
+            Executor mailbox,
             Consumer<TokenCommand> writer) {
         this.service = service;
         this.keys = keys;
-        this.context = context;
+        this.leader = leader;
+        this.mailbox = mailbox;
         this.writer = writer;
     }
 
@@ -58,26 +65,25 @@ final class LoginSecretKeeper {
     }
 
     private void fetch(LoginSecrets.Id id) {
-        context.pipeToSelf(
-                service.fetch(id),
-                (search, _) -> new TokenMessage.Internal.Continue(state -> {
-                    if (!isWaiting(state)) {
-                        return;
-                    }
-                    if (search == LoginSecretService.Search.LOST) {
-                        evictLoggedIn(state);
-                    } else {
-                        var _ = context.scheduleOnce(
-                                RETRY, context.getSelf(), new TokenMessage.Internal.Continue(_ -> fetch(id)));
-                    }
-                }));
+        var _ = service.fetch(id)
+                .thenAcceptAsync(
+                        search -> leader.execute(state -> {
+                            if (!isWaiting(state)) {
+                                return;
+                            }
+                            if (search == LoginSecretService.Search.LOST) {
+                                evictLoggedIn(state);
+                            } else {
+                                leader.later(RETRY, _ -> fetch(id));
+                            }
+                        }),
+                        mailbox);
     }
 
     private void evictLoggedIn(TokenState state) {
-        context.getLog()
-                .warn(
-                        "{} has logins whose secret no node has, as after a restore; their applications must log in again",
-                        state.name());
+        LOG.warn(
+                "{} has logins whose secret no node has, as after a restore; their applications must log in again",
+                state.name());
         state.applications().forEach((id, application) -> {
             if (application.login().isPresent()) {
                 writer.accept(new TokenCommand.EvictApplication(id, new RequestId(id, 1)));

@@ -2,44 +2,36 @@ package io.craton.hsm.actors.token;
 
 import io.craton.hsm.actors.memory.GroupMemory;
 import io.craton.hsm.actors.memory.TokenCharges;
-import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.core.device.PendingKey;
 import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.core.id.ObjectHandle;
-import io.craton.hsm.core.memory.Footprint;
+import io.craton.hsm.core.leader.AppliedEvent;
 import io.craton.hsm.core.memory.TokenFootprint;
 import io.craton.hsm.core.token.Decision;
-import io.craton.hsm.core.token.NewObject;
-import io.craton.hsm.core.token.RestoreStep;
-import io.craton.hsm.core.token.StoredObject;
-import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.UnattendedChange;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Charges the changes of a token to the budgets of its group, and refuses those that have no room. This happens on the
  * leader before the write, so applying an event never depends on a heap. Owned by the token actor; not thread-safe.
  */
 final class MemoryAdmission {
-    /** A change must wait elsewhere if this much would be queued with as many changes of its size. */
-    private static final long BACKLOG_BYTES = 4L << 20;
 
     private final GroupMemory group;
     private final TokenCharges charges;
-    private final ActorRef<TokenMessage> self;
+    private final Executor mailbox;
 
     /** @param state the recovered state */
-    MemoryAdmission(GroupMemory group, TokenState state, ActorRef<TokenMessage> self) {
+    MemoryAdmission(GroupMemory group, TokenState state, Executor mailbox) {
         this.group = group;
         this.charges = group.loaded(state);
-        this.self = self;
+        this.mailbox = mailbox;
     }
 
     /**
@@ -83,8 +75,8 @@ final class MemoryAdmission {
         if (ready.getNow(false)) {
             return false;
         }
-        var _ = ready.thenAccept(isReady -> self.tell(new TokenMessage.Internal.Continue(
-                _ -> again.accept(isReady ? Optional.empty() : Optional.of(Fault.DEVICE_ERROR)))));
+        var _ = ready.thenAcceptAsync(
+                isReady -> again.accept(isReady ? Optional.empty() : Optional.of(Fault.DEVICE_ERROR)), mailbox);
         return true;
     }
 
@@ -111,38 +103,5 @@ final class MemoryAdmission {
                 || event instanceof TokenEvent.AllSessionsClosed
                 || event instanceof TokenEvent.PinTryCounted
                 || event instanceof TokenEvent.UnattendedChanged it && it.change() instanceof UnattendedChange.PinSet;
-    }
-
-    static List<StoredObject> written(TokenEvent event) {
-        return switch (event) {
-            case TokenEvent.ObjectsCreated it -> it.objects();
-            case TokenEvent.ObjectChanged it -> List.of(it.object());
-            case TokenEvent.KeyEvent it -> it.written();
-            case TokenEvent.SealedAgain it -> it.objects();
-            case TokenEvent.Restoring(var _, RestoreStep.Add it) -> it.part().objects();
-            case TokenEvent other -> List.of();
-        };
-    }
-
-    /** The size of the objects that an event contains. */
-    static long writtenBytes(TokenEvent event) {
-        return written(event).stream().mapToLong(StoredObject::bytes).sum();
-    }
-
-    /** Whether a message is too large to join this many waiting changes. Its sender may have stopped waiting. */
-    static boolean overloads(TokenMessage message, int waiting) {
-        long bytes = switch (message) {
-            case TokenMessage.Change(TokenCommand.CreateObjects it, var _) -> bytesOf(it.objects());
-            case TokenMessage.ChangeKey it -> bytesOf(it.command().objects());
-            case TokenMessage.ChangeAttributes it -> Footprint.bytesOf(it.changes());
-            case TokenMessage other -> 0;
-        };
-        return bytes * waiting > BACKLOG_BYTES;
-    }
-
-    private static long bytesOf(List<NewObject> objects) {
-        return objects.stream()
-                .mapToLong(object -> object.withHandle(ObjectHandle.ofToken(1)).bytes())
-                .sum();
     }
 }

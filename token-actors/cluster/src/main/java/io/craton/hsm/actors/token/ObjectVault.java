@@ -9,11 +9,14 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.SearchTerms;
 import io.craton.hsm.core.secret.SealedMaterial;
+import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.ObjectReader;
 import io.craton.hsm.core.token.StoredObject;
+import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenKeys;
+import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.Unattended;
 import io.craton.hsm.crypto.custody.KeyMaterial;
@@ -71,6 +74,17 @@ final class ObjectVault implements AutoCloseable {
     Optional<DataKey> dataKey(TokenState state) {
         follow(state);
         return Optional.ofNullable(dataKey);
+    }
+
+    /** Decides a command, with its new objects sealed for storage. */
+    Decision<TokenEvent> decide(TokenState state, TokenCommand command) {
+        TokenCommand sealed = switch (command) {
+            case TokenCommand.CreateObjects it -> it.resealed(object -> reseal(object, state));
+            case TokenCommand.ChangeKey it ->
+                new TokenCommand.ChangeKey(it.command().resealed(object -> reseal(object, state)), it.clock());
+            case TokenCommand other -> other;
+        };
+        return TokenMachine.decide(state, sealed, keys(state).reader());
     }
 
     /** Reseals a new object from its transit form for storage. */

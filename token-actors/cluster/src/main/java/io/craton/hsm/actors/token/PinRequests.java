@@ -9,6 +9,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.leader.RevokedAccess;
 import io.craton.hsm.core.token.RecordedResult;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent.Cause;
@@ -31,6 +32,9 @@ import org.apache.pekko.actor.typed.ActorRef;
  * progress joins it. Owned by the token actor; not thread-safe.
  */
 final class PinRequests implements AutoCloseable {
+    /** A node stops listening to an attempt after ten retries, so only the latest attempts are answered. */
+    static final int MAX_ATTEMPTS = 32;
+
     /** The callers waiting for the reply to one request. */
     private static final class Callers {
         final List<ActorRef<TokenReply>> replyTo = new ArrayList<>();
@@ -69,6 +73,9 @@ final class PinRequests implements AutoCloseable {
             return false;
         }
         callers.replyTo.add(replyTo);
+        if (callers.replyTo.size() > MAX_ATTEMPTS) {
+            callers.replyTo.removeFirst();
+        }
         callers.heardNanos = host.nanoTime();
         return isNew;
     }
@@ -134,14 +141,13 @@ final class PinRequests implements AutoCloseable {
 
     /** The turn ends only after the commit, so that the next turn sees the login. */
     void finish(Cause cause, Ticket turn, TokenCommand command) {
-        host.change(command, (state, decided) -> {
+        host.change(command, (_, decided) -> {
             end(turn);
             decided(command);
 
             host.whenSafe(
-                    state,
                     decided.mustSettle(RevokedAccess.mayRevoke(command)),
-                    () -> answer(cause, TokenActor.replyOf(decided.decision())));
+                    () -> answer(cause, TokenReplies.of(decided.decision())));
         });
     }
 

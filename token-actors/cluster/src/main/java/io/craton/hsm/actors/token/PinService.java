@@ -10,6 +10,7 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.leader.Decided;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.secret.WrappedSecret;
 import io.craton.hsm.core.token.Decision;
@@ -62,7 +63,7 @@ final class PinService implements AutoCloseable {
         void askAgain(ActorRef<TokenReply> replyTo);
 
         /** Decides and persists {@code command}, then continues on the actor's thread with the state after it. */
-        void change(TokenCommand command, BiConsumer<TokenState, TokenActor.Decided> next);
+        void change(TokenCommand command, BiConsumer<TokenState, Decided> next);
 
         /** Continues on the actor's thread when {@code work} is done, or runs {@code failed} there. */
         <T> void continueWith(CompletionStage<T> work, BiConsumer<TokenState, T> next, Runnable failed);
@@ -71,7 +72,7 @@ final class PinService implements AutoCloseable {
         void later(Duration delay, Consumer<TokenState> next);
 
         /** Runs {@code answer}. If {@code mustSettle}, first waits until all revocations so far have taken effect. */
-        void whenSafe(TokenState state, boolean mustSettle, Runnable answer);
+        void whenSafe(boolean mustSettle, Runnable answer);
 
         /** Requests a turn to work on a PIN. Empty if the owner has too many requests waiting. */
         Optional<Ticket> requestTurn(OwnerId owner, Pin pin);
@@ -312,9 +313,8 @@ final class PinService implements AutoCloseable {
                 requests.end(turn);
                 // Logins may have ended: by a locked PIN in a context-specific login, or by a retry's first attempt.
                 host.whenSafe(
-                        now,
                         check.use() instanceof PinUse.ForUse || check.use() instanceof PinUse.ForUnattended,
-                        () -> requests.answer(check.cause(), TokenActor.replyOf(decided.decision())));
+                        () -> requests.answer(check.cause(), TokenReplies.of(decided.decision())));
             }
         });
     }

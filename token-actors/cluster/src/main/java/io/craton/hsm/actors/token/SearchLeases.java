@@ -6,6 +6,8 @@ import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.shard.Tenure;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.leader.AppliedEvent;
+import io.craton.hsm.core.leader.Timers;
 import io.craton.hsm.core.lease.SearchCache;
 import io.craton.hsm.core.lease.SearchLedger;
 import io.craton.hsm.core.lease.SearchTopics;
@@ -16,8 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
  * The search leases of one token in one term. Connects the {@link SearchLedger} to the token's objects and to the
@@ -33,23 +33,19 @@ final class SearchLeases {
     private final SearchLedger ledger;
     private final MemoryBudget.Charge charge;
     private final ObjectVault vault;
-    private final TimerScheduler<TokenMessage> timers;
+    private final Timers timers;
+    private boolean isTicking;
 
-    SearchLeases(
-            TokenEnvironment environment,
-            SlotId slot,
-            Tenure tenure,
-            ObjectVault vault,
-            ActorRef<TokenMessage> self,
-            TimerScheduler<TokenMessage> timers) {
+    SearchLeases(TokenEnvironment environment, SlotId slot, Tenure tenure, ObjectVault vault, Mailbox mailbox) {
         this.ledger = new SearchLedger(
                 tenure.term(),
                 tenure.sinceNanos(),
                 tenure.isRestart(),
-                (node, it) -> environment.edges().apply(node).tell(new EdgeMessage.Invalidate(slot, it, self)));
+                (node, it) ->
+                        environment.edges().apply(node).tell(new EdgeMessage.Invalidate(slot, it, mailbox.self())));
         this.charge = environment.memory().forSearches(slot);
         this.vault = vault;
-        this.timers = timers;
+        this.timers = mailbox;
     }
 
     /** See {@link SearchLedger#mayGrant}. */
@@ -103,7 +99,7 @@ final class SearchLeases {
     }
 
     /** Resumes the changes that no longer have to wait. */
-    void release() {
+    private void release() {
         ledger.release(System.nanoTime());
         keepTicking();
     }
@@ -113,8 +109,12 @@ final class SearchLeases {
     }
 
     private void keepTicking() {
-        if (ledger.holdsChanges() && !timers.isTimerActive(TokenMessage.Internal.Release.RELEASE)) {
-            timers.startSingleTimer(TokenMessage.Internal.Release.RELEASE, TICK);
+        if (ledger.holdsChanges() && !isTicking) {
+            isTicking = true;
+            timers.schedule(TICK, () -> {
+                isTicking = false;
+                release();
+            });
         }
     }
 }

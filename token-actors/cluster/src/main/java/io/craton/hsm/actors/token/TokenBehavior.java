@@ -27,7 +27,7 @@ public final class TokenBehavior implements SlotBehavior<TokenMessage> {
 
     @Override
     public Behavior<TokenMessage> create(SlotId slot, Tenure tenure, ActorContext<ShardMessage> guardian) {
-        return TokenActor.create(environment, slot, environment.consensus().groupOf(slot), tenure, unreadable);
+        return TokenActor.create(environment, slot, tenure, unreadable);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.shard.NoMajorityException;
 import io.craton.hsm.actors.shard.ShardRouter;
+import io.craton.hsm.core.Background;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.device.LedgerCommand;
 import io.craton.hsm.core.fault.Fault;
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
@@ -43,6 +45,9 @@ public final class TokenClient {
 
     /** The timeout of one request. A caller with a later deadline retries, here or on another node. */
     private static final Duration ROUND = Duration.ofSeconds(30);
+
+    /** How long a background request waits if the router has no room for it. */
+    private static final Duration FULL_ROUTER_PAUSE = Duration.ofMillis(500);
 
     /** More than all connections of a node have under way, and a small part of what the router accepts. */
     private static final int BUSY_REQUESTS = 1_024;
@@ -119,14 +124,32 @@ public final class TokenClient {
         return router.ask(consensus.groupOf(slot), slot.value(), message, deadlineNanos);
     }
 
-    /** Retries until there is a reply, even without a majority. Fails only if this node stops. */
+    /** Retries until there is a reply, even without a majority or room in the router. Fails only if this node stops. */
     public CompletionStage<TokenReply> askUntilAnswered(
             SlotId slot, Function<ActorRef<TokenReply>, TokenMessage> message) {
-        return router.<TokenReply>askPatiently(
+        CompletableFuture<TokenReply> answer = new CompletableFuture<>();
+        askUntilAnswered(slot, message, answer);
+        return answer;
+    }
+
+    private void askUntilAnswered(
+            SlotId slot, Function<ActorRef<TokenReply>, TokenMessage> message, CompletableFuture<TokenReply> answer) {
+        var _ = router.<TokenReply>askPatiently(
                         consensus.groupOf(slot), slot.value(), message, System.nanoTime() + ROUND.toNanos())
-                .exceptionallyCompose(failure -> failure instanceof TimeoutException
-                        ? askUntilAnswered(slot, message)
-                        : CompletableFuture.failedStage(failure));
+                .whenComplete((reply, failure) -> {
+                    if (failure == null) {
+                        answer.complete(reply);
+                    } else if (router.isClosed()) {
+                        answer.completeExceptionally(failure);
+                    } else if (failure instanceof TimeoutException) {
+                        askUntilAnswered(slot, message, answer);
+                    } else if (failure instanceof RejectedExecutionException) {
+                        Background.after(FULL_ROUTER_PAUSE).execute(() -> askUntilAnswered(slot, message, answer));
+                    } else {
+                        LOG.warn("cannot send a request to the token in slot {}: {}", slot.value(), failure.toString());
+                        answer.completeExceptionally(failure);
+                    }
+                });
     }
 
     /** Completes when the token has counted the report, now or earlier. */

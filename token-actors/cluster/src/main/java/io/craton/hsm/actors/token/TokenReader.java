@@ -19,6 +19,7 @@ import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.SearchPage;
+import io.craton.hsm.core.leader.Revocations;
 import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.object.AttributeType;
@@ -267,7 +268,7 @@ final class TokenReader {
 
     /** @param state includes the change */
     TokenReply keyChanged(TokenState state, KeyCommand command, Decision<TokenEvent> decision) {
-        TokenReply plain = TokenActor.replyOf(decision);
+        TokenReply plain = TokenReplies.of(decision);
         TokenReply first = plain instanceof TokenReply.Repeated it ? it.first() : plain;
         if (!(first instanceof TokenReply.Answer(Result result))) {
             return plain;

@@ -5,6 +5,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.catalog.Salt;
 import io.craton.hsm.core.codec.TokenRecords;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.leader.WrittenObjects;
 import io.craton.hsm.core.limit.LimitEvent;
 import io.craton.hsm.core.memory.TokenFootprint;
 import io.craton.hsm.core.table.RecordSnapshot;
@@ -54,7 +55,7 @@ final class TokenSnapshots implements SnapshotAdapter<TokenState> {
     }
 
     private static long work(TokenState state, TokenEvent event) {
-        return (1L + concerned(state, event)) * UNIT_BYTES + MemoryAdmission.writtenBytes(event);
+        return (1L + concerned(state, event)) * UNIT_BYTES + WrittenObjects.bytesOf(event);
     }
 
     private static int concerned(TokenState state, TokenEvent event) {

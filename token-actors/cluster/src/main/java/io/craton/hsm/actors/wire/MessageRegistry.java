@@ -17,6 +17,7 @@ import io.craton.hsm.actors.message.WireLimits;
 import io.craton.hsm.actors.protocol.EdgeMessage;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
+import io.craton.hsm.actors.shard.Busy;
 import io.craton.hsm.actors.shard.NotLeader;
 import io.craton.hsm.actors.shard.ToSlot;
 import io.craton.hsm.actors.time.ClusterClock;
@@ -157,7 +158,8 @@ public final class MessageRegistry {
             new Entry(54, KeyType.class));
 
     /** 100 to 199: routing. */
-    private static final List<Entry> ROUTING = List.of(new Entry(100, ToSlot.class), new Entry(101, NotLeader.class));
+    private static final List<Entry> ROUTING =
+            List.of(new Entry(100, ToSlot.class), new Entry(101, NotLeader.class), new Entry(110, Busy.class));
 
     /** 200 to 299: token requests and replies. */
     private static final List<Entry> TOKEN = List.of(

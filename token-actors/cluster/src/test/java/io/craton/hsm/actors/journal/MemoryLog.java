@@ -33,6 +33,7 @@ public final class MemoryLog {
     private final Map<String, List<Entry>> histories = new HashMap<>();
     private final Map<String, Saved> snapshots = new HashMap<>();
     private final Set<String> unconfirmed = new HashSet<>();
+    private final Set<String> waiting = new HashSet<>();
     private final Set<String> forgotten = new HashSet<>();
     private final Predicate<String> leads;
     private CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
@@ -102,7 +103,13 @@ public final class MemoryLog {
         lost.completeExceptionally(new IllegalStateException("the node has failed"));
     }
 
+    /** Whether a write of this id has reached the journal, and has not been applied. */
+    public synchronized boolean isWaiting(String id) {
+        return waiting.contains(id);
+    }
+
     synchronized CompletableFuture<Void> gate(String node, List<String> ids) {
+        waiting.addAll(ids);
         return CompletableFuture.allOf(Stream.concat(
                         Stream.of(gate),
                         ids.stream()
@@ -113,6 +120,7 @@ public final class MemoryLog {
     }
 
     synchronized void write(String node, String id, String writer, long from, List<byte[]> events) {
+        waiting.remove(id);
         List<Entry> history = histories.computeIfAbsent(id, _ -> new ArrayList<>());
         boolean mayWrite = !id.startsWith(RESIDENT) || leads.test(node);
         if (!mayWrite || forgotten.contains(id) || from != history.size() + 1) {

@@ -4,11 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.craton.hsm.actors.message.ClusterMessage;
+import io.craton.hsm.actors.message.Consensus;
+import io.craton.hsm.actors.protocol.TokenMessage;
+import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.system.TestCluster;
+import io.craton.hsm.actors.token.TokenClient;
+import io.craton.hsm.actors.token.TokenDirectory;
 import io.craton.hsm.actors.wire.TestMessages.Ping;
 import io.craton.hsm.actors.wire.TestMessages.Pong;
 import io.craton.hsm.core.Waiting;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.token.Result;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -16,14 +24,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -106,10 +118,8 @@ class ShardRouterTest {
     @Test
     void asksALeaderThatIsAlmostReadyAgainWithoutBackoff() {
         Duration never = Duration.ofHours(1);
-        ShardRouter<Ping> usual = router("n1");
         moving.elect("n1");
-        try (ShardRouter<Ping> slow = new ShardRouter<>(
-                usual.system(), usual.consensus(), usual.guardians(), new RouterLimits(never, never, never, 1))) {
+        try (ShardRouter<Ping> slow = routerWith(new RouterLimits(never, never, never, 1))) {
             var _ = slow.<Pong>ask(1, 0, replyTo -> new Ping("hello", replyTo), System.nanoTime() + never.toNanos());
 
             await().until(() -> slow.status().retries() == PendingAsk.PROMPT_RETRIES);
@@ -214,6 +224,64 @@ class ShardRouterTest {
 
         assertThat(answer.get(20, TimeUnit.SECONDS)).isEqualTo(new Pong("n2", "late"));
         return mayBeRepeat.get();
+    }
+
+    @Test
+    void asksABusyLeaderAgainAfterAPause() throws Exception {
+        Duration never = Duration.ofHours(1);
+        moving.lead("n1");
+        silent.add("n1");
+        BlockingQueue<ActorRef<Pong>> attempts = new LinkedBlockingQueue<>();
+        try (ShardRouter<Ping> slow = routerWith(new RouterLimits(never, never, never, 1))) {
+            CompletionStage<Pong> answer = slow.ask(
+                    1,
+                    0,
+                    replyTo -> {
+                        attempts.add(replyTo);
+                        return new Ping("hello", replyTo);
+                    },
+                    System.nanoTime() + never.toNanos());
+
+            Busy.tell(attempts.remove());
+            await().until(() -> !attempts.isEmpty());
+            attempts.remove().tell(new Pong("n1", "at last"));
+
+            assertThat(answer).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(new Pong("n1", "at last"));
+        }
+    }
+
+    @Test
+    void aBackgroundRequestWaitsForRoomAndFailsOnlyWhenTheNodeStops() {
+        moving.lead("n1");
+        TokenReply done = new TokenReply.Answer(Result.NOTHING);
+        BlockingQueue<ActorRef<TokenReply>> attempts = new LinkedBlockingQueue<>();
+        Function<ActorRef<TokenReply>, TokenMessage> question = replyTo -> {
+            attempts.add(replyTo);
+            return new TokenMessage.DescribeToken(replyTo);
+        };
+        Duration never = Duration.ofHours(1);
+        CompletionStage<TokenReply> unanswered;
+        try (ShardRouter<TokenMessage> small = routerWith(new RouterLimits(never, never, never, 1))) {
+            Consensus consensus = small.consensus();
+            TokenClient tokens = new TokenClient(consensus, small, new TokenDirectory(consensus, 1));
+            var _ = tokens.askUntilAnswered(new SlotId(0), question);
+            CompletionStage<TokenReply> second = tokens.askUntilAnswered(new SlotId(0), question);
+            assertThat(small.status().refused()).isPositive();
+
+            for (int i = 0; i < 2; i++) {
+                await().until(() -> !attempts.isEmpty());
+                attempts.remove().tell(done);
+            }
+
+            assertThat(second).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(done);
+            unanswered = tokens.askUntilAnswered(new SlotId(0), question);
+        }
+        assertThat(unanswered).failsWithin(Duration.ofSeconds(20));
+    }
+
+    private <T extends ClusterMessage> ShardRouter<T> routerWith(RouterLimits limits) {
+        ShardRouter<Ping> usual = router("n1");
+        return new ShardRouter<>(usual.system(), usual.consensus(), usual.guardians(), limits);
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.leader.Decided;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.secret.WrappedSecret;
 import io.craton.hsm.core.token.Decision;
@@ -520,12 +521,12 @@ class PinServiceTest {
         }
 
         @Override
-        public void change(TokenCommand command, BiConsumer<TokenState, TokenActor.Decided> next) {
+        public void change(TokenCommand command, BiConsumer<TokenState, Decided> next) {
             Decision<TokenEvent> decision = TokenMachine.decide(state, command);
             if (decision instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result _)) {
                 events.forEach(this::happened);
             }
-            next.accept(state, new TokenActor.Decided(decision, false));
+            next.accept(state, new Decided(decision, false));
         }
 
         @Override
@@ -540,7 +541,7 @@ class PinServiceTest {
         }
 
         @Override
-        public void whenSafe(TokenState now, boolean mustSettle, Runnable answer) {
+        public void whenSafe(boolean mustSettle, Runnable answer) {
             answer.run();
         }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.actors.message.ClusterMessage;
+import io.craton.hsm.actors.message.MessageSize;
 import io.craton.hsm.actors.protocol.EdgeMessage;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
@@ -190,6 +191,7 @@ class TravellingMessagesTest {
             assertTravels(message);
             assertTravels(new ToSlot(SLOT.value(), message));
         }
+        assertThat(questions()).allMatch(question -> MessageSize.bytesOf(question) > 0);
         assertThat(classesOf(questions())).isEqualTo(concrete(TokenMessage.class, TokenMessage.Internal.class));
     }
 
@@ -348,7 +350,7 @@ class TravellingMessagesTest {
 
     @Test
     void keepsAnActorsInternalMessagesLocal() {
-        assertThatThrownBy(() -> serializer.toBinary(TokenMessage.Internal.Flush.FLUSH))
+        assertThatThrownBy(() -> serializer.toBinary(new TokenMessage.Internal(() -> {})))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> serializer.toBinary(EdgeMessage.Renew.RENEW))
                 .isInstanceOf(IllegalArgumentException.class);

@@ -1,4 +1,4 @@
-package io.craton.hsm.actors.token;
+package io.craton.hsm.core.leader;
 
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Collects what a batch of events revokes from lease holders, so that it can be sent in one message. */
-final class RevokedAccess {
+public final class RevokedAccess {
     private final List<ObjectHandle> objects = new ArrayList<>();
     private final List<ApplicationId> applications = new ArrayList<>();
     private final List<ApplicationId> loggedOut = new ArrayList<>();
@@ -19,7 +19,7 @@ final class RevokedAccess {
     private long toStamp = -1;
 
     /** Whether a command can revoke access, in which case a retry must wait like the first attempt. */
-    static boolean mayRevoke(TokenCommand command) {
+    public static boolean mayRevoke(TokenCommand command) {
         return switch (command) {
             case TokenCommand.DestroyObject _,
                     TokenCommand.ChangeObject _,

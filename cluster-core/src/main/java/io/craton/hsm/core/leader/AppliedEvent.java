@@ -1,4 +1,4 @@
-package io.craton.hsm.actors.token;
+package io.craton.hsm.core.leader;
 
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.TokenEvent;
@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** An event that is not written yet, with its effect. The checks before a write share it, because applying is costly. */
-record AppliedEvent(TokenState before, TokenEvent event, TokenState after) {
+public record AppliedEvent(TokenState before, TokenEvent event, TokenState after) {
     /** The events of a decision in their order; none unless it is accepted. */
     static List<AppliedEvent> of(TokenState state, Decision<TokenEvent> decision) {
         List<AppliedEvent> applied = new ArrayList<>();

@@ -1,0 +1,132 @@
+package io.craton.hsm.core.leader;
+
+import io.craton.hsm.core.lease.LeaseLedger;
+import io.craton.hsm.core.lease.Revocation;
+import io.craton.hsm.core.lease.Settlement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * The revocations of one token in one term. Notifies lease holders until they confirm, and holds back the replies that
+ * must wait for that. It does not read the token's state, so it may be called during a write. Not thread-safe.
+ */
+public final class Revocations {
+    /** The timer runs only while a revocation is unsettled. */
+    private static final Duration TICK = Duration.ofMillis(50);
+
+    private static final long RESEND_NANOS = 200_000_000L;
+
+    /** The nodes that may hold leases. Messages to them may be lost. */
+    public interface Holders {
+        List<String> nodes();
+
+        /** Whether {@code heard} includes every node that may hold a lease from an earlier leader; false if unknown. */
+        boolean coversEarlierHolders(Set<String> heard);
+
+        void revoke(String node, Revocation taken);
+
+        /** Tells a node what has settled, so that the next leader need not establish it again. */
+        void settled(String node, long stamp);
+    }
+
+    private final long term;
+    private final Holders holders;
+    private final Timers timers;
+    private final LeaseLedger ledger;
+    private final Settlement settlement;
+    private long sentNanos;
+    private boolean isTicking;
+
+    /** @param sinceNanos the time since which only this instance has granted leases on the token */
+    public Revocations(long term, long sinceNanos, Holders holders, Timers timers) {
+        this.term = term;
+        this.holders = holders;
+        this.timers = timers;
+        this.ledger = new LeaseLedger(holders::coversEarlierHolders, sinceNanos);
+        this.settlement = new Settlement(ledger);
+        this.sentNanos = timers.nanoTime();
+    }
+
+    /**
+     * The previous leader's revocations up to {@code stamp} may be unsettled. One node must report them settled, or all
+     * must confirm.
+     */
+    void begin(long stamp) {
+        if (stamp > Revocation.NO_STAMP) {
+            announce(Revocation.everything(stamp));
+        }
+    }
+
+    /** Records a grant and returns its number. */
+    public long granted(String node, long heldStamp) {
+        return ledger.granted(node, heldStamp, timers.nanoTime());
+    }
+
+    /** See {@link LeaseLedger#givenBack}. */
+    public void givenBack(String node, long grantTerm, long grant) {
+        if (grantTerm == term) {
+            ledger.givenBack(node, grant, timers.nanoTime());
+            release();
+        }
+    }
+
+    /** The node has applied all revocations up to {@code stamp}, and knows those up to {@code settledStamp} as settled. */
+    public void confirmed(String node, long stamp, long settledStamp) {
+        ledger.confirmed(node, stamp);
+        ledger.settled(settledStamp);
+        release();
+    }
+
+    void announce(Revocation taken) {
+        settlement.add(taken);
+        send(taken);
+        release();
+    }
+
+    /** Runs {@code answer} once all revocations up to {@code stamp} have taken effect. */
+    void whenSettled(long stamp, Runnable answer) {
+        settlement.whenSettled(stamp, answer);
+        release();
+    }
+
+    /**
+     * Holds back a reply; see {@link Settlement#defers}.
+     *
+     * @param again is asked only if the reply must wait
+     */
+    boolean defers(Predicate<Revocation> shown, Supplier<Runnable> again) {
+        boolean deferred = settlement.unsettled().stream().anyMatch(shown) && settlement.defers(shown, again.get());
+        if (deferred) {
+            release();
+        }
+        return deferred;
+    }
+
+    /** Resends unconfirmed revocations, and releases replies that were waiting for leases that have expired. */
+    private void tick() {
+        isTicking = false;
+        release();
+        if (timers.nanoTime() - sentNanos >= RESEND_NANOS) {
+            sentNanos = timers.nanoTime();
+            settlement.unsettled().forEach(this::send);
+        }
+    }
+
+    private void send(Revocation taken) {
+        List<String> everyone = holders.nodes();
+        ledger.unconfirmed(taken.toStamp(), everyone, timers.nanoTime()).forEach(node -> holders.revoke(node, taken));
+    }
+
+    private void release() {
+        if (settlement.release(timers.nanoTime())) {
+            holders.nodes().forEach(node -> holders.settled(node, ledger.settledStamp()));
+        }
+        if (!settlement.isIdle() && !isTicking) {
+            isTicking = true;
+            timers.schedule(TICK, this::tick);
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.craton.hsm.actors.token;
+
+import io.craton.hsm.actors.protocol.EdgeMessage;
+import io.craton.hsm.actors.protocol.TokenMessage;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.leader.Revocations;
+import io.craton.hsm.core.lease.Revocation;
+import java.util.List;
+import java.util.Set;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * The edges of all nodes, as the holders of one token's leases.
+ *
+ * @param token gets their confirmations
+ */
+record LeaseHolders(TokenEnvironment environment, SlotId slot, long term, ActorRef<TokenMessage> token)
+        implements Revocations.Holders {
+    @Override
+    public List<String> nodes() {
+        return environment.nodes().get();
+    }
+
+    @Override
+    public boolean coversEarlierHolders(Set<String> heard) {
+        return environment
+                .consensus()
+                .coversEarlierHolders(environment.consensus().groupOf(slot), heard);
+    }
+
+    @Override
+    public void revoke(String node, Revocation taken) {
+        environment
+                .edges()
+                .apply(node)
+                .tell(new EdgeMessage.Revoke(
+                        slot,
+                        term,
+                        taken.fromStamp(),
+                        taken.toStamp(),
+                        taken.objects(),
+                        taken.applications(),
+                        taken.loggedOut(),
+                        token));
+    }
+
+    @Override
+    public void settled(String node, long stamp) {
+        environment.edges().apply(node).tell(new EdgeMessage.Settled(slot, stamp));
+    }
+}
