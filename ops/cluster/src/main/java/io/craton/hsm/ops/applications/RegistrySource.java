@@ -12,7 +12,6 @@ import io.craton.hsm.core.application.ApplicationEvent;
 import io.craton.hsm.core.application.ApplicationMachine;
 import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.application.RegisteredApplication.Author;
-import io.craton.hsm.raft.GroupId;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -61,12 +60,7 @@ final class RegistrySource {
     /** What this node's replica has. It may be outdated. If it cannot be read, nobody is admitted. */
     ApplicationRegistry local(Consensus consensus) {
         try {
-            ApplicationRegistry registry = ApplicationRegistry.BLANK;
-            String id = consensus.residentId(GroupId.META.index(), ApplicationService.KIND.name());
-            for (Object stored : consensus.history(id)) {
-                registry =
-                        stored instanceof ApplicationEvent event ? registry.after(event) : (ApplicationRegistry) stored;
-            }
+            ApplicationRegistry registry = ApplicationService.KIND.inReplica(consensus);
             return registry.isImported() ? registry : file;
         } catch (RuntimeException e) {
             LOG.debug("cannot read the applications from the local replica: {}", e.toString());

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.actors.agreed.AgreedKind;
 import io.craton.hsm.actors.downing.Hold;
 import io.craton.hsm.actors.downing.LeaseSetup;
+import io.craton.hsm.actors.journal.AgreedSnapshot;
 import io.craton.hsm.actors.journal.PersistedType;
+import io.craton.hsm.actors.journal.RecentChanges;
 import io.craton.hsm.actors.journal.SealedEventSerializer;
 import io.craton.hsm.actors.system.NodeAddress;
 import io.craton.hsm.actors.system.NodeSystem;
@@ -116,20 +118,22 @@ class PersistedTypesTest {
 
     @Test
     void restoresAStateAndAnEventOfEveryAgreedKind() {
+        RecentChanges.ChangeId change = new RecentChanges.ChangeId(7, -1);
+        assertRestored(change, "agreed.change");
         for (AgreedKind<?, ?> kind : ClusterStates.AGREED) {
-            assertRestored(kind.blank(), kind.stateType());
+            assertRestored(new AgreedSnapshot<>(kind.blank(), RecentChanges.NONE.plus(change)), "agreed.snapshot");
             assertThat(EVENTS)
                     .as("the sample event of the kind %s", kind.name())
                     .filteredOn(kind.eventType().type()::isInstance)
                     .singleElement()
-                    .satisfies(event -> assertRestored(event, kind.eventType()));
+                    .satisfies(event -> assertRestored(event, kind.eventType().manifest()));
         }
     }
 
-    private static void assertRestored(Object value, PersistedType<?> type) {
+    private static void assertRestored(Object value, String expectedManifest) {
         Serializer serializer = serialization.findSerializerFor(value);
         String manifest = Serializers.manifestFor(serializer, value);
-        assertThat(manifest).isEqualTo(type.manifest());
+        assertThat(manifest).isEqualTo(expectedManifest);
         assertThat(serialization
                         .deserialize(serializer.toBinary(value), serializer.identifier(), manifest)
                         .get())

@@ -1,8 +1,14 @@
 package io.craton.hsm.actors.agreed;
 
+import io.craton.hsm.actors.journal.AgreedSnapshot;
+import io.craton.hsm.actors.journal.RecentChanges;
+import io.craton.hsm.actors.journal.RecentChanges.ChangeId;
 import io.craton.hsm.actors.message.Consensus;
 import io.craton.hsm.core.Octets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -18,13 +24,16 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The actor that holds one agreed state for one leadership term of the meta group. The state's version is its number of
- * events. Reads are answered only after a leadership check that began after the request, so a deposed leader returns
- * nothing stale. The journal rejects a deposed leader's writes.
+ * The actor that holds one agreed state for one leadership term of the meta group. Each change is written as its events
+ * and its ID, and the state's version is the number of these records. Reads are answered only after a leadership check
+ * that began after the request, so a deposed leader returns nothing stale. The journal rejects a deposed leader's
+ * writes.
+ *
+ * <p>The actor sends nothing to itself. During a write Pekko holds back a bounded number of messages and drops the
+ * others, which is harmless only for requests, because their senders repeat them.
  */
-final class AgreedKeeper<S, E> extends EventSourcedBehavior<AgreedMessage, E, S> {
+final class AgreedKeeper<S, E> extends EventSourcedBehavior<AgreedMessage, Object, AgreedSnapshot<S>> {
     private static final int SNAPSHOT_EVERY = 256;
-    private static final long NO_VERSION = -1;
 
     private final AgreedKind<S, E> kind;
     private final Consensus consensus;
@@ -39,7 +48,7 @@ final class AgreedKeeper<S, E> extends EventSourcedBehavior<AgreedMessage, E, S>
     }
 
     private AgreedKeeper(AgreedKind<S, E> kind, Consensus consensus, long term, ActorContext<AgreedMessage> context) {
-        super(PersistenceId.ofUniqueId(consensus.residentId(AgreedStates.GROUP, kind.name())));
+        super(PersistenceId.ofUniqueId(kind.persistenceId(consensus)));
         this.kind = kind;
         this.consensus = consensus;
         this.term = term;
@@ -47,18 +56,18 @@ final class AgreedKeeper<S, E> extends EventSourcedBehavior<AgreedMessage, E, S>
     }
 
     @Override
-    public S emptyState() {
-        return kind.blank();
+    public AgreedSnapshot<S> emptyState() {
+        return kind.blankSnapshot();
     }
 
     @Override
-    public CommandHandler<AgreedMessage, E, S> commandHandler() {
+    public CommandHandler<AgreedMessage, Object, AgreedSnapshot<S>> commandHandler() {
         return this::handle;
     }
 
     @Override
-    public EventHandler<S, E> eventHandler() {
-        return kind.evolve()::apply;
+    public EventHandler<AgreedSnapshot<S>, Object> eventHandler() {
+        return kind::after;
     }
 
     /**
@@ -66,7 +75,7 @@ final class AgreedKeeper<S, E> extends EventSourcedBehavior<AgreedMessage, E, S>
      * have been committed, and the sender finds that out by trying again.
      */
     @Override
-    public SignalHandler<S> signalHandler() {
+    public SignalHandler<AgreedSnapshot<S>> signalHandler() {
         return newSignalHandlerBuilder()
                 .onSignal(JournalPersistRejected.class, (_, _) -> reportRejection())
                 .build();
@@ -93,50 +102,54 @@ final class AgreedKeeper<S, E> extends EventSourcedBehavior<AgreedMessage, E, S>
         return RetentionCriteria.snapshotEvery(SNAPSHOT_EVERY, 2).withDeleteEventsOnSnapshot();
     }
 
-    private Effect<E, S> handle(S state, AgreedMessage message) {
+    private Effect<Object, AgreedSnapshot<S>> handle(AgreedSnapshot<S> now, AgreedMessage message) {
+        long version = lastSequenceNumber(context);
+        Supplier<AgreedReply> current = () -> current(version, now.state());
         return switch (message) {
-            case AgreedMessage.Read(ActorRef<AgreedReply> replyTo) -> confirm(NO_VERSION, replyTo);
-            case AgreedMessage.ReadIfChanged(long known, ActorRef<AgreedReply> replyTo) -> confirm(known, replyTo);
+            case AgreedMessage.Read it -> whileLeading(it.replyTo(), current);
+            case AgreedMessage.ReadIfChanged it ->
+                whileLeading(it.replyTo(), it.version() == version ? AgreedReply.Unchanged::new : current);
             case AgreedMessage.Append it ->
-                it.version() == version() && !it.events().isEmpty() ? append(it) : confirm(NO_VERSION, it.replyTo());
-            case AgreedMessage.Confirmed(boolean leads, long known, ActorRef<AgreedReply> replyTo) -> {
-                if (leads) {
-                    replyTo.tell(known == version() ? new AgreedReply.Unchanged() : current(state));
-                }
-                yield Effect().none();
-            }
+                it.id().version() == version ? append(it) : find(now.recent(), it.id(), it.replyTo(), current);
+            case AgreedMessage.FindChange it -> find(now.recent(), it.id(), it.replyTo(), AgreedReply.Unchanged::new);
         };
     }
 
-    private Effect<E, S> append(AgreedMessage.Append it) {
-        List<E> events = it.events().stream()
-                .map(event -> kind.eventType().decode().apply(event.toByteArray()))
-                .toList();
-        long after = version() + events.size();
+    private Effect<Object, AgreedSnapshot<S>> append(AgreedMessage.Append it) {
+        List<Object> records = new ArrayList<>();
+        it.events().forEach(event -> records.add(kind.eventType().decode().apply(event.toByteArray())));
+        records.add(it.id());
         persisting = it;
-        return Effect().persist(events).thenRun(_ -> it.replyTo().tell(new AgreedReply.Appended(after)));
+        return Effect().persist(records).thenRun(_ -> it.replyTo().tell(new AgreedReply.Appended()));
     }
 
     @Override
-    public boolean shouldSnapshot(S state, E event, long sequenceNumber) {
+    public boolean shouldSnapshot(AgreedSnapshot<S> state, Object record, long sequenceNumber) {
         return persisting != null && persisting.thenSnapshot();
     }
 
-    private Effect<E, S> confirm(long known, ActorRef<AgreedReply> replyTo) {
-        context.pipeToSelf(
-                consensus.confirmLeadership(AgreedStates.GROUP, term),
-                (_, failure) -> new AgreedMessage.Confirmed(failure == null, known, replyTo));
+    private Effect<Object, AgreedSnapshot<S>> find(
+            RecentChanges recent, ChangeId id, ActorRef<AgreedReply> replyTo, Supplier<AgreedReply> notCommitted) {
+        if (recent.contains(id)) {
+            replyTo.tell(new AgreedReply.Appended());
+            return Effect().none();
+        }
+        return whileLeading(replyTo, recent.isTooOld(id) ? AgreedReply.Forgotten::new : notCommitted);
+    }
+
+    /** @param reply runs on another thread, and describes the state at the arrival of the request */
+    private Effect<Object, AgreedSnapshot<S>> whileLeading(ActorRef<AgreedReply> replyTo, Supplier<AgreedReply> reply) {
+        Executor executor = context.getExecutionContext();
+        var _ = consensus
+                .confirmLeadership(AgreedStates.GROUP, term)
+                .thenRun(() -> executor.execute(() -> replyTo.tell(reply.get())));
         return Effect().none();
     }
 
-    private long version() {
-        return lastSequenceNumber(context);
-    }
-
-    private AgreedReply current(S state) {
+    private AgreedReply current(long version, S state) {
         byte[] encoded = kind.stateType().encode().apply(state);
         return encoded.length <= AgreedReply.MAX_STATE_BYTES
-                ? new AgreedReply.Current(version(), Octets.wrap(encoded))
+                ? new AgreedReply.Current(version, Octets.wrap(encoded))
                 : new AgreedReply.TooLarge();
     }
 }

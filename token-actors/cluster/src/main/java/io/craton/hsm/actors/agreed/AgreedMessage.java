@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.agreed;
 
+import io.craton.hsm.actors.journal.RecentChanges.ChangeId;
 import io.craton.hsm.actors.message.ClusterMessage;
 import io.craton.hsm.actors.shard.Askable;
 import io.craton.hsm.core.Octets;
@@ -14,13 +15,14 @@ public sealed interface AgreedMessage extends ClusterMessage {
     record ReadIfChanged(long version, ActorRef<AgreedReply> replyTo) implements AgreedMessage, Askable {}
 
     /**
-     * Appends these events if {@code version} is the state's current version.
+     * Appends these events if the change was computed from the state's current version. If it is already committed, the
+     * reply is the same as the first time.
      *
      * @param thenSnapshot whether to take a snapshot afterwards
      */
-    record Append(long version, List<Octets> events, boolean thenSnapshot, ActorRef<AgreedReply> replyTo)
+    record Append(ChangeId id, List<Octets> events, boolean thenSnapshot, ActorRef<AgreedReply> replyTo)
             implements AgreedMessage, Askable {}
 
-    /** Internal: the result of the leadership check for a read. The sender has the version {@code known}. */
-    record Confirmed(boolean leads, long known, ActorRef<AgreedReply> replyTo) implements AgreedMessage {}
+    /** Answered with {@link AgreedReply.Appended}, {@link AgreedReply.Unchanged} or {@link AgreedReply.Forgotten}. */
+    record FindChange(ChangeId id, ActorRef<AgreedReply> replyTo) implements AgreedMessage, Askable {}
 }

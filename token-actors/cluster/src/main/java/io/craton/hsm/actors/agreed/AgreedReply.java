@@ -11,11 +11,14 @@ public sealed interface AgreedReply extends ClusterMessage {
     /** The current state. Also the reply to an append with an outdated version. */
     record Current(long version, Octets state) implements AgreedReply {}
 
-    /** The version in {@link AgreedMessage.ReadIfChanged} is current. */
+    /** The version in {@link AgreedMessage.ReadIfChanged} is current, or {@link AgreedMessage.FindChange} found nothing. */
     record Unchanged() implements AgreedReply {}
 
-    /** The events are committed; the state has this version now. */
-    record Appended(long version) implements AgreedReply {}
+    /** The change is committed, by this request or an earlier one. */
+    record Appended() implements AgreedReply {}
+
+    /** The change was computed from so old a version that the leader cannot tell whether it was committed. */
+    record Forgotten() implements AgreedReply {}
 
     /** The state has grown beyond {@link #MAX_STATE_BYTES}. */
     record TooLarge() implements AgreedReply {}

@@ -1,17 +1,18 @@
 package io.craton.hsm.actors.agreed;
 
+import io.craton.hsm.actors.journal.RecentChanges.ChangeId;
 import io.craton.hsm.actors.shard.NoMajorityException;
 import io.craton.hsm.actors.shard.ShardRouter;
 import io.craton.hsm.core.Octets;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -81,8 +82,7 @@ public final class AgreedState<S, E> {
         }
         AgreedReply reply = ask(
                 replyTo -> new AgreedMessage.ReadIfChanged(base.version(), replyTo),
-                System.nanoTime() + timeout.toNanos(),
-                () -> {});
+                System.nanoTime() + timeout.toNanos());
         return reply instanceof AgreedReply.Unchanged
                 ? base.state()
                 : received(reply).state();
@@ -104,7 +104,7 @@ public final class AgreedState<S, E> {
     }
 
     /**
-     * Commits the change that {@code decide} computes.
+     * Commits the change that {@code decide} computes, once, however often it has to be sent.
      *
      * @param decide a pure function; called again with a newer state if another change came first
      */
@@ -119,8 +119,7 @@ public final class AgreedState<S, E> {
      * @param unchanged returns an event that leaves the state as it is
      */
     public S fence(Duration timeout, Function<S, E> unchanged) throws UnavailableException {
-        // Starting from an older version, an earlier fence could be mistaken for this one.
-        var _ = refresh(timeout);
+
         // A fence is not the change that the caller has asked for, so its outcome is of no interest.
         return ScopedValue.where(UNANSWERED, _ -> {})
                 .call(() -> change(timeout, state -> new Change<>(List.of(unchanged.apply(state)), state)));
@@ -167,18 +166,19 @@ public final class AgreedState<S, E> {
         for (E event : events) {
             state = kind.evolve().apply(state, event);
         }
-        return new Versioned<>(base.version() + events.size(), state);
+        // The change's ID is a record too.
+        return new Versioned<>(base.version() + events.size() + 1, state);
     }
 
     private Versioned<S> fetch(long deadlineNanos) throws UnavailableException {
-        return received(ask(AgreedMessage.Read::new, deadlineNanos, () -> {}));
+        return received(ask(AgreedMessage.Read::new, deadlineNanos));
     }
 
     private Versioned<S> received(AgreedReply reply) throws UnavailableException {
         return switch (reply) {
             case AgreedReply.Current current -> known(decoded(current));
             case AgreedReply.TooLarge _ -> throw tooLarge();
-            case AgreedReply.Appended _, AgreedReply.Rejected _, AgreedReply.Unchanged _ ->
+            case AgreedReply.Appended _, AgreedReply.Forgotten _, AgreedReply.Rejected _, AgreedReply.Unchanged _ ->
                 throw new IllegalStateException("unexpected reply to a read");
         };
     }
@@ -190,23 +190,30 @@ public final class AgreedState<S, E> {
         List<Octets> encoded = events.stream()
                 .map(event -> Octets.wrap(kind.eventType().encode().apply(event)))
                 .toList();
-        AtomicBoolean mayBeRepeat = new AtomicBoolean();
+        // Not from the cryptographic module, because a node whose module has failed must still report that.
+        ChangeId id = new ChangeId(base.version(), ThreadLocalRandom.current().nextLong());
+        AtomicInteger attempts = new AtomicInteger();
         AgreedReply reply;
         try {
             reply = ask(
-                    replyTo -> new AgreedMessage.Append(base.version(), encoded, thenSnapshot, replyTo),
-                    deadlineNanos,
-                    () -> mayBeRepeat.set(true));
+                    replyTo -> {
+                        attempts.incrementAndGet();
+                        return new AgreedMessage.Append(id, encoded, thenSnapshot, replyTo);
+                    },
+                    deadlineNanos);
         } catch (UnavailableException e) {
-            UNANSWERED.orElse(_ -> {}).accept(() -> isCommitted(next));
+            UNANSWERED.orElse(_ -> {}).accept(() -> isCommitted(id));
             throw e;
         }
         return switch (reply) {
             case AgreedReply.Appended _ -> known(next);
-            case AgreedReply.Current current -> {
-                // If an earlier attempt was committed but its reply was lost, the state already has our events.
-                boolean isOurs = mayBeRepeat.get() && current.version() == next.version() && isSame(current, next);
-                yield known(isOurs ? next : decoded(current));
+            case AgreedReply.Current current -> known(decoded(current));
+            // The only attempt was refused: this node has not looked at the state for a long time.
+            case AgreedReply.Forgotten _ when attempts.get() == 1 -> fetch(deadlineNanos);
+            case AgreedReply.Forgotten _ -> {
+                latestKnown = null;
+                throw new UnavailableException("the cluster state \"" + kind.name()
+                        + "\" has changed too often to tell whether this change was made");
             }
             case AgreedReply.TooLarge _ -> throw tooLarge();
             case AgreedReply.Rejected _ -> throw rejected();
@@ -214,22 +221,17 @@ public final class AgreedState<S, E> {
         };
     }
 
-    /** Empty if the state cannot be read, or has changed again. */
-    private Optional<Boolean> isCommitted(Versioned<S> next) {
+    /** Empty if the leader does not answer, or has forgotten. */
+    private Optional<Boolean> isCommitted(ChangeId id) {
         try {
-            return ask(AgreedMessage.Read::new, System.nanoTime() + CHECK_TIMEOUT.toNanos(), () -> {})
-                                    instanceof AgreedReply.Current current
-                            && current.version() <= next.version()
-                    ? Optional.of(current.version() == next.version() && isSame(current, next))
-                    : Optional.empty();
+            AgreedReply reply = ask(
+                    replyTo -> new AgreedMessage.FindChange(id, replyTo), System.nanoTime() + CHECK_TIMEOUT.toNanos());
+            return reply instanceof AgreedReply.Forgotten
+                    ? Optional.empty()
+                    : Optional.of(reply instanceof AgreedReply.Appended);
         } catch (UnavailableException e) {
             return Optional.empty();
         }
-    }
-
-    private boolean isSame(AgreedReply.Current current, Versioned<S> next) {
-        return Arrays.equals(
-                current.state().toByteArray(), kind.stateType().encode().apply(next.state()));
     }
 
     private Versioned<S> decoded(AgreedReply.Current current) {
@@ -243,11 +245,10 @@ public final class AgreedState<S, E> {
         return versioned;
     }
 
-    private AgreedReply ask(
-            Function<ActorRef<AgreedReply>, AgreedMessage> message, long deadlineNanos, Runnable mayBeRepeat)
+    private AgreedReply ask(Function<ActorRef<AgreedReply>, AgreedMessage> message, long deadlineNanos)
             throws UnavailableException {
         try {
-            return router.ask(AgreedStates.GROUP, kind.number(), message, deadlineNanos, mayBeRepeat)
+            return router.ask(AgreedStates.GROUP, kind.number(), message, deadlineNanos)
                     .toCompletableFuture()
                     .get(Math.max(0, deadlineNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {

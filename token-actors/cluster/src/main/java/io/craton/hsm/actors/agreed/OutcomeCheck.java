@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 @FunctionalInterface
 public interface OutcomeCheck {
     /**
-     * Whether the cluster's state shows the change now; empty if that cannot be read or told. A change that is still
+     * Whether the change has been committed by now; empty if that cannot be read or told. A change that is still
      * under way may appear later. Changes nothing, and blocks for a few seconds at most.
      */
     Optional<Boolean> isMade();

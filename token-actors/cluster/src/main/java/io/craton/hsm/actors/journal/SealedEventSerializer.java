@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.journal;
 
+import io.craton.hsm.actors.journal.RecentChanges.ChangeId;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.codec.SessionEventCodec;
 import io.craton.hsm.core.codec.SessionStateCodec;
@@ -7,6 +8,7 @@ import io.craton.hsm.core.codec.TokenEventCodec;
 import io.craton.hsm.core.session.SessionEvent;
 import io.craton.hsm.core.session.SessionState;
 import io.craton.hsm.core.token.TokenEvent;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -31,7 +33,9 @@ public final class SealedEventSerializer extends SerializerWithStringManifest {
             new PersistedType<>(
                     "session.event", SessionEvent.class, SessionEventCodec::encode, SessionEventCodec::decode),
             new PersistedType<>(
-                    "session.state", SessionState.class, SessionStateCodec::encode, SessionStateCodec::decode));
+                    "session.state", SessionState.class, SessionStateCodec::encode, SessionStateCodec::decode),
+            new PersistedType<>(
+                    "agreed.change", ChangeId.class, ChangeId::encode, it -> ChangeId.decode(ByteBuffer.wrap(it))));
 
     private final Optional<SealingSetup> setup;
     private final List<PersistedType<?>> types;
@@ -39,7 +43,16 @@ public final class SealedEventSerializer extends SerializerWithStringManifest {
     /** Called by Pekko, for every actor system; one without a {@link SealingSetup} can persist nothing. */
     public SealedEventSerializer(ExtendedActorSystem system) {
         this.setup = system.settings().setup().get(SealingSetup.class);
-        this.types = Stream.concat(STANDARD.stream(), setup.map(SealingSetup::more).orElse(List.of()).stream())
+        PersistedType<?> agreed = new PersistedType<>(
+                "agreed.snapshot",
+                AgreedSnapshot.class,
+                it -> it.encode(typeOf(it.state())),
+                it -> AgreedSnapshot.decode(it, this::typeNamed));
+        this.types = Stream.of(
+                        STANDARD,
+                        List.<PersistedType<?>>of(agreed),
+                        setup.map(SealingSetup::more).orElse(List.of()))
+                .flatMap(List::stream)
                 .toList();
     }
 
@@ -84,11 +97,14 @@ public final class SealedEventSerializer extends SerializerWithStringManifest {
 
     @Override
     public Object fromBinary(byte[] bytes, String manifest) {
-        PersistedType<?> type = types.stream()
+        return typeNamed(manifest).decode().apply(open(bytes, manifest));
+    }
+
+    private PersistedType<?> typeNamed(String manifest) {
+        return types.stream()
                 .filter(known -> known.manifest().equals(manifest))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("no codec for a persisted " + manifest));
-        return type.decode().apply(open(bytes, manifest));
     }
 
     private byte[] open(byte[] sealed, String context) {

@@ -3,7 +3,6 @@ package io.craton.hsm.actors.shard;
 import io.craton.hsm.actors.message.Asks;
 import io.craton.hsm.actors.message.ClusterMessage;
 import java.time.Duration;
-import java.util.BitSet;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -37,7 +36,6 @@ final class PendingAsk<T extends ClusterMessage, R> {
     /** Whether to keep waiting while there is no majority. */
     private final boolean patient;
 
-    private final Runnable mayBeRepeat;
     private final CompletableFuture<R> answer = new CompletableFuture<>();
     private final AtomicBoolean over = new AtomicBoolean();
 
@@ -46,9 +44,6 @@ final class PendingAsk<T extends ClusterMessage, R> {
 
     /** The node of the current attempt, or null during a pause. */
     private @Nullable String asked;
-
-    /** The attempts that were sent and not refused, by number. Any of them may have had an effect. */
-    private final BitSet sent = new BitSet();
 
     /** When the current attempt times out. */
     private long overdueNanos;
@@ -72,15 +67,13 @@ final class PendingAsk<T extends ClusterMessage, R> {
             int slot,
             Function<ActorRef<R>, T> message,
             long deadlineNanos,
-            boolean patient,
-            Runnable mayBeRepeat) {
+            boolean patient) {
         this.router = router;
         this.group = group;
         this.slot = slot;
         this.message = message;
         this.deadlineNanos = deadlineNanos;
         this.patient = patient;
-        this.mayBeRepeat = mayBeRepeat;
     }
 
     CompletionStage<R> answer() {
@@ -146,7 +139,6 @@ final class PendingAsk<T extends ClusterMessage, R> {
             pause(number, Optional.empty());
             return;
         }
-        setSent(number, true);
         send(guardian.get(), number);
     }
 
@@ -183,26 +175,13 @@ final class PendingAsk<T extends ClusterMessage, R> {
                 fail(cause);
             }
         } else if (reply instanceof NotLeader(int ignored, Optional<String> leader)) {
-            setSent(number, false);
             pause(number, leader);
         } else if (reply instanceof Busy) {
-            setSent(number, false);
             backOff(number);
         } else if (over.compareAndSet(false, true)) {
             router.ended(this);
-            if (wasSentBefore(number)) {
-                mayBeRepeat.run();
-            }
             answer.complete((R) reply);
         }
-    }
-
-    private synchronized void setSent(int number, boolean isSent) {
-        sent.set(number, isSent);
-    }
-
-    private synchronized boolean wasSentBefore(int number) {
-        return sent.previousSetBit(number - 1) >= 0;
     }
 
     /** Backs off after attempt {@code number}, unless a later attempt has already begun. */

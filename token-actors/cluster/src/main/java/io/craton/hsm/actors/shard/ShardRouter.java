@@ -65,39 +65,25 @@ public final class ShardRouter<T extends ClusterMessage> implements AutoCloseabl
      *     are pending or the router is closed
      */
     public <R> CompletionStage<R> ask(int group, int slot, Function<ActorRef<R>, T> message, long deadlineNanos) {
-        return ask(group, slot, message, deadlineNanos, () -> {});
-    }
 
-    /**
-     * The same, for messages without a request id.
-     *
-     * @param mayBeRepeat runs before the answer is returned if an earlier attempt than the answered one may have had an effect
-     */
-    public <R> CompletionStage<R> ask(
-            int group, int slot, Function<ActorRef<R>, T> message, long deadlineNanos, Runnable mayBeRepeat) {
         return consensus.isWithoutMajority(group)
                 ? CompletableFuture.failedFuture(new NoMajorityException(group))
-                : begin(group, slot, message, deadlineNanos, false, mayBeRepeat);
+                : begin(group, slot, message, deadlineNanos, false);
     }
 
     /** Like {@link #ask}, for background requests: keeps trying until the deadline even without a majority. */
     public <R> CompletionStage<R> askPatiently(
             int group, int slot, Function<ActorRef<R>, T> message, long deadlineNanos) {
-        return begin(group, slot, message, deadlineNanos, true, () -> {});
+        return begin(group, slot, message, deadlineNanos, true);
     }
 
     private <R> CompletionStage<R> begin(
-            int group,
-            int slot,
-            Function<ActorRef<R>, T> message,
-            long deadlineNanos,
-            boolean patient,
-            Runnable mayBeRepeat) {
+            int group, int slot, Function<ActorRef<R>, T> message, long deadlineNanos, boolean patient) {
         if (underWay.incrementAndGet() > limits.maxConcurrentAsks()) {
             underWay.decrementAndGet();
             return refuse("more than " + limits.maxConcurrentAsks() + " pending requests to tokens");
         }
-        PendingAsk<T, R> ask = new PendingAsk<>(this, group, slot, message, deadlineNanos, patient, mayBeRepeat);
+        PendingAsk<T, R> ask = new PendingAsk<>(this, group, slot, message, deadlineNanos, patient);
         pending.add(ask);
         if (closed) {
             ask.fail(closed());

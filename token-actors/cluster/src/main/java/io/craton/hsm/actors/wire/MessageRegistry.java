@@ -13,6 +13,7 @@ import io.craton.hsm.actors.admin.QuestionActor;
 import io.craton.hsm.actors.agreed.AgreedMessage;
 import io.craton.hsm.actors.agreed.AgreedReply;
 import io.craton.hsm.actors.agreed.RevisionActor;
+import io.craton.hsm.actors.journal.RecentChanges;
 import io.craton.hsm.actors.message.WireLimits;
 import io.craton.hsm.actors.protocol.EdgeMessage;
 import io.craton.hsm.actors.protocol.TokenMessage;
@@ -335,12 +336,15 @@ public final class MessageRegistry {
             new Entry(501, AgreedMessage.Append.class),
             new Entry(502, AgreedMessage.ReadIfChanged.class),
             new Entry(503, RevisionActor.Await.class),
+            new Entry(504, AgreedMessage.FindChange.class),
+            new Entry(505, RecentChanges.ChangeId.class),
             new Entry(510, AgreedReply.Current.class),
             new Entry(511, AgreedReply.Appended.class),
             new Entry(512, AgreedReply.TooLarge.class),
             new Entry(513, AgreedReply.Rejected.class),
             new Entry(514, AgreedReply.Unchanged.class),
-            new Entry(515, RevisionActor.Reached.class));
+            new Entry(515, RevisionActor.Reached.class),
+            new Entry(516, AgreedReply.Forgotten.class));
 
     private static final List<Entry> LIMITS = List.of(
             new Entry(620, LimitedOperation.class),

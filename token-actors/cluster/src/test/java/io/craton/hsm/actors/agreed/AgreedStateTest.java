@@ -8,6 +8,8 @@ import io.craton.hsm.actors.agreed.AgreedState.Change;
 import io.craton.hsm.actors.edge.FakeCluster;
 import io.craton.hsm.actors.edge.FakeCluster.Added;
 import io.craton.hsm.actors.edge.FakeCluster.Tally;
+import io.craton.hsm.actors.edge.LostReply;
+import io.craton.hsm.actors.journal.RecentChanges;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,8 +18,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(FakeCluster.Shared.class)
 class AgreedStateTest {
@@ -68,6 +73,62 @@ class AgreedStateTest {
         assertThat(answered)
                 .containsExactlyInAnyOrderElementsOf(
                         LongStream.rangeClosed(before + 1, before + 30).boxed().toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void makesAChangeOnceIfItsReplyIsLostAndAnotherLeaderHasChangedTheState(boolean isSnapshotTaken) throws Exception {
+        cluster.consensus().lead("n1");
+        long before = sumOn("n2");
+
+        long answer = LostReply.of(cluster.consensus(), "tally", () -> addOne("n2"), () -> {
+            cluster.consensus().lead("n3");
+            if (isSnapshotTaken) {
+                cluster.tally("n3").renew(PATIENCE, _ -> List.of(new Added(1)));
+                cluster.consensus().lead("n3");
+                return true;
+            }
+            return addOne("n3");
+        });
+
+        assertThat(answer).isEqualTo(before + 1);
+        assertThat(sumOn("n1")).isEqualTo(before + 2);
+    }
+
+    @Test
+    void doesNotTakeTheIdenticalChangeOfAnotherNodeForItsOwn() throws Exception {
+        cluster.consensus().lead("n1");
+        long before = sumOn("n2");
+        cluster.consensus().cut("n2");
+        OutcomeCheck neverSent;
+        try {
+            neverSent = unansweredChange("n2", Duration.ofMillis(1));
+        } finally {
+            cluster.consensus().heal("n2");
+        }
+
+        assertThat(addOne("n1")).isEqualTo(before + 1);
+
+        await().atMost(PATIENCE).until(() -> neverSent.isMade().equals(Optional.of(false)));
+    }
+
+    @Test
+    @Tag("full")
+    void reportsAnUnknownOutcomeInsteadOfRepeatingAChangeThatTheLeaderHasForgotten() throws Exception {
+        cluster.consensus().lead("n1");
+        long before = sumOn("n2");
+        sumOn("n3");
+
+        assertThatThrownBy(() -> LostReply.of(cluster.consensus(), "tally", () -> addOne("n2"), () -> {
+                    cluster.consensus().lead("n1");
+                    for (int i = 0; i < RecentChanges.MAX_CHANGES; i++) {
+                        addOne("n1");
+                    }
+                    return true;
+                }))
+                .hasMessageEndingWith("has changed too often to tell whether this change was made");
+
+        assertThat(addOne("n3")).as("from an equally old version").isEqualTo(before + RecentChanges.MAX_CHANGES + 2);
     }
 
     @Test
@@ -149,23 +210,23 @@ class AgreedStateTest {
         cluster.consensus().lead("n1");
         sumOn("n1");
         cluster.consensus().cut("n1");
-        OutcomeCheck neverSent = unansweredChange();
+        OutcomeCheck neverSent = unansweredChange("n1", Duration.ofSeconds(1));
         cluster.consensus().heal("n1");
         cluster.consensus().lead("n1");
         await().atMost(PATIENCE).until(() -> neverSent.isMade().equals(Optional.of(false)));
 
         cluster.consensus().log().hold();
-        OutcomeCheck slow = unansweredChange();
+        OutcomeCheck slow = unansweredChange("n1", Duration.ofSeconds(1));
         cluster.consensus().log().release();
         await().atMost(PATIENCE).until(() -> slow.isMade().orElse(false));
     }
 
-    private OutcomeCheck unansweredChange() {
+    private OutcomeCheck unansweredChange(String node, Duration timeout) {
         List<OutcomeCheck> checks = new ArrayList<>();
         OutcomeCheck.collect(
                 checks::add,
-                () -> assertThatThrownBy(() -> cluster.tally("n1")
-                                .change(Duration.ofSeconds(1), _ -> new Change<>(List.of(new Added(1)), true)))
+                () -> assertThatThrownBy(() ->
+                                cluster.tally(node).change(timeout, _ -> new Change<>(List.of(new Added(1)), true)))
                         .isInstanceOf(AgreedState.UnavailableException.class));
         return checks.getFirst();
     }

@@ -33,6 +33,8 @@ public final class MemoryLog {
     private final Map<String, List<Entry>> histories = new HashMap<>();
     private final Map<String, Saved> snapshots = new HashMap<>();
     private final Set<String> unconfirmed = new HashSet<>();
+    private final Set<String> unconfirmedWrites = new HashSet<>();
+    private final Map<String, Whole> wholeSnapshots = new HashMap<>();
     private final Set<String> waiting = new HashSet<>();
     private final Set<String> forgotten = new HashSet<>();
     private final Predicate<String> leads;
@@ -133,6 +135,25 @@ public final class MemoryLog {
             last = Optional.empty();
             hold();
         }
+        if (unconfirmedWrites.remove(id)) {
+            throw new IllegalStateException("no answer for a write of " + id);
+        }
+    }
+
+    /** The next write of this id takes effect, but its writer sees a failure. */
+    public synchronized void loseAnswerToWrite(String id) {
+        unconfirmedWrites.add(id);
+    }
+
+    /** The latest snapshot of an agreed state. */
+    record Whole(SnapshotMetadata metadata, Octets serialized) {}
+
+    synchronized void save(Whole snapshot) {
+        wholeSnapshots.put(snapshot.metadata().persistenceId(), snapshot);
+    }
+
+    synchronized Optional<Whole> whole(String id) {
+        return Optional.ofNullable(wholeSnapshots.get(id));
     }
 
     /** The latest snapshot of an id that has records. */

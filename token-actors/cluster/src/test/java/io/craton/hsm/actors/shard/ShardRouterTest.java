@@ -34,7 +34,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -47,6 +46,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three nodes in this process; the test says who leads. Tokens answer with their node's name, unless it is told to be silent. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -190,23 +191,13 @@ class ShardRouterTest {
         assertThat(answer.get(20, TimeUnit.SECONDS).node()).isEqualTo("n2");
     }
 
-    @Test
-    void acceptsALateAnswerToTheFirstAttemptAndKnowsThatItIsNoRepeat() throws Exception {
-        assertThat(answerLate(0)).isFalse();
-    }
-
-    @Test
-    void reportsThatTheAnswerToASecondAttemptMayBeARepeat() throws Exception {
-        assertThat(answerLate(1)).isTrue();
-    }
-
-    /** Answers one attempt after the second has been sent. Returns whether the router reported a possible repeat. */
-    private boolean answerLate(int attempt) throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void acceptsALateAnswerToAnyAttempt(int attempt) throws Exception {
         moving.lead("n2");
         ask("n1", 20).get(25, TimeUnit.SECONDS);
         silent.add("n2");
         List<ActorRef<Pong>> attempts = new CopyOnWriteArrayList<>();
-        AtomicBoolean mayBeRepeat = new AtomicBoolean();
         CompletableFuture<Pong> answer = router("n1")
                 .<Pong>ask(
                         1,
@@ -215,15 +206,13 @@ class ShardRouterTest {
                             attempts.add(replyTo);
                             return new Ping("hello", replyTo);
                         },
-                        System.nanoTime() + Duration.ofSeconds(20).toNanos(),
-                        () -> mayBeRepeat.set(true))
+                        System.nanoTime() + Duration.ofSeconds(20).toNanos())
                 .toCompletableFuture();
         await().until(() -> attempts.size() > 1);
 
         attempts.get(attempt).tell(new Pong("n2", "late"));
 
         assertThat(answer.get(20, TimeUnit.SECONDS)).isEqualTo(new Pong("n2", "late"));
-        return mayBeRepeat.get();
     }
 
     @Test

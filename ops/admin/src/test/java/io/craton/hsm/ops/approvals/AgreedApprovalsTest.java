@@ -1,0 +1,59 @@
+package io.craton.hsm.ops.approvals;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.actors.edge.AgreedCluster;
+import io.craton.hsm.actors.edge.LostReply;
+import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.auth.approval.ApprovalDecision;
+import io.craton.hsm.auth.signin.TestClock;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.approvals.ApprovalService.ApprovalStatus;
+import io.craton.hsm.ops.approvals.ApprovalService.ProposedChange;
+import io.craton.hsm.ops.approvals.ApprovalService.StoredRequest;
+import io.craton.hsm.ops.audit.MemoryTrail;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AgreedApprovalsTest {
+    private static final OperatorId ANNE = new OperatorId("ldap", "anne");
+    private static final OperatorId BOB = new OperatorId("ldap", "bob");
+
+    private static ApprovalService service(AgreedCluster cluster, String node) {
+        return new ApprovalService(
+                new AgreedApprovals(cluster.node(node).states().state(AgreedApprovals.KIND)),
+                new MemoryTrail().operators(),
+                new TestClock());
+    }
+
+    private static StoredRequest request(ApprovalService service, int slot) {
+        String text = "POST /api/v1/slots/" + slot + "/token\n\n";
+        ProposedChange change = new ProposedChange(ANNE, AdminOperation.TOKEN_INIT, 1, text);
+        return ((ApprovalStatus.Pending) service.ask(change, text.toCharArray(), "0" + slot)).stored();
+    }
+
+    @Test
+    @Tag("full")
+    void anApprovedChangeBeginsOnceIfTheReplyToItsClaimIsLostAndAnotherChangeFollows(@TempDir Path folder)
+            throws Exception {
+        try (AgreedCluster cluster = new AgreedCluster(folder, List.of(AgreedApprovals.KIND));
+                ApprovalService leader = service(cluster, "n1");
+                ApprovalService other = service(cluster, "n2")) {
+            StoredRequest approved = request(other, 1);
+            StoredRequest unrelated = request(other, 2);
+            assertThat(other.approve(approved.id(), BOB)).isInstanceOf(ApprovalDecision.Accepted.class);
+
+            ApprovalDecision claim =
+                    LostReply.of(cluster.consensus(), "approvals", () -> other.begin(approved, "a"), () -> {
+                        cluster.consensus().lead("n1");
+                        return leader.deny(unrelated.id(), BOB);
+                    });
+
+            assertThat(claim).isInstanceOf(ApprovalDecision.Accepted.class);
+            assertThat(leader.begin(approved, "b")).isInstanceOf(ApprovalDecision.Refused.class);
+        }
+    }
+}
