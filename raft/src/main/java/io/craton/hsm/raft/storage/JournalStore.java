@@ -53,6 +53,9 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
 
     private volatile Consumer<String> damaged = _ -> {};
 
+    /** Set while the database is about to be closed or replaced. */
+    private volatile boolean isEnding;
+
     /** How often the database has been replaced. Guarded by the lock. */
     private int replacements;
 
@@ -262,7 +265,12 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
     /** Counts the outdated records of each persistence id, in a consistent view. */
     public SortedMap<String, OutdatedRecords> outdated(Predicate<byte[]> outdated) {
         return read(view -> {
-            OutdatedRecordCounter counter = new OutdatedRecordCounter(outdated);
+            OutdatedRecordCounter counter = new OutdatedRecordCounter(record -> {
+                if (isEnding) {
+                    throw new JournalException.Unavailable(directory + " is being closed or replaced");
+                }
+                return outdated.test(record);
+            });
             view.visitAll(counter);
             return counter.result();
         });
@@ -331,7 +339,7 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
     }
 
     /**
-     * Replaces the database with a copy of {@code source}, after waiting for readers. The old database is renamed
+     * Replaces the database with a copy of {@code source}, after waiting for short reads. The old database is renamed
      * before it is deleted, so that a crash never leaves part of it in place.
      */
     void replaceWith(Path source) throws IOException {
@@ -339,6 +347,7 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
         Path outgoing = beside(OUTGOING);
         disk.delete(incoming);
         disk.copyDatabase(source, incoming);
+        endLongWork();
         lock.writeLock().lock();
         try {
             closeDatabase();
@@ -347,6 +356,7 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
             disk.move(incoming, directory);
             openDatabase();
             replacements++;
+            isEnding = false;
         } finally {
             lock.writeLock().unlock();
         }
@@ -357,8 +367,12 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
         return directory.resolveSibling(directory.getFileName() + suffix);
     }
 
-    /** A compaction holds the read lock for minutes. This makes it fail. */
-    private void endCompactions() {
+    /**
+     * A compaction or a scan of all records holds the read lock for minutes, and all other reads would queue behind the
+     * waiting writer. This makes both fail. The database accepts no writes afterwards, so it must be closed.
+     */
+    private void endLongWork() {
+        isEnding = true;
         lock.readLock().lock();
         try {
             if (db != null) {
@@ -371,7 +385,7 @@ public final class JournalStore implements StoredBytes, AutoCloseable {
 
     @Override
     public void close() {
-        endCompactions();
+        endLongWork();
         lock.writeLock().lock();
         try {
             closeDatabase();

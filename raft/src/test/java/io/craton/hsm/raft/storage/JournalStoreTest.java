@@ -2,16 +2,20 @@ package io.craton.hsm.raft.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.raft.GroupId;
+import io.craton.hsm.raft.JournalException;
 import io.craton.hsm.raft.PersistenceIds;
 import io.craton.hsm.raft.storage.JournalOp.DeleteSnapshots;
 import io.craton.hsm.raft.storage.JournalOp.SnapshotChunk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +24,8 @@ class JournalStoreTest {
     private static final GroupId G1 = new GroupId(1);
     private static final String ID = PersistenceIds.roaming(G1, "diary");
     private static final byte[] OWNER = AppliedMark.owner("test", G1);
+
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     @TempDir
     private Path directory;
@@ -64,6 +70,74 @@ class JournalStoreTest {
         assertThatThrownBy(() -> JournalStore.open(directory, OWNER, Disk.REAL).close())
                 .isInstanceOf(DamagedException.class)
                 .hasMessageContaining(directory.toString());
+    }
+
+    @Test
+    void installsASnapshotDuringACompaction() throws IOException {
+        try (JournalStore store = withSnapshot()) {
+            // The compaction then never ends by itself.
+            var _ = store.read(view -> {
+                view.database().pauseBackgroundWork();
+                return view;
+            });
+            FutureTask<Boolean> compaction = new FutureTask<>(() -> {
+                store.compact();
+                return true;
+            });
+            Thread compacting = Thread.ofPlatform().daemon().start(compaction);
+            await().until(() -> Arrays.stream(compacting.getStackTrace())
+                    .anyMatch(frame -> frame.getMethodName().equals("compactRange")));
+
+            FutureTask<Boolean> installed = installation(store);
+            Thread.ofPlatform().daemon().start(installed);
+
+            assertThat(installed).succeedsWithin(PATIENCE);
+
+            assertThat(compaction)
+                    .failsWithin(PATIENCE)
+                    .withThrowableThat()
+                    .havingCause()
+                    .isExactlyInstanceOf(IOException.class);
+            assertThat(store.applied().index()).isEqualTo(1);
+            save(store, 2, 20, 2);
+            store.compact();
+        }
+    }
+
+    @Test
+    void installsASnapshotDuringAScanOfAllRecords() throws IOException {
+        try (JournalStore store = withSnapshot()) {
+            FutureTask<Boolean> installed = installation(store);
+            Thread installing = Thread.ofPlatform().daemon().unstarted(installed);
+
+            assertThatThrownBy(() -> store.outdated(_ -> {
+                        if (installing.getState() == Thread.State.NEW) {
+                            installing.start();
+                        }
+                        await().until(() -> installing.getState() == Thread.State.WAITING);
+                        return true;
+                    }))
+                    .isInstanceOf(JournalException.Unavailable.class);
+
+            assertThat(installed).succeedsWithin(PATIENCE);
+            assertThat(store.outdated(_ -> true)).containsOnlyKeys(ID);
+        }
+    }
+
+    /** A store with two entries, and a snapshot of the first. */
+    private JournalStore withSnapshot() throws IOException {
+        JournalStore store = JournalStore.open(directory.resolve("journal"), OWNER, Disk.REAL);
+        save(store, 1, 10, 1);
+        store.checkpoint(directory.resolve("snapshot"));
+        save(store, 2, 20, 2);
+        return store;
+    }
+
+    private FutureTask<Boolean> installation(JournalStore store) {
+        return new FutureTask<>(() -> {
+            store.replaceWith(directory.resolve("snapshot"));
+            return true;
+        });
     }
 
     private static void save(JournalStore store, long index, long sequenceNr, long timestamp) throws IOException {
