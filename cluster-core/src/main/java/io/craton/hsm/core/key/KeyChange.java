@@ -5,6 +5,8 @@ import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.mechanism.Mechanism;
+import io.craton.hsm.core.mechanism.Operation;
 import java.util.List;
 
 /** A change of a key that stores no new object. The request names the key by the handle of one of its parts. */
@@ -46,6 +48,14 @@ public sealed interface KeyChange {
      * which the caller could use up the limit or stop the key anyway. The key must be active. Refused with KEY_EXHAUSTED if fewer are left.
      */
     record AllocateUses(LimitedOperation operation, long units) implements KeyChange {}
+
+    /**
+     * Announces one use of exactly the named part, which a temporary copy is going to make. The token applies the grants,
+     * usages, state and constraints of the part, and counts the use against all its limits or against none.
+     *
+     * @param bytes the length of the data
+     */
+    record UseCopy(Operation operation, Mechanism mechanism, int bytes) implements KeyChange {}
 
     /**
      * Makes the named, staged version current. Idempotent.
@@ -100,10 +110,15 @@ public sealed interface KeyChange {
      *
      * @param isRecovery whether the deletion is purgeable. An application cancels only the kind that its interface schedules,
      *     and an operator both.
+     * @param disables whether {@link KeyHold#APPLICATION} takes the place of the deletion
      */
-    record CancelDeletion(boolean isRecovery) implements KeyChange {
+    record CancelDeletion(boolean isRecovery, boolean disables) implements KeyChange {
         public CancelDeletion() {
             this(false);
+        }
+
+        public CancelDeletion(boolean isRecovery) {
+            this(isRecovery, false);
         }
     }
 

@@ -80,7 +80,9 @@ public enum KeyRefusal implements Reason.WithFault {
     OTHER_IDENTITY(
             Fault.TEMPLATE_INCONSISTENT, "A new object cannot take the UID or the permanent name of another key."),
     OPERATORS_ONLY("Only an operator can make this change."),
-    NOT_RECOVERABLE("The deletion was scheduled through another interface. Cancel it there.");
+    NOT_RECOVERABLE("The deletion was scheduled through another interface. Cancel it there."),
+    RESTRICTION_LOST(
+            "The key is disabled, suspended, deactivated or compromised, or has dates, permitted operations, usage limits or a scheduled deletion. An import would undo that. Lift the restriction, or schedule the deletion of the key.");
 
     private final Fault fault;
     private final String text;

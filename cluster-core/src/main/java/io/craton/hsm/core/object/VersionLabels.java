@@ -22,6 +22,11 @@ public final class VersionLabels {
         return Octets.wrap(label);
     }
 
+    /** As {@link #labelOf(Octets, long)}, for text. */
+    public static String labelOf(String name, long version) {
+        return text(labelOf(utf8(name), version));
+    }
+
     /** The label without the suffix of this version, if it has it. */
     public static Octets nameOf(Octets label, long version) {
         int end = label.length();
@@ -48,6 +53,19 @@ public final class VersionLabels {
             end--;
         }
         return end < label.length() ? before(label, end) : label;
+    }
+
+    /** As {@link #stemOf(Octets)}, for text. */
+    public static String stemOf(String label) {
+        return text(stemOf(utf8(label)));
+    }
+
+    private static Octets utf8(String text) {
+        return Octets.wrap(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String text(Octets utf8) {
+        return new String(utf8.toByteArray(), StandardCharsets.UTF_8);
     }
 
     /** What precedes the ".v" that ends at {@code end}, or else the whole label. */
@@ -84,7 +102,7 @@ public final class VersionLabels {
 
     /** An object as grants see it after its key is renamed. One with a label of its own keeps that. */
     public static Attributes renamed(Attributes object, String former, String name) {
-        return nameOf(object).equals(Octets.wrap(former.getBytes(StandardCharsets.UTF_8)))
+        return nameOf(object).equals(utf8(former))
                 ? object.toBuilder().putText(AttributeType.LABEL, name).build()
                 : object;
     }

@@ -39,6 +39,7 @@ public sealed interface KeyCommand {
                                 && set.usedToday().isPresent();
                     case KeyChange.CompleteRotation _,
                             KeyChange.AllocateUses _,
+                            KeyChange.UseCopy _,
                             KeyChange.UndoRotation _,
                             KeyChange.SetSchedule _,
                             KeyChange.ScheduleDeletion _,

@@ -14,11 +14,7 @@ import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
-import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.lifecycle.StateChange;
-import io.craton.hsm.core.limit.LimitedOperation;
-import io.craton.hsm.core.mechanism.Operation;
-import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.usage.UserAndTime;
@@ -95,7 +91,8 @@ final class KeyDecisions {
             case KeyChange.RepeatEdit it -> new EditDecisions(keys, clock.millis()).repeat(key, it.edit());
             case KeyChange.SetLimits it ->
                 access.refusal(version(), Right.LIFECYCLE).orElseGet(() -> setLimits(it));
-            case KeyChange.AllocateUses it -> allocate(it);
+            case KeyChange.AllocateUses it -> new LimitDecisions(clock.epoch()).allocate(access, key, clock, it);
+            case KeyChange.UseCopy it -> new LimitDecisions(clock.epoch()).useCopy(access, key, clock, it);
             case KeyChange.CompleteRotation it -> rotation().complete(key, it);
             case KeyChange.UndoRotation it ->
                 forOperators().orElseGet(() -> rotation().undo(key, it));
@@ -117,7 +114,7 @@ final class KeyDecisions {
                                 .filter(deletion -> it.isRecovery() != deletion.isPurgeable()
                                         && !access.by().user().isOperator())
                                 .map(_ -> Decision.<TokenEvent>refused(KeyRefusal.NOT_RECOVERABLE)))
-                        .orElseGet(this::cancelDeletion);
+                        .orElseGet(() -> cancelDeletion(it));
             case KeyChange.Destroy it ->
                 destroy(
                         it.allVersions() ? allVersions() : version(),
@@ -237,25 +234,6 @@ final class KeyDecisions {
                 : Decision.refused(KeyRefusal.NOT_A_KEY);
     }
 
-    private Decision<TokenEvent> allocate(KeyChange.AllocateUses it) {
-        Stream<Right> counted = Stream.of(Operation.values())
-                .filter(use ->
-                        LimitedOperation.of(use).filter(it.operation()::counts).isPresent())
-                .filter(use -> keys.part(key)
-                        .filter(part -> LimitedOperation.of(use).orElseThrow().isPermittedBy(part.attributes()))
-                        .isPresent())
-                .map(Right::of);
-        Right sufficient = counted.filter(right -> access.permits(right, keys.mainOf(key)))
-                .findFirst()
-                .orElse(Right.LIFECYCLE);
-        KeyValidity validity = KeyValidity.of(
-                        keys.effective(keys.part(key).orElseGet(() -> new Part(key, Attributes.NONE))))
-                .with(keys.constraintsOf(key));
-        return access.refusal(version(), sufficient)
-                .or(() -> validity.checkActive(clock.millis()).map(Decision::refused))
-                .orElseGet(() -> new LimitDecisions(clock.epoch()).allocate(keys.state(), key, it, clock.today()));
-    }
-
     private Decision<TokenEvent> scheduleDeletion(KeyChange.ScheduleDeletion it) {
         VersionRecord version = keys.versionOf(key);
         if (it.delayMillis() < 0 || it.delayMillis() > RotationSchedule.MAX_MILLIS || !version.hasValidNumber()) {
@@ -280,15 +258,18 @@ final class KeyDecisions {
                         new KeyStateDecisions(keys).hold(disabled, KeyHold.DELETION, true)));
     }
 
-    private Decision<TokenEvent> cancelDeletion() {
+    private Decision<TokenEvent> cancelDeletion(KeyChange.CancelDeletion it) {
         ObjectHandle series = keys.versionOf(key).series();
-        return keys.versions().deletionOf(series).isEmpty()
-                ? Decision.unchanged()
-                : covering(
-                        allVersions(),
-                        Stream.concat(
-                                Stream.of(new TokenEvent.DeletionScheduled(series, Optional.empty())),
-                                new KeyStateDecisions(keys).hold(allVersions(), KeyHold.DELETION, false)));
+        if (keys.versions().deletionOf(series).isEmpty()) {
+            return Decision.unchanged();
+        }
+        List<ObjectHandle> mains = allVersions();
+        KeyStateDecisions states = new KeyStateDecisions(keys);
+        Stream<TokenEvent> holds = Stream.concat(
+                states.hold(it.disables() && canBeDisabled() ? mains : List.of(), KeyHold.APPLICATION, true),
+                states.hold(mains, KeyHold.DELETION, false));
+        return covering(
+                mains, Stream.concat(Stream.of(new TokenEvent.DeletionScheduled(series, Optional.empty())), holds));
     }
 
     private Decision<TokenEvent> destroyIfDue() {
@@ -320,8 +301,7 @@ final class KeyDecisions {
     }
 
     private Decision<TokenEvent> destroyedWithAliases(List<ObjectHandle> parts) {
-        List<ObjectHandle> all = Stream.concat(
-                        parts.stream(), new NameDecisions(keys).aliasesEndingWith(parts).stream())
+        List<ObjectHandle> all = Stream.concat(parts.stream(), new NameDecisions(keys).endingWith(parts).stream())
                 .toList();
         return Decision.accepted(new TokenEvent.PartsDestroyed(all), new Result.Objects(all));
     }

@@ -33,11 +33,11 @@ import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.ObjectRules;
+import io.craton.hsm.core.object.rules.UnsignedIntegers;
 import io.craton.hsm.core.usage.KeyTotals;
 import io.craton.hsm.core.usage.UseCount;
 import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.core.x509.CertificateDates;
-import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -293,8 +293,7 @@ public final class KeyViews {
                 .flatMap(CertificateDates::lastDay)
                 .ifPresent(day -> shown.put(AttributeType.END_DATE, KeyDates.encode(day)));
         all.bytes(AttributeType.MODULUS)
-                .ifPresent(
-                        it -> shown.put(AttributeType.MODULUS_BITS, new BigInteger(1, it.toByteArray()).bitLength()));
+                .ifPresent(it -> shown.put(AttributeType.MODULUS_BITS, UnsignedIntegers.bitLength(it)));
         all.bytes(AttributeType.LABEL)
                 .ifPresent(it -> shown.put(
                         AttributeType.LABEL,

@@ -1,15 +1,24 @@
 package io.craton.hsm.core.token;
 
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key.Part;
 import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitEvent;
 import io.craton.hsm.core.limit.LimitLedger;
 import io.craton.hsm.core.limit.LimitedKey;
+import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.rules.ObjectRules;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.stream.Stream;
@@ -77,8 +86,62 @@ public record LimitDecisions(long epoch) {
     }
 
     /** Counts uses in advance. Nodes keep their blocks. */
-    public Decision<TokenEvent> allocate(TokenState state, ObjectHandle key, KeyChange.AllocateUses it, int day) {
-        return updated(state, key, key(state, key).afterAllocation(it.operation(), it.units(), day), false);
+    Decision<TokenEvent> allocate(KeyAccess access, ObjectHandle key, KeyClock clock, KeyChange.AllocateUses it) {
+        TokenKeys keys = access.keys();
+        Stream<Right> counted = Stream.of(Operation.values())
+                .filter(use ->
+                        LimitedOperation.of(use).filter(it.operation()::counts).isPresent())
+                .filter(use -> keys.part(key)
+                        .filter(part -> LimitedOperation.of(use).orElseThrow().isPermittedBy(part.attributes()))
+                        .isPresent())
+                .map(Right::of);
+        Right sufficient = counted.filter(right -> access.permits(right, keys.mainOf(key)))
+                .findFirst()
+                .orElse(Right.LIFECYCLE);
+        KeyValidity validity = keys.validityOf(keys.part(key).orElseGet(() -> new Part(key, Attributes.NONE)));
+        return access.refusal(List.of(keys.mainOf(key)), sufficient)
+                .or(() -> validity.checkActive(clock.millis()).map(Decision::refused))
+                .orElseGet(() -> updated(
+                        keys.state(),
+                        key,
+                        key(keys.state(), key).afterAllocation(it.operation(), it.units(), clock.today()),
+                        false));
+    }
+
+    /** The token does not see what the copy does, so it applies the rules of the key now. */
+    Decision<TokenEvent> useCopy(KeyAccess access, ObjectHandle key, KeyClock clock, KeyChange.UseCopy it) {
+        return access.refusal(List.of(key), Right.of(it.operation()))
+                .orElseGet(() -> grantedUse(access.keys(), key, clock, it));
+    }
+
+    private Decision<TokenEvent> grantedUse(TokenKeys keys, ObjectHandle key, KeyClock clock, KeyChange.UseCopy it) {
+        Part part = keys.part(key).orElse(null);
+        if (part == null) {
+            return Decision.refused(KeyRefusal.NO_LOGIN);
+        }
+        KeyValidity validity = keys.validityOf(part);
+        if (validity.isDisabled()) {
+            return Decision.refused(
+                    KeyRefusal.of(keys.state().lifecycles().states().of(key).holds()));
+        }
+        Outcome<?> usable = Outcome.enforce(validity.checkOutsideUse(it.operation(), clock.millis()))
+                .flatMap(_ -> ObjectRules.usableThroughCopy(part.attributes(), it.operation(), it.mechanism()));
+        return usable instanceof Outcome.Refused<?> refused
+                ? Decision.refused(refused)
+                : count(keys.state(), key, it, clock.today());
+    }
+
+    /** Counts one use against every limit that applies to it, or against none. */
+    private Decision<TokenEvent> count(TokenState state, ObjectHandle key, KeyChange.UseCopy use, int day) {
+        LimitedOperation type = LimitedOperation.of(use.operation()).orElseThrow();
+        KeyLimits limits = key(state, key).limits();
+        Outcome<LimitedKey> counted = Outcome.done(key(state, key));
+        for (LimitedOperation each : LimitedOperation.values()) {
+            if (each.counts(type) && limits.restrict(each)) {
+                counted = counted.flatMap(it -> it.afterAllocation(each, each.units(use.bytes()), day));
+            }
+        }
+        return updated(state, key, counted, false);
     }
 
     /**

@@ -10,6 +10,8 @@ import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.Rotation.Member;
 import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.KeyCopies;
+import io.craton.hsm.core.lifecycle.KeyHold;
+import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
@@ -44,6 +46,9 @@ record NameDecisions(TokenKeys keys) {
         if (claims.has(AttributeType.VENDOR_KEY_UID) && predecessor.isEmpty()) {
             return Optional.of(KeyRefusal.OTHER_IDENTITY);
         }
+        if (predecessor.filter(this::isRestricted).isPresent()) {
+            return Optional.of(KeyRefusal.RESTRICTION_LOST);
+        }
         Octets name = StableIdentity.permanentNameOf(claims).orElse(null);
         if (name == null) {
             return labelRefusal(created).or(() -> aliasRefusal(created));
@@ -74,6 +79,30 @@ record NameDecisions(TokenKeys keys) {
                 .filter(it -> StableIdentity.permanentNameOf(it.attributes())
                         .equals(StableIdentity.permanentNameOf(created.attributes())))
                 .findFirst();
+    }
+
+    /**
+     * Whether something restricts a key or its placeholder that would not pass to the other. As at AWS, a key that only an
+     * application has disabled may come back enabled.
+     */
+    private boolean isRestricted(Part main) {
+        List<KeyHold> harmless = main.isKey() ? List.of(KeyHold.APPLICATION) : List.of();
+        return keys.deletionOf(main.handle()).isPresent()
+                || !keys.keysOf(main.handle())
+                        .allMatch(part -> harmless.containsAll(keys.state()
+                                        .lifecycles()
+                                        .states()
+                                        .of(part)
+                                        .holds())
+                                && keys.validityWithoutHolds(part)
+                                        .with(keys.constraintsOf(part))
+                                        .equals(KeyValidity.UNRESTRICTED)
+                                && keys.state()
+                                        .lifecycles()
+                                        .limits()
+                                        .key(part)
+                                        .limits()
+                                        .isEmpty());
     }
 
     /** A placeholder that has had a value accepts only the same one again. */
@@ -115,14 +144,35 @@ record NameDecisions(TokenKeys keys) {
 
     Decision<TokenEvent> destroyedWithAliases(TokenCommand.DestroyObject command) {
         TokenEvent destroyed = new TokenEvent.ObjectDestroyed(command.cause(), command.object());
-        List<ObjectHandle> aliases = aliasesEndingWith(List.of(command.object()));
+        List<ObjectHandle> aliases = endingWith(List.of(command.object()));
         return new Decision.Accepted<>(
                 aliases.isEmpty() ? List.of(destroyed) : List.of(destroyed, new TokenEvent.PartsDestroyed(aliases)),
                 Result.NOTHING);
     }
 
+    /**
+     * What else ends with these objects. A key may have been restricted after its placeholder was created, and must not
+     * come back through that.
+     */
+    List<ObjectHandle> endingWith(List<ObjectHandle> destroyed) {
+        List<ObjectHandle> placeholders = keys
+                .part(destroyed.getFirst())
+                .filter(main ->
+                        main.isKey() && main.attributes().has(AttributeType.VENDOR_IMPORT_CHECK) && isRestricted(main))
+                .stream()
+                .flatMap(main ->
+                        keys.withUid(StableIdentity.uidOf(main.attributes())).limit(TokenKeys.MAX_MATCHES))
+                .filter(it -> Placeholder.IMPORT.marks(it.attributes()))
+                .map(Part::handle)
+                .toList();
+        List<ObjectHandle> gone =
+                Stream.concat(destroyed.stream(), placeholders.stream()).toList();
+        return Stream.concat(placeholders.stream(), aliasesEndingWith(gone).stream())
+                .toList();
+    }
+
     /** The aliases of the key that ends with these objects; none if another version or a placeholder keeps its UID. */
-    List<ObjectHandle> aliasesEndingWith(List<ObjectHandle> destroyed) {
+    private List<ObjectHandle> aliasesEndingWith(List<ObjectHandle> destroyed) {
         Set<ObjectHandle> gone = Set.copyOf(destroyed);
         Octets uid = keys.part(destroyed.getFirst())
                 .map(main -> StableIdentity.uidOf(main.attributes()))

@@ -282,6 +282,11 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
                         deletion.by().user());
     }
 
+    /** With its holds and constraints, and those of its originals. */
+    KeyValidity validityOf(Part part) {
+        return KeyValidity.of(effective(part)).with(constraintsOf(part.handle()));
+    }
+
     KeyValidity validityWithoutHolds(ObjectHandle key) {
         return state.lifecycles()
                 .states()

@@ -17,6 +17,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import java.util.List;
 import java.util.Map;
@@ -150,7 +151,7 @@ class UseTableTest {
     @Test
     void digestsNoKeyThatIsBoundToOtherMechanisms() {
         assertThat(ObjectRules.digestible(allowing(key("ENCRYPT"), Mechanism.AES_GCM), Mechanism.SHA256))
-                .isEqualTo(Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED));
+                .isEqualTo(Outcome.refused(KeyRule.MECHANISM_NOT_ALLOWED));
     }
 
     @Test

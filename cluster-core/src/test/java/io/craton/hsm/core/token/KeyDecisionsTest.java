@@ -8,6 +8,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.codec.TokenEventCodec;
 import io.craton.hsm.core.codec.TokenStateCodec;
+import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
@@ -29,13 +30,19 @@ import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.VersionTerms;
 import io.craton.hsm.core.lifecycle.KeyCopies;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.limit.LimitChange;
+import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.StableIdentity;
+import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.nio.charset.StandardCharsets;
@@ -44,6 +51,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -379,6 +387,64 @@ final class KeyDecisionsTest {
         change(key, new KeyChange.ScheduleDeletion(DAY, true, isPurgeable));
         actAs("anne", ALL);
         assertThat(change(key, new KeyChange.CancelDeletion())).isEqualTo(objects(key));
+    }
+
+    @Test
+    void cancelsADeletionAndDisablesTheKeyInOneChange() {
+        ObjectHandle key = create(privateKey("www"));
+        actAs("shop", ALL);
+        change(key, new KeyChange.ScheduleDeletion(DAY, true, true));
+        assertThat(change(key, new KeyChange.CancelDeletion(false, true)))
+                .isEqualTo(refused(KeyRefusal.NOT_RECOVERABLE));
+        assertThat(key(key).current().holds()).containsExactly(KeyHold.DELETION);
+
+        change(key, new KeyChange.CancelDeletion(true, true));
+
+        assertThat(key(key).deletion()).isEmpty();
+        assertThat(key(key).current().holds()).containsExactly(KeyHold.APPLICATION);
+    }
+
+    @Test
+    void appliesTheRulesOfAKeyToItsTemporaryCopy() {
+        ObjectHandle key = create(wrappingKey());
+        KeyChange wrap = new KeyChange.UseCopy(Operation.WRAP, Mechanism.AES_KEY_WRAP, 16);
+        assertThat(change(key, wrap)).isInstanceOf(Result.class);
+
+        assertThat(change(key, new KeyChange.UseCopy(Operation.WRAP, Mechanism.AES_GCM, 16)))
+                .isEqualTo(Decision.refused(KeyRule.MECHANISM_NOT_ALLOWED));
+        assertThat(change(key, new KeyChange.UseCopy(Operation.UNWRAP, Mechanism.AES_KEY_WRAP, 16)))
+                .isEqualTo(Decision.refused(KeyRule.OPERATION_NOT_PERMITTED));
+        change(key, new KeyChange.SetHold(KeyHold.APPLICATION, true));
+        assertThat(change(key, wrap)).isEqualTo(refused(KeyRefusal.DISABLED));
+        actAs("shop", "keys=all allow=sign");
+        assertThat(change(key, wrap)).isEqualTo(refused(KeyRefusal.NOT_GRANTED));
+    }
+
+    @Test
+    void countsTheUseOfACopyAgainstAllLimitsOrNone() {
+        ObjectHandle key = create(wrappingKey());
+        Optional<Long> none = Optional.empty();
+        change(
+                key,
+                new KeyChange.SetLimits(
+                        new LimitChange.SetLimits(LimitedOperation.WRAP, Optional.of(1L), none, none, none)));
+        change(
+                key,
+                new KeyChange.SetLimits(
+                        new LimitChange.SetLimits(LimitedOperation.PROTECT_BYTES, Optional.of(40L), none, none, none)));
+        IntFunction<Object> wrap =
+                bytes -> change(key, new KeyChange.UseCopy(Operation.WRAP, Mechanism.AES_KEY_WRAP, bytes));
+
+        assertThat(wrap.apply(48)).isEqualTo(Decision.refused(Fault.KEY_EXHAUSTED));
+        assertThat(wrap.apply(16)).isInstanceOf(Result.class);
+        assertThat(wrap.apply(16)).isEqualTo(Decision.refused(Fault.KEY_EXHAUSTED));
+    }
+
+    private static Attributes wrappingKey() {
+        return part(ObjectClass.SECRET_KEY, "kek", "")
+                .put(AttributeType.WRAP, true)
+                .put(AttributeType.ALLOWED_MECHANISMS, AttributeValue.of(List.of(Mechanism.AES_KEY_WRAP)))
+                .build();
     }
 
     @Test

@@ -416,6 +416,11 @@ public final class KeyService {
         return after(change(key.selected(), new KeyChange.CancelDeletion()));
     }
 
+    /** As {@link #cancelDeletion}, but the key stays disabled until {@link #setEnabled}. */
+    public Key cancelDeletionAndDisable(Key key) {
+        return after(change(key.selected(), new KeyChange.CancelDeletion(false, true)));
+    }
+
     /**
      * Destroys the selected version, or all versions, with all parts in one change. Returns their handles. The token
      * protects the current version of several, and a key that waits for its deletion.

@@ -22,6 +22,7 @@ import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
@@ -106,6 +107,10 @@ public final class VersionInUse {
 
     Scheme scheme() {
         return scheme;
+    }
+
+    public Mechanism mechanism() {
+        return scheme.mechanism();
     }
 
     int number() {
@@ -197,9 +202,9 @@ public final class VersionInUse {
         if (constrained.isPresent()) {
             return constrained.get();
         }
-        boolean hasOwnWords = refused.isRefused(KeyRule.MECHANISM_NOT_ALLOWED)
-                || call.names().keyState().filter(it -> !it.permits(operation)).isPresent();
-        if (Denial.of(refused).isPresent() || (refused.reason(KeyRule.class).isPresent() && !hasOwnWords)) {
+        boolean isForbiddenByState =
+                call.names().keyState().filter(it -> !it.permits(operation)).isPresent();
+        if (Denial.of(refused).isPresent() || (refused.reason(KeyRule.class).isPresent() && !isForbiddenByState)) {
             return token.explained(refused, call);
         }
         if (fault == Fault.MECHANISM_INVALID && token.device().isPresent()) {
@@ -265,11 +270,14 @@ public final class VersionInUse {
                 .keyState()
                 .filter(state -> !state.permits(operation))
                 .map(state -> " is " + state.word() + ", so it cannot " + verb + ".")
-                .orElseGet(() -> " is not permitted to " + verb + " with " + scheme.mechanism()
-                        + ". Check its usages and mechanisms.");
+                .orElseGet(() -> notPermitted(verb));
     }
 
-    /** Empty unless the rule is that of a constraint. */
+    private String notPermitted(String verb) {
+        return " is not permitted to " + verb + " with " + scheme.mechanism() + ". Check its usages and mechanisms.";
+    }
+
+    /** Empty unless the rule is that of a constraint, or of the mechanisms that the key is bound to. */
     private Optional<Refusal> constrained(KeyRule rule) {
         KeyConstraints ofKey = version.status().record().constraints().ofKey();
         String verb = !wrapsData ? KeyWords.word(operation) : operation == Operation.ENCRYPT ? "wrap" : "unwrap";
@@ -278,6 +286,9 @@ public final class VersionInUse {
                     version.number() < ofKey.minDecryptionVersion()
                             ? tooOld(version.number(), "decryption", ofKey.minDecryptionVersion())
                             : tooOld(version.number(), "encryption", ofKey.minEncryptionVersion()));
+        }
+        if (rule == KeyRule.MECHANISM_NOT_ALLOWED) {
+            return Optional.of(Refusal.of(rule.fault(), subject() + notPermitted(verb)));
         }
         if (rule == KeyRule.KEY_OUTSIDE_PERIOD) {
             return Optional.of(Refusal.of(

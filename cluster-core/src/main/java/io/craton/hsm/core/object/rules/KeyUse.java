@@ -156,13 +156,33 @@ final class KeyUse {
                 : Outcome.refused(Fault.KEY_SIZE_RANGE);
     }
 
+    /** The checks of a use that a temporary copy makes. The copy may have another type, and allows every mechanism. */
+    static Outcome<Unit> usableThroughCopy(Attributes key, Operation operation, Mechanism mechanism) {
+        if (permission(operation).filter(it -> key.flag(it.flag())).isEmpty()) {
+            return Outcome.refused(KeyRule.OPERATION_NOT_PERMITTED);
+        }
+        if (!allows(key, mechanism)) {
+            return Outcome.refused(KeyRule.MECHANISM_NOT_ALLOWED);
+        }
+        boolean needsKeyWrap = (operation == Operation.WRAP || operation == Operation.UNWRAP)
+                && key.objectClass().equals(Optional.of(ObjectClass.SECRET_KEY))
+                && key.flag(AttributeType.VENDOR_FIPS_APPROVED);
+        boolean isKeyWrap = mechanism.algorithm() == Algorithm.AES_KW || mechanism.algorithm() == Algorithm.AES_KWP;
+        return needsKeyWrap && !isKeyWrap
+                ? Outcome.refused(Fault.MECHANISM_INVALID, ModeRefusal.KEY_WRAP_ONLY)
+                : Outcome.OK;
+    }
+
     static Outcome<Unit> digestible(Attributes key, Mechanism digest) {
         if (!key.objectClass().equals(Optional.of(ObjectClass.SECRET_KEY))) {
             return Outcome.refused(Fault.KEY_TYPE_INCONSISTENT);
         }
         // Two digests compute the first step of HKDF, and with it every subkey of a derived key.
-        if (KeyLimits.areOn(key) || key.has(AttributeType.VENDOR_DERIVATION) || !allows(key, digest)) {
+        if (KeyLimits.areOn(key) || key.has(AttributeType.VENDOR_DERIVATION)) {
             return Outcome.refused(Fault.KEY_FUNCTION_NOT_PERMITTED);
+        }
+        if (!allows(key, digest)) {
+            return Outcome.refused(KeyRule.MECHANISM_NOT_ALLOWED);
         }
         long bytes = key.number(AttributeType.VALUE_LEN).orElse(0L);
         return isReadable(key) || bytes >= MIN_UNGUESSABLE_BYTES ? Outcome.OK : Outcome.refused(Fault.KEY_SIZE_RANGE);

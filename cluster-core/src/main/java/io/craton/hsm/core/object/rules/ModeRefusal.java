@@ -15,7 +15,8 @@ public enum ModeRefusal implements Reason {
     NO_KDF_IN_APPROVED_MODE(
             "In approved mode, ECDH needs a key derivation function to make a key. Choose a hash for it."),
     KEY_NOT_OF_APPROVED_MODE("The key was created in standard mode, so approved mode does not use it."),
-    KEY_ONLY_FOR_APPROVED_MODE("The key was created in approved mode, so standard mode does not use it.");
+    KEY_ONLY_FOR_APPROVED_MODE("The key was created in approved mode, so standard mode does not use it."),
+    KEY_WRAP_ONLY("An AES key of approved mode wraps only with AES-KW and AES-KWP.");
 
     private final String text;
 

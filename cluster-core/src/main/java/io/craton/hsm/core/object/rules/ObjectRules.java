@@ -183,6 +183,11 @@ public final class ObjectRules {
         return KeyUse.digestible(key, digest);
     }
 
+    /** Whether the attributes of a key allow a use that a temporary copy of it makes. */
+    public static Outcome<Unit> usableThroughCopy(Attributes key, Operation operation, Mechanism mechanism) {
+        return KeyUse.usableThroughCopy(key, operation, mechanism);
+    }
+
     /**
      * C_WrapKey: checks the rules that apply under every {@link KeyPolicy}.
      *

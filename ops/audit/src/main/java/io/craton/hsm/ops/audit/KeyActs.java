@@ -11,6 +11,7 @@ import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.LimitChange;
+import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.Operation;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +45,15 @@ final class KeyActs {
             case KeyChange.SetLimits it -> limits(it.change());
             case KeyChange.AllocateUses it ->
                 Act.of("AllocateKeyUses", detail("use", it.operation().label()), detail("units", it.units()));
+            case KeyChange.UseCopy it ->
+                Act.of(
+                        "UseKeyCopy",
+                        detail(
+                                "use",
+                                LimitedOperation.of(it.operation())
+                                        .map(LimitedOperation::label)
+                                        .orElse("")),
+                        detail("mechanism", it.mechanism()));
             case KeyChange.CompleteRotation it ->
                 Act.of("CompleteRotation", detail("overlap_millis", it.overlapMillis()), detail("force", it.force()));
             case KeyChange.UndoRotation it -> Act.of("UndoRotation", detail("overlap_millis", it.overlapMillis()));
@@ -65,7 +75,7 @@ final class KeyActs {
                         detail("hold", it.hold().word()));
             case KeyChange.Edit it -> Act.of("EditKey").with(details(it.edits()));
             case KeyChange.RepeatEdit it -> Act.of("RepeatKeyEdit", detailOf(it.edit()));
-            case KeyChange.CancelDeletion _ -> Act.of("CancelKeyDeletion");
+            case KeyChange.CancelDeletion it -> Act.of("CancelKeyDeletion", detail("disables", it.disables()));
             case KeyChange.Destroy it -> Act.of("DestroyKey", detail("all_versions", it.allVersions()));
             case KeyChange.DestroyIfDue _, KeyChange.Purge _ -> Act.of("DestroyKey", detail("all_versions", true));
         };
@@ -78,27 +88,26 @@ final class KeyActs {
     /** Free text is not recorded, because an application may have put anything into it. */
     private static Detail detailOf(KeyEdit edit) {
         return switch (edit) {
-            case KeyEdit.MinDecryptionVersion it -> detail("min_decryption_version", it.version());
-            case KeyEdit.MinEncryptionVersion it -> detail("min_encryption_version", it.version());
-            case KeyEdit.DeletionProtection it -> detail("deletion_protection", it.isOn());
-            case KeyEdit.ImportOnly it -> detail("import_only", it.isOn());
-            case KeyEdit.PlaintextBackup it -> detail("plaintext_backup", it.isAllowed());
-            case KeyEdit.KeptVersions it -> detail("kept_versions", it.count());
-            case KeyEdit.CheckAndSet it -> detail("check_and_set", it.isRequired());
-            case KeyEdit.VersionLifetime it -> detail("version_lifetime_millis", it.millis());
-            case KeyEdit.NotBefore it -> detail("not_before_millis", it.millis());
-            case KeyEdit.Expires it -> detail("expires_millis", it.millis());
-            case KeyEdit.ProcessStart it -> detail("process_start_millis", it.millis());
+            case KeyEdit.MinDecryptionVersion it -> EditDetail.MIN_DECRYPTION_VERSION.of(it.version());
+            case KeyEdit.MinEncryptionVersion it -> EditDetail.MIN_ENCRYPTION_VERSION.of(it.version());
+            case KeyEdit.DeletionProtection it -> EditDetail.DELETION_PROTECTION.of(it.isOn());
+            case KeyEdit.ImportOnly it -> EditDetail.IMPORT_ONLY.of(it.isOn());
+            case KeyEdit.PlaintextBackup it -> EditDetail.PLAINTEXT_BACKUP.of(it.isAllowed());
+            case KeyEdit.KeptVersions it -> EditDetail.KEPT_VERSIONS.of(it.count());
+            case KeyEdit.CheckAndSet it -> EditDetail.CHECK_AND_SET.of(it.isRequired());
+            case KeyEdit.VersionLifetime it -> EditDetail.VERSION_LIFETIME_MILLIS.of(it.millis());
+            case KeyEdit.NotBefore it -> EditDetail.NOT_BEFORE_MILLIS.of(it.millis());
+            case KeyEdit.Expires it -> EditDetail.EXPIRES_MILLIS.of(it.millis());
+            case KeyEdit.ProcessStart it -> EditDetail.PROCESS_START_MILLIS.of(it.millis());
             case KeyEdit.PermittedOperations it ->
-                detail(
-                        "permitted_operations",
+                EditDetail.PERMITTED_OPERATIONS.of(
                         it.operations().stream().map(Operation::name).collect(Collectors.joining(" ")));
-            case KeyEdit.SoftDeletion it -> detail("deleted", it.isDeleted());
-            case KeyEdit.SoftDeletionAt it -> detail("deletion_millis", it.millis());
-            case KeyEdit.SetTags it -> detail("tags_set", it.tags().size());
-            case KeyEdit.RemoveTags it -> detail("tags_removed", it.names().size());
-            case KeyEdit.Description _ -> detail("description_changed", true);
-            case KeyEdit.ContentType _ -> detail("content_type_changed", true);
+            case KeyEdit.SoftDeletion it -> EditDetail.DELETED.of(it.isDeleted());
+            case KeyEdit.SoftDeletionAt it -> EditDetail.DELETION_MILLIS.of(it.millis());
+            case KeyEdit.SetTags it -> EditDetail.TAGS_SET.of(it.tags().size());
+            case KeyEdit.RemoveTags it -> EditDetail.TAGS_REMOVED.of(it.names().size());
+            case KeyEdit.Description _ -> EditDetail.DESCRIPTION_CHANGED.of(true);
+            case KeyEdit.ContentType _ -> EditDetail.CONTENT_TYPE_CHANGED.of(true);
         };
     }
 

@@ -48,6 +48,7 @@ final class OcsfEvent {
             "SetKeyLimits",
             "RemoveKeyLimits",
             "AllocateKeyUses",
+            "UseKeyCopy",
             "CompleteRotation",
             "UndoRotation",
             "RenameKey",

@@ -7,6 +7,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.Placeholder;
+import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.keys.KeyOperations;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.transfer.DeferredImport;
@@ -15,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** One request to a token: finds keys by their IDs, aliases and ARNs, and wipes plaintexts at its end. Not thread-safe. */
@@ -29,8 +29,6 @@ final class AwsCall implements AutoCloseable {
     private static final int MAX_REFERENCE_CHARS = 2_048;
     private static final Pattern REGION = Pattern.compile("[A-Za-z0-9][A-Za-z0-9-]*+(?<!-)");
     private static final Pattern ARN = Pattern.compile("arn:[^:]+:kms:[^:]+:[^:]+:(key|alias)/.+");
-
-    private static final Pattern WITH_VERSION = Pattern.compile("(.+)\\.v([1-9]\\d{0,8})");
 
     private final KeyService keys;
     private final String arnPrefix;
@@ -65,7 +63,9 @@ final class AwsCall implements AutoCloseable {
     }
 
     String arn(AwsKey key, int version) {
-        return arnPrefix + KEY + key.id() + (key.hasArnPerVersion() && version > 1 ? ".v" + version : "");
+        return arnPrefix
+                + KEY
+                + (key.hasArnPerVersion() && version > 1 ? VersionLabels.labelOf(key.id(), version) : key.id());
     }
 
     String aliasArn(String name) {
@@ -106,22 +106,30 @@ final class AwsCall implements AutoCloseable {
 
     /** A version comes before a key whose name looks like one, so that a new key cannot take its ARN. */
     private AwsKey withArn(String id) {
-        Matcher parts = WITH_VERSION.matcher(id);
-        Optional<AwsKey> version = parts.matches()
-                ? object(parts.group(1))
-                        .flatMap(AwsKey::of)
-                        .filter(AwsKey::hasArnPerVersion)
-                        .flatMap(it -> it.inVersion(Integer.parseInt(parts.group(2))))
-                : Optional.empty();
-        return version.orElseGet(() -> {
-            AwsKey key = withId(id);
-            return key.hasArnPerVersion()
-                    ? key.inVersion(1)
-                            .orElseThrow(
-                                    () -> AwsError.NOT_FOUND.because(
-                                            "This ARN names the first version of the key, which no longer exists. The key ID means its current version."))
-                    : key;
-        });
+        Optional<AwsKey> version = versionLabelled(id);
+        if (version.isPresent()) {
+            return version.get();
+        }
+        AwsKey key = withId(id);
+        if (!key.hasArnPerVersion()) {
+            return key;
+        }
+        return key.inVersion(1)
+                .orElseThrow(
+                        () -> AwsError.NOT_FOUND.because(
+                                "This ARN names the first version of the key, which no longer exists. The key ID means its current version."));
+    }
+
+    private Optional<AwsKey> versionLabelled(String id) {
+        String stem = VersionLabels.stemOf(id);
+        Optional<AwsKey> key = stem.equals(id)
+                ? Optional.empty()
+                : object(stem).flatMap(AwsKey::of).filter(AwsKey::hasArnPerVersion);
+        return key.flatMap(it -> it.key().versions().stream()
+                .map(Key.Version::number)
+                .filter(number -> VersionLabels.labelOf(stem, number).equals(id))
+                .findFirst()
+                .flatMap(it::inVersion));
     }
 
     AwsKey withId(String id) {

@@ -140,15 +140,14 @@ final class Ciphers {
         // A key that was transferred from another token has a new UID, so the named key gets a try if no other has this
         // one.
         boolean isSameKey = cipher.key().key().uid().equals(uid);
-        if (isSameKey && cipher.key().key().version(header.version()).isEmpty()) {
+        boolean hasVersion = cipher.key().key().version(header.version()).isPresent();
+        if (isSameKey && !hasVersion) {
             throw AwsError.INVALID_CIPHERTEXT.because("The ciphertext names version " + header.version()
                     + " of the key, which was destroyed or never existed.");
         }
-        return Optional.of(header.version())
-                .filter(version -> cipher.key().key().version(version).isPresent()
-                        && (isSameKey || call.withUid(uid).isEmpty()))
-                .flatMap(version ->
-                        cipher.decrypt(uid, List.of(version), Arrays.copyOfRange(blob, rest.position(), blob.length)))
+        boolean isTried = hasVersion && (isSameKey || call.withUid(uid).isEmpty());
+        List<Integer> versions = isTried ? List.of(header.version()) : List.of();
+        return cipher.decrypt(uid, versions, Arrays.copyOfRange(blob, rest.position(), blob.length))
                 .orElseThrow(() -> isSameKey
                         ? AwsError.undecryptable()
                         : AwsError.INCORRECT_KEY.because("The ciphertext was made with another key."));

@@ -7,7 +7,6 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
-import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -210,18 +209,15 @@ final class KeyManagement {
         return new Scheduled(call.arn(key), AwsKey.deletionSeconds(deleted), "PendingDeletion", days);
     }
 
-    /** The key is disabled afterwards. That change comes first, so that a failure cannot leave it usable. */
+    /** The key is disabled afterwards. */
     static AwsMessage cancelDeletion(AwsCall call, AwsMessage.OfKey request) {
         AwsKey key = call.managed(request.keyId());
         if (!key.key().isSoftDeleted()) {
             throw AwsError.INVALID_STATE.because("The key is not pending deletion.");
         }
-        // The token checks this again, but the key would then stay disabled.
-        if (key.key().deletion().filter(ScheduledDeletion::isPurgeable).isPresent()) {
-            throw AwsError.INVALID_STATE.because(KeyRefusal.NOT_RECOVERABLE.text());
-        }
-        call.keys()
-                .cancelDeletion(key.isPendingImport() ? key.key() : call.keys().setEnabled(key.key(), false));
+        var _ = key.isPendingImport()
+                ? call.keys().cancelDeletion(key.key())
+                : call.keys().cancelDeletionAndDisable(key.key());
         return new AwsMessage.OfKey(call.arn(key));
     }
 }

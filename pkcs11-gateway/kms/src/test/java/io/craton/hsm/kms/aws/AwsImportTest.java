@@ -8,7 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.LimitChange;
@@ -49,6 +51,36 @@ class AwsImportTest {
         client.on("k", "DisableKey").ok();
 
         client.on("k", "DeleteImportedKeyMaterial").fails("KMSInvalidState", "compromised");
+    }
+
+    /** A PKCS#11 application can take the steps of a withdrawal one by one. */
+    @Test
+    void doesNotReviveAKeyThatWasCompromisedAfterItsPlaceholderWasCreated() throws GeneralSecurityException {
+        Reply parameters = announce(client, "k", "", OAEP);
+        importValue(parameters, VALUE).ok();
+        Key key = client.stored("k");
+        createPlaceholder(key);
+        fixture.operatorKeys().states().set(key, KeyState.COMPROMISED, "Leaked");
+
+        fixture.keys().destroy(key, true);
+
+        importValue(parameters, VALUE).fails("NotFound");
+    }
+
+    @Test
+    void passesTheIdentityOfARestrictedKeyToNoPlaceholder() throws GeneralSecurityException {
+        importValue(announce(client, "k", "", OAEP), VALUE).ok();
+        Key key = fixture.keys().edit(client.stored("k"), List.of(new KeyEdit.Expires(KeyEdit.MAX_MILLIS)));
+
+        assertThatThrownBy(() -> createPlaceholder(key)).hasMessage(KeyRefusal.RESTRICTION_LOST.text());
+    }
+
+    private void createPlaceholder(Key key) {
+        Attributes main = key.main().attributes();
+        Attributes placeholder = Placeholder.IMPORT.attributes("aes-256 encrypt").toBuilder()
+                .put(AttributeType.VENDOR_IMPORT_CHECK, key.main().bytes(AttributeType.VENDOR_IMPORT_CHECK))
+                .build();
+        fixture.keys().secrets().createPlaceholder("k.import", StableIdentity.inherited(placeholder, main), List.of());
     }
 
     @Test

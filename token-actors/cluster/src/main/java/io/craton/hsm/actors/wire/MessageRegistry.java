@@ -357,6 +357,7 @@ public final class MessageRegistry {
             new Entry(627, LimitChange.SetLimits.class),
             new Entry(628, LimitChange.RemoveLimits.class),
             new Entry(860, KeyChange.AllocateUses.class),
+            new Entry(1190, KeyChange.UseCopy.class),
             new Entry(629, TokenMessage.ReserveUses.class),
             new Entry(630, TokenMessage.TakeIndex.class),
             new Entry(631, TokenMessage.ReadLimits.class),

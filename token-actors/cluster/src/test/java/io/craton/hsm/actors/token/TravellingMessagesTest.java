@@ -245,6 +245,7 @@ class TravellingMessagesTest {
                 new KeyChange.SetHold(KeyHold.OPERATOR, true),
                 new KeyChange.Destroy(false),
                 new KeyChange.AllocateUses(LimitedOperation.PROTECT_BYTES, 16),
+                new KeyChange.UseCopy(Operation.WRAP, Mechanism.AES_KEY_WRAP, 16),
                 new KeyChange.Purge(),
                 new KeyChange.Rename("web"),
                 new KeyChange.UndoRotation(2, 1),

@@ -78,10 +78,6 @@ public record CipherChoice(Algorithm algorithm, MechanismParameters parameters, 
                 : parameters;
     }
 
-    boolean isKeyWrap() {
-        return algorithm == Algorithm.AES_KW || algorithm == Algorithm.AES_KWP;
-    }
-
     /** Whether the token takes its input in parts, with the parameters as they are. */
     boolean worksInParts() {
         return padding == Padding.NONE

@@ -8,13 +8,15 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.IndicatorMark;
 import io.craton.hsm.core.hsm.Input;
+import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
-import io.craton.hsm.core.limit.LimitedOperation;
+import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
@@ -40,7 +42,6 @@ import io.craton.hsm.keys.managed.ManagedObjects;
 import java.util.Arrays;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Like {@link KeyEstablishment}, with one object and parameters that the caller gives.
@@ -161,12 +162,9 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
                     .ask(how.parameters(), (session, use) -> new HsmRequest.DeriveKey(session, use, wanted)));
         }
         Scheme scheme = Scheme.of(Purpose.EXPLICIT, wanted.attributes(), how.choice())
-                .filter(_ -> object.objectClass() != ObjectClass.PRIVATE_KEY
-                        && object.attributes()
-                                .mechanisms(AttributeType.ALLOWED_MECHANISMS)
-                                .isEmpty())
+                .filter(_ -> object.objectClass() != ObjectClass.PRIVATE_KEY)
                 .orElseThrow(() -> Refusal.of(Fault.MECHANISM_INVALID, "This derivation needs another type of key."));
-        useOutside(Operation.DERIVE, bytes);
+        announceUse(Operation.DERIVE, scheme.mechanism(), bytes);
         if (how.parameters() instanceof MechanismParameters.Password password) {
             return taken(keys.token()
                     .inSession(session -> new HsmRequest.DerivePasswordKey(
@@ -223,22 +221,7 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
             CipherChoice cipher,
             BiFunction<SessionHandle, OperationSpec, HsmRequest<byte[]>> request) {
         VersionInUse original = inUse(operation, cipher.mechanism());
-        // The token sees only the copy, which needs no grant and allows every mechanism.
-        if (Scheme.of(Purpose.EXPLICIT, object.attributes(), cipher.mechanism()).isEmpty()) {
-            throw Refusal.of(Fault.KEY_FUNCTION_NOT_PERMITTED, "The key does not allow this mechanism.");
-        }
-        if (!keys.token().permits(Right.of(operation), object.attributes())) {
-            throw new Refusal(
-                    ProblemKind.NOT_ALLOWED,
-                    "The application needs the right " + Right.of(operation).text() + " on the key.");
-        }
-        if (object.objectClass() == ObjectClass.SECRET_KEY
-                && object.attributes().flag(AttributeType.VENDOR_FIPS_APPROVED)
-                && !cipher.isKeyWrap()) {
-            throw Refusal.of(
-                    Fault.MECHANISM_INVALID, "An AES key of approved mode wraps only with AES-KW and AES-KWP.");
-        }
-        useOutside(operation, bytes);
+        announceUse(operation, original.mechanism(), bytes);
         KeyType type = object.attributes().keyType().orElseThrow();
         byte[] value = value();
         try {
@@ -256,13 +239,15 @@ public record PartEstablishment(KeyService keys, ManagedObject object) {
         }
     }
 
-    /** The token does not see what a temporary copy does, so its rules are applied and the uses are taken in advance. */
-    private void useOutside(Operation operation, int bytes) {
-        new ManagedObjects(keys).requireUsable(object, operation);
-        LimitedOperation type = LimitedOperation.of(operation).orElseThrow();
-        Stream.of(LimitedOperation.values())
-                .filter(it -> it.counts(type) && object.limits().restrict(it))
-                .forEach(it -> keys.limits().allocate(object.object(), it, it.units(bytes)));
+    /** A temporary copy needs no grant and has no restrictions, so the token first applies those of the object. */
+    private void announceUse(Operation operation, Mechanism mechanism, int bytes) {
+        if (KeyLimits.areOn(object.attributes())) {
+            // Makes the nodes return the uses that they have reserved.
+            var _ = keys.limits().status(object.object());
+        }
+        keys.token()
+                .ask(new KeyRequest.Change(
+                        keys.token().scope(), object.handle(), new KeyChange.UseCopy(operation, mechanism, bytes)));
     }
 
     private byte[] value() {

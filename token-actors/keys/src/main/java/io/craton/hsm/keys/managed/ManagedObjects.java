@@ -246,7 +246,7 @@ public record ManagedObjects(KeyService keys) {
         }
     }
 
-    /** Applies the token's rules of states and constraints to a use that it will not see, because a copy or a client makes it. */
+    /** Applies the token's rules of states and constraints to a use that it will not see, because a client makes it. */
     public void requireInPeriod(ManagedObject object, Operation operation) {
         if (!object.status().record().holds().isEmpty()) {
             requireAvailable(object);
@@ -259,20 +259,11 @@ public record ManagedObjects(KeyService keys) {
         }
     }
 
-    /** As {@link #requireInPeriod}, and the object must have the usage. */
-    public void requireUsable(ManagedObject object, Operation operation) {
-        requireInPeriod(object, operation);
-        if (!object.permits(operation)) {
-            throw refusal(KeyRule.OPERATION_NOT_PERMITTED, KeyWords.word(operation));
-        }
-    }
-
     /** For the second object of a derivation, whose value is read: a secret, or the public key of the peer. */
     public void requireInput(ManagedObject object) {
-        if (object.objectClass() == ObjectClass.DATA) {
-            requireUsable(object, Operation.DERIVE);
-        } else {
-            requireInPeriod(object, Operation.DERIVE);
+        requireInPeriod(object, Operation.DERIVE);
+        if (object.objectClass() == ObjectClass.DATA && !object.permits(Operation.DERIVE)) {
+            throw refusal(KeyRule.OPERATION_NOT_PERMITTED, KeyWords.word(Operation.DERIVE));
         }
     }
 

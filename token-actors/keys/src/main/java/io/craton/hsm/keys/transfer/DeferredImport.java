@@ -9,13 +9,9 @@ import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyPurpose;
-import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.NameRules;
-import io.craton.hsm.core.lifecycle.KeyHold;
-import io.craton.hsm.core.lifecycle.KeyState;
-import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
@@ -26,7 +22,6 @@ import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.keys.KeyEstablishment;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.NewObjects;
-import io.craton.hsm.keys.TokenAccess;
 import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.WrappedImport;
 import io.craton.hsm.keys.exchange.SessionKeys;
@@ -34,7 +29,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * The import of a key that is announced before its value arrives. Until then, a {@link Placeholder} named
@@ -151,7 +145,6 @@ public record DeferredImport(KeyService keys, String name) {
         }
         NewObjects.requireUsable(present.current().main().attributes(), facts);
         Announced.of(present).ifPresent(announced -> {
-            requireNoHold(present, hold -> true);
             Attributes own = KeyEdits.describedLike(
                     present.main().attributes(),
                     Attributes.builder()
@@ -171,37 +164,14 @@ public record DeferredImport(KeyService keys, String name) {
         return true;
     }
 
-    /** Destroys a key that this class {@link #manages}, and waits for the same value again. */
+    /** Destroys a key that this class {@link #manages}, and waits for the same value again. The token refuses this if the key has a restriction that the next import would undo. */
     public void withdraw(Key key, KeySpec spec, KeyPurpose purpose) {
-        requireNoHold(key, hold -> hold != KeyHold.APPLICATION);
-        KeyState state = key.current().stateIfEnabled(keys.time().millis());
-        if (state != KeyState.ACTIVE) {
-            throw Refusal.conflict("The key is " + state.word()
-                    + ", which a second import would undo. Schedule its deletion instead.");
-        }
-        if (!key.current().constraints().equals(VersionConstraints.NONE)) {
-            throw Refusal.conflict(
-                    "The key has dates or permitted operations, which a second import would undo. Schedule its deletion instead.");
-        }
-        if (key.hasLimits()) {
-            throw Refusal.conflict(
-                    "The key has usage limits, which a second import would undo. Schedule its deletion instead.");
-        }
-        if (key.deletion().isPresent()) {
-            throw TokenAccess.refusal(KeyRefusal.WAITING_PERIOD);
-        }
+        // The token checks this too, but does not tell the caller why the identity of the key is refused.
         if (!keys.token().permits(Right.DESTROY, key.main().attributes())) {
             throw new Refusal(ProblemKind.NOT_ALLOWED, "The application needs the right destroy on the key.");
         }
         placeholder().ifPresent(it -> keys.destroy(it, true));
         announce(spec, purpose, key.main().attributes());
         keys.destroy(key, true);
-    }
-
-    /** A hold would not pass from the key to the placeholder, or back. */
-    private static void requireNoHold(Key key, Predicate<KeyHold> counts) {
-        if (key.current().holds().stream().anyMatch(counts)) {
-            throw Refusal.conflict(KeyRefusal.of(key.current().holds()).text());
-        }
     }
 }

@@ -14,6 +14,7 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.rules.Exemption;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.formats.record.AuditRecord;
+import io.craton.hsm.ops.audit.EditDetail;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -91,6 +92,10 @@ sealed interface Revocation {
         if (record.operation().equals("ScheduleKeyDeletion")
                 && details.path("disables").asBoolean()) {
             return holds(record, Stream.of(KeyHold.DELETION));
+        }
+        if (record.operation().equals("CancelKeyDeletion")
+                && details.path("disables").asBoolean()) {
+            return holds(record, Stream.of(KeyHold.APPLICATION));
         }
         if (record.operation().equals("EditKey")) {
             return constraints(record);
@@ -198,19 +203,19 @@ sealed interface Revocation {
     private static Optional<KeyEdit> edit(String detail, JsonNode value) {
         List<String> words = List.of(value.asText().split(" "));
         return Optional.ofNullable(
-                switch (detail) {
-                    case "min_decryption_version" -> new KeyEdit.MinDecryptionVersion(value.asInt());
-                    case "min_encryption_version" -> new KeyEdit.MinEncryptionVersion(value.asInt());
-                    case "deletion_protection" -> new KeyEdit.DeletionProtection(value.asBoolean());
-                    case "not_before_millis" -> new KeyEdit.NotBefore(value.asLong());
-                    case "expires_millis" -> new KeyEdit.Expires(value.asLong());
-                    case "process_start_millis" -> new KeyEdit.ProcessStart(value.asLong());
-                    case "deleted" -> new KeyEdit.SoftDeletion(value.asBoolean());
-                    case "permitted_operations" ->
+                switch (EditDetail.named(detail).orElse(null)) {
+                    case MIN_DECRYPTION_VERSION -> new KeyEdit.MinDecryptionVersion(value.asInt());
+                    case MIN_ENCRYPTION_VERSION -> new KeyEdit.MinEncryptionVersion(value.asInt());
+                    case DELETION_PROTECTION -> new KeyEdit.DeletionProtection(value.asBoolean());
+                    case NOT_BEFORE_MILLIS -> new KeyEdit.NotBefore(value.asLong());
+                    case EXPIRES_MILLIS -> new KeyEdit.Expires(value.asLong());
+                    case PROCESS_START_MILLIS -> new KeyEdit.ProcessStart(value.asLong());
+                    case DELETED -> new KeyEdit.SoftDeletion(value.asBoolean());
+                    case PERMITTED_OPERATIONS ->
                         new KeyEdit.PermittedOperations(Stream.of(Operation.values())
                                 .filter(it -> words.contains(it.name()))
                                 .toList());
-                    default -> null;
+                    case null, default -> null;
                 });
     }
 

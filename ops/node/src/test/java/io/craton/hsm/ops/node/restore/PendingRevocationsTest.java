@@ -132,6 +132,8 @@ class PendingRevocationsTest {
                 new KeyChange.SetHold(KeyHold.OPERATOR, false));
         loseOnAllVersions("deleted", new KeyChange.ScheduleDeletion(1, true));
         loseOnAllVersions("recovered", new KeyChange.ScheduleDeletion(1, true), new KeyChange.CancelDeletion());
+        loseOnAllVersions(
+                "cancelled", new KeyChange.ScheduleDeletion(1, true), new KeyChange.CancelDeletion(false, true));
         ObjectHandle newer = ObjectHandle.ofToken(1_000_000);
         lose(newer, new KeyChange.SetHold(KeyHold.VERSION, true), changed(List.of(newer)));
 
@@ -140,6 +142,7 @@ class PendingRevocationsTest {
         assertThat(List.of("disabled", "deleted")).flatMap(this::states).containsOnly(KeyState.DISABLED);
         assertThat(List.of("enabled", "recovered")).flatMap(this::states).containsOnly(KeyState.ACTIVE);
         assertThat(find("deleted").deletion()).isEmpty();
+        assertThat(find("cancelled").current().holds()).containsExactly(KeyHold.APPLICATION);
     }
 
     @Test

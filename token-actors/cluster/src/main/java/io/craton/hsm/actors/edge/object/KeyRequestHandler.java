@@ -9,11 +9,13 @@ import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Denial;
+import io.craton.hsm.core.access.MissingRight;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.hsm.KeyRequest;
@@ -263,7 +265,10 @@ public final class KeyRequestHandler {
                 destroys ? Denial.DESTROY_NOT_GRANTED : denialOf(request.change()));
     }
 
-    private static Denial denialOf(KeyChange change) {
+    private static Reason denialOf(KeyChange change) {
+        if (change instanceof KeyChange.UseCopy use) {
+            return new MissingRight(Denial.USE_NOT_GRANTED, Right.of(use.operation()));
+        }
         boolean needsLifecycle = !(change instanceof KeyChange.Edit it)
                 || KeyEdits.rightsFor(it.edits()).contains(Right.LIFECYCLE);
         return needsLifecycle ? Denial.LIFECYCLE_NOT_GRANTED : Denial.CHANGE_NOT_GRANTED;
@@ -419,7 +424,7 @@ public final class KeyRequestHandler {
     }
 
     /** @param denial the reason to record if the grants do not allow it */
-    private Outcome<KeyChangeResult> change(Call call, KeyRequest<?> request, KeyCommand command, Denial denial) {
+    private Outcome<KeyChangeResult> change(Call call, KeyRequest<?> request, KeyCommand command, Reason denial) {
         if (call.remainingNanos() == 0) {
             // The caller sees a failure, so it must not find the change later.
             return Outcome.refused(Fault.DEVICE_ERROR);
@@ -434,7 +439,7 @@ public final class KeyRequestHandler {
     }
 
     /** The token does not say which right is missing. */
-    private static <T> Outcome<T> denied(Outcome<T> changed, Denial denial) {
+    private static <T> Outcome<T> denied(Outcome<T> changed, Reason denial) {
         return changed.isRefused(KeyRefusal.NOT_GRANTED) ? Outcome.refused(Fault.ACTION_PROHIBITED, denial) : changed;
     }
 
