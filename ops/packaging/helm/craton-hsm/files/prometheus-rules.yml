@@ -122,6 +122,14 @@ groups:
           summary: "A node is unreachable: {{ $labels.subject }}"
           description: "Run 'craton-hsm status' on the node's machine to find the cause."
           runbook: docs/operate/alerts/node-unreachable.md
+      - alert: CratonNodeUnhealthy
+        expr: craton:alert_start_timestamp_seconds:min{id="node-unhealthy"}
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A node is running but unhealthy: {{ $labels.subject }}"
+          description: "Repair the disk or the network that the alert names, or restart the node."
+          runbook: docs/operate/alerts/node-unhealthy.md
       - alert: CratonNodeSealed
         expr: craton:alert_start_timestamp_seconds:min{id="node-sealed"}
         for: 5m

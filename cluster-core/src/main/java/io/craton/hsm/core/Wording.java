@@ -76,4 +76,9 @@ public final class Wording {
                 ? text
                 : "'" + text.replaceAll("\\p{Cntrl}", "").replace("'", "'\\''") + "'";
     }
+
+    /** The text with a capital first letter. */
+    public static String capitalized(String text) {
+        return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
+    }
 }

@@ -1,5 +1,6 @@
 package io.craton.hsm.core.access;
 
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.id.SlotSet;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -75,7 +76,7 @@ final class GrantText {
         }
         String where = grant.slots().isAll() ? "all tokens" : tokens(grant, tokens);
         String words = String.join(" and ", parts) + " in " + where;
-        return Character.toUpperCase(words.charAt(0)) + words.substring(1);
+        return Wording.capitalized(words);
     }
 
     /** Verbs that all end in "with" share it: "sign and verify with". */

@@ -1,5 +1,6 @@
 package io.craton.hsm.core.application;
 
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.AdminOperation;
 import java.util.List;
 import java.util.Locale;
@@ -39,7 +40,7 @@ public enum SecretKind {
 
     /** The noun at the start of a sentence. */
     public String title() {
-        return Character.toUpperCase(noun.charAt(0)) + noun.substring(1);
+        return Wording.capitalized(noun);
     }
 
     /** The subcommand of {@code craton-admin application}. */

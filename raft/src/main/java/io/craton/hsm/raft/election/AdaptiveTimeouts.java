@@ -74,6 +74,16 @@ public final class AdaptiveTimeouts implements AutoCloseable {
         return Duration.ofNanos(delays.delayNanos(System.nanoTime()));
     }
 
+    /** How long a follower now waits for a silent leader. */
+    public Duration silenceLimit() {
+        return base.silenceLimit(delay());
+    }
+
+    /** Records how long this node took to store a vote. An election must outlast that on the other nodes. */
+    public void storedVote(Duration time) {
+        delays.recordOwnDelay(time.toNanos(), System.nanoTime());
+    }
+
     /** Makes a replica read its timeouts from this object. */
     public void install(RaftServer.Division division) {
         leaders.add(division.getMemberId().getGroupId(), division.getInfo()::getCurrentTerm);

@@ -55,7 +55,7 @@ final class EarlyElection {
         return TURN.multipliedBy(earlier.stream().filter(isBehind.negate()).count());
     }
 
-    /** One step, {@code elapsed} after the leader's process was found to be gone. */
+    /** One step, {@code elapsed} after the leader's process was found to be gone, or its messages began to be refused. */
     void afterExit(Duration elapsed) {
         // In every step, because a message of the leader may still have been waiting for a thread.
         follower.forgetLeader();

@@ -47,7 +47,7 @@ public final class Followers {
             }
             Long before = follower.answeredNanos();
             if (before != null && answered - before <= ElectionTimeouts.LONGEST.toNanos()) {
-                delays.recordDelay(answered - before - heartbeatNanos, nowNanos);
+                delays.recordMessageDelay(answered - before - heartbeatNanos, nowNanos);
             }
             return new Known(follower.info(), follower.sinceNanos(), answered);
         });

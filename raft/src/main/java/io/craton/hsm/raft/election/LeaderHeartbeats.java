@@ -57,7 +57,7 @@ public final class LeaderHeartbeats implements ServerInterceptor {
         }
         Heartbeat before = latest.put(group, new Heartbeat(term, nowNanos));
         if (before != null && before.term() == term) {
-            delays.recordDelay(nowNanos - before.atNanos() - heartbeatNanos, nowNanos);
+            delays.recordMessageDelay(nowNanos - before.atNanos() - heartbeatNanos, nowNanos);
         }
     }
 }

@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -37,7 +38,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices that the leader of a group has exited or is silent, and runs an {@link EarlyElection}. A leader has exited if
+ * Notices that the leader of a group has exited or is silent, or is told that it is unhealthy, and runs an {@link EarlyElection}. A leader has exited if
  * its stream of entries breaks and its port then refuses a connection. A wrong conclusion costs a pre-vote, and an
  * election if a majority shares it. Thread-safe; no public method blocks.
  */
@@ -81,9 +82,25 @@ public final class LeaderWatch implements ServerInterceptor {
         }
     }
 
+    /** Replaces these nodes in the groups that they lead. Call again for as long as they are unhealthy. */
+    public void depose(Collection<String> unhealthy) {
+        for (Replica replica : replicas.values()) {
+            if (replica.division.getInfo().getLeaderId() instanceof RaftPeerId leader
+                    && unhealthy.contains(leader.toString())) {
+                replica.suspect(replica.deposes, suspect -> replica.depose(suspect, unhealthy));
+            }
+        }
+    }
+
+    /** Whether the sender is being deposed, so that this node accepts neither its entries nor its requests for votes. */
+    public boolean refuses(RaftRpcRequestProto request) {
+        return replica(request.getRaftGroupId()) instanceof Replica replica
+                && replica.deposition.refuses(request.getRequestorId().toStringUtf8(), System.nanoTime());
+    }
+
     /** Whether this node has lost contact with the leader, or as the leader with the majority, in every group. */
     public boolean isCutOff() {
-        Duration limit = base.silenceLimit(timeouts.delay());
+        Duration limit = timeouts.silenceLimit();
         return replicas.values().stream().noneMatch(replica -> replica.hadContactWithin(limit));
     }
 
@@ -150,6 +167,8 @@ public final class LeaderWatch implements ServerInterceptor {
         private final RaftServer.Division division;
         private final AtomicBoolean watchesExit = new AtomicBoolean();
         private final AtomicBoolean watchesSilence = new AtomicBoolean();
+        private final AtomicBoolean deposes = new AtomicBoolean();
+        private final Deposition deposition = new Deposition();
         private volatile @Nullable Vote vote;
 
         /** The latest request of a candidate with a shorter log. */
@@ -229,7 +248,7 @@ public final class LeaderWatch implements ServerInterceptor {
                         "{}: the leader {} is silent; the limit is {} ms",
                         group,
                         suspect.leader().getId(),
-                        base.silenceLimit(timeouts.delay()).toMillis());
+                        timeouts.silenceLimit().toMillis());
             }
         }
 
@@ -247,6 +266,18 @@ public final class LeaderWatch implements ServerInterceptor {
                     return;
                 }
                 LockSupport.parkNanos(STEP.toNanos() << probe);
+            }
+        }
+
+        /** Without its messages, the leader is as good as gone. */
+        void depose(Suspect suspect, Collection<String> unhealthy) {
+            String leader = suspect.leader().getId().toString();
+            if (unhealthy.contains(leader) && deposition.begin(leader, System.nanoTime())) {
+                LOG.info("{}: the leader {} is unhealthy; electing another", group, leader);
+                repeat(suspect, elapsed -> {
+                    suspect.election().afterExit(elapsed);
+                    return true;
+                });
             }
         }
 

@@ -49,10 +49,6 @@ public record SharedHeartbeat(String sender, List<Term> leads, List<Term> follow
         }
     };
 
-    public boolean isEmpty() {
-        return leads.isEmpty() && follows.isEmpty();
-    }
-
     private byte[] encode() {
         byte[] name = sender.getBytes(StandardCharsets.UTF_8);
         ByteBuffer out =

@@ -1,5 +1,6 @@
 package io.craton.hsm.raft.replica;
 
+import io.craton.hsm.core.health.Backlog;
 import io.craton.hsm.core.lease.TermRound;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.GroupStatus;
@@ -26,6 +27,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
@@ -40,6 +42,8 @@ import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
 import org.apache.ratis.protocol.exceptions.RaftException;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -305,6 +309,29 @@ public final class GroupReplica implements AutoCloseable {
         } catch (IOException e) {
             return CompletableFuture.failedFuture(Failures.journal(e));
         }
+    }
+
+    /** The entries that wait to be synced, committed or applied. */
+    List<Backlog> backlogs() {
+        RaftLog log = division.getRaftLog();
+        TermIndex last = isAlive() ? log.getLastEntryTermIndex() : null;
+        if (last == null) {
+            return List.of();
+        }
+        long committed = log.getLastCommittedIndex();
+        return Stream.of(
+                        backlog(Backlog.Work.DISK, log.getFlushIndex(), last.getIndex()),
+                        backlog(Backlog.Work.COMMIT, committed, leads() ? last.getIndex() : committed),
+                        backlog(
+                                Backlog.Work.APPLY,
+                                machine.getLastAppliedTermIndex().getIndex(),
+                                committed))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Optional<Backlog> backlog(Backlog.Work work, long doneIndex, long dueIndex) {
+        return doneIndex < dueIndex ? Optional.of(new Backlog(work, group, doneIndex)) : Optional.empty();
     }
 
     ReplicaSnapshots snapshots() {

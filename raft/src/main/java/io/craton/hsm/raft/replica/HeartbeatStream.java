@@ -18,13 +18,15 @@ final class HeartbeatStream extends ClientCall.Listener<SharedHeartbeat> impleme
     /** A connection that has been unusable for this long is replaced. */
     static final Duration RETRY = Duration.ofSeconds(5);
 
+    /** The same for a connection that has failed. */
+    private static final Duration RETRY_AFTER_FAILURE = Duration.ofSeconds(1);
+
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatStream.class);
 
     private final ManagedChannel channel;
     private final ClientCall<SharedHeartbeat, SharedHeartbeat> call;
     private volatile boolean ended;
     private long usableNanos;
-    private boolean lastWasEmpty;
 
     private HeartbeatStream(ManagedChannel channel, long nowNanos) {
         this.channel = channel;
@@ -45,16 +47,13 @@ final class HeartbeatStream extends ClientCall.Listener<SharedHeartbeat> impleme
     }
 
     boolean isDueForReplacement(long nowNanos) {
-        return nowNanos - usableNanos >= RETRY.toNanos() && !isUsable();
+        return nowNanos - usableNanos >= (ended ? RETRY_AFTER_FAILURE : RETRY).toNanos() && !isUsable();
     }
 
-    /** Call only if {@link #isUsable}. Of consecutive empty heartbeats, only the first is sent. */
+    /** Call only if {@link #isUsable}. */
     void send(SharedHeartbeat heartbeat, long nowNanos) {
         usableNanos = nowNanos;
-        if (!(heartbeat.isEmpty() && lastWasEmpty)) {
-            call.sendMessage(heartbeat);
-        }
-        lastWasEmpty = heartbeat.isEmpty();
+        call.sendMessage(heartbeat);
     }
 
     @Override

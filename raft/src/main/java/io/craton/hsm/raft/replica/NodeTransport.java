@@ -12,6 +12,7 @@ import io.craton.hsm.raft.workaround.LatchedSignal;
 import io.craton.hsm.raft.workaround.OutgoingSnapshots;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
@@ -44,6 +45,7 @@ final class NodeTransport implements RpcType {
             LeaderWatch watch,
             SharedHeartbeats heartbeats,
             ElectionTimeouts timeouts,
+            Consumer<String> heard,
             Runnable removed) {}
 
     static void set(Parameters parameters, Node node) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLSession;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -46,9 +47,10 @@ import org.jspecify.annotations.Nullable;
  * @param recoveries the replicas that must not vote or acknowledge entries
  * @param guard keeps rolled-back replicas out of their groups
  * @param leaders records the calls that were accepted
- * @param watch notices that the connection of a leader has ended
+ * @param watch notices that the connection of a leader has ended, and says which leaders are being deposed
  * @param terms answers the leadership checks of other nodes
  * @param heartbeats receives the shared heartbeats of other nodes
+ * @param heard is told the sender of each genuine message
  */
 record PeersOnly(
         SslContext tls,
@@ -58,7 +60,8 @@ record PeersOnly(
         LeaderHeartbeats leaders,
         LeaderWatch watch,
         TermService terms,
-        SharedHeartbeats heartbeats)
+        SharedHeartbeats heartbeats,
+        Consumer<String> heard)
         implements GrpcServices.Customizer, ServerInterceptor, ServerCallExecutorSupplier {
     private static final List<String> PEER_SERVICES = List.of(
             "ratis.grpc.RaftServerProtocolService", TermService.NAME, SharedHeartbeats.SERVICE, HistoryCalls.SERVICE);
@@ -106,24 +109,40 @@ record PeersOnly(
      *     accepts such a heartbeat only from its current leader or follower.
      */
     private Optional<Status> refusal(NodeCredential presented, Set<String> senders, Object message) {
-        boolean isGenuine = switch (message) {
-            case RequestVoteRequestProto vote -> peers.isGenuine(presented, vote.getServerRequest(), true);
-            case AppendEntriesRequestProto append -> peers.isGenuine(presented, append.getServerRequest(), false);
-            case InstallSnapshotRequestProto install -> peers.isGenuine(presented, install.getServerRequest(), false);
-            case StartLeaderElectionRequestProto start -> peers.isGenuine(presented, start.getServerRequest(), false);
-            case ReadIndexRequestProto read -> peers.isGenuine(presented, read.getServerRequest(), false);
-            case RaftRpcRequestProto termQuery -> peers.isGenuine(presented, termQuery, false);
-            case SharedHeartbeat heartbeat ->
-                senders.add(heartbeat.sender())
-                        ? peers.isGenuine(presented, heartbeats.origin(heartbeat.sender()), false)
-                        : peers.hasKeyOf(heartbeat.sender(), presented);
-            case HistoryReportProto report -> peers.isGenuine(presented, heartbeats.origin(report.getSender()), false);
-            default -> false;
+        RaftRpcRequestProto origin = origin(message);
+        if (origin == null || !isGenuine(presented, senders, origin, message)) {
+            return Optional.of(Status.PERMISSION_DENIED.withDescription(
+                    "the certificate does not belong to the member named in the message, or its key was revoked"));
+        }
+        heard.accept(origin.getRequestorId().toStringUtf8());
+        boolean leadsOrStands = message instanceof AppendEntriesRequestProto
+                || message instanceof InstallSnapshotRequestProto
+                || message instanceof RequestVoteRequestProto;
+        return leadsOrStands && watch.refuses(origin)
+                ? Optional.of(Status.FAILED_PRECONDITION.withDescription("the other nodes find this node unhealthy"))
+                : Optional.empty();
+    }
+
+    /** The sender and the group that a message names; null if this port does not serve such messages. */
+    private @Nullable RaftRpcRequestProto origin(Object message) {
+        return switch (message) {
+            case RequestVoteRequestProto vote -> vote.getServerRequest();
+            case AppendEntriesRequestProto append -> append.getServerRequest();
+            case InstallSnapshotRequestProto install -> install.getServerRequest();
+            case StartLeaderElectionRequestProto start -> start.getServerRequest();
+            case ReadIndexRequestProto read -> read.getServerRequest();
+            case RaftRpcRequestProto termQuery -> termQuery;
+            case SharedHeartbeat heartbeat -> heartbeats.origin(heartbeat.sender());
+            case HistoryReportProto report -> heartbeats.origin(report.getSender());
+            default -> null;
         };
-        return isGenuine
-                ? Optional.empty()
-                : Optional.of(Status.PERMISSION_DENIED.withDescription(
-                        "the certificate does not belong to the member named in the message, or its key was revoked"));
+    }
+
+    private boolean isGenuine(
+            NodeCredential presented, Set<String> senders, RaftRpcRequestProto origin, Object message) {
+        return message instanceof SharedHeartbeat heartbeat && !senders.add(heartbeat.sender())
+                ? peers.hasKeyOf(heartbeat.sender(), presented)
+                : peers.isGenuine(presented, origin, message instanceof RequestVoteRequestProto);
     }
 
     private static <Q, R> ServerCall.Listener<Q> refused(ServerCall<Q, R> call, String reason) {

@@ -1,5 +1,6 @@
 package io.craton.hsm.raft.replica;
 
+import io.craton.hsm.core.health.Backlog;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.GroupProgress;
 import io.craton.hsm.raft.GroupStatus;
@@ -19,8 +20,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -210,6 +213,31 @@ public final class RaftNode implements AutoCloseable {
         return server.watch().isCutOff();
     }
 
+    /**
+     * Replaces {@code unhealthy} nodes in the groups that they lead, if a majority of the nodes is told the same. Call
+     * again for as long as they are unhealthy. Does not block.
+     */
+    public void depose(Collection<String> unhealthy) {
+        server.watch().depose(unhealthy);
+    }
+
+    /** The work that is waiting in the running replicas. */
+    public List<Backlog> backlogs() {
+        return replicas.values().stream()
+                .flatMap(replica -> replica.backlogs().stream())
+                .toList();
+    }
+
+    /** The nodes from which anything has arrived since the previous call. Each running member sends in every second. */
+    public Set<String> takeSenders() {
+        return server.takeSenders();
+    }
+
+    /** How long a follower on this node now waits for a silent leader. */
+    public Duration silenceLimit() {
+        return server.timeouts().silenceLimit();
+    }
+
     RaftSettings settings() {
         return settings;
     }
@@ -276,8 +304,7 @@ public final class RaftNode implements AutoCloseable {
      * @return completes when {@code toNode} is the leader, or fails with a {@link JournalException}
      */
     public CompletionStage<Void> transferLeadership(GroupId group, String toNode, Duration deadline) {
-        boolean voter = replica(group).members().find(toNode).stream().anyMatch(m -> m.role() == RaftMember.Role.VOTER);
-        if (!voter) {
+        if (!voters(group).contains(toNode)) {
             return CompletableFuture.failedFuture(new JournalException.Invalid("no voter is named " + toNode));
         }
         return replica(group).transferLeadership(RaftPeerId.valueOf(toNode), deadline);
@@ -289,6 +316,14 @@ public final class RaftNode implements AutoCloseable {
      */
     public List<RaftMember> members(GroupId group) {
         return replica(group).members().current();
+    }
+
+    /** The names of those {@link #members} that have a vote. */
+    public List<String> voters(GroupId group) {
+        return members(group).stream()
+                .filter(member -> member.role() == RaftMember.Role.VOTER)
+                .map(RaftMember::name)
+                .toList();
     }
 
     /** Registers a listener for the members of {@code meta}. It first receives the current members. */

@@ -42,7 +42,8 @@ final class RatisConfiguration {
                         node.leaders(),
                         node.watch(),
                         terms,
-                        node.heartbeats()));
+                        node.heartbeats(),
+                        node.heard()));
         return parameters;
     }
 

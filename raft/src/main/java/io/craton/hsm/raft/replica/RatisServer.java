@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -87,6 +88,10 @@ final class RatisServer implements AutoCloseable {
     private final TermClient terms;
     private final RollbackGuard guard;
     private final RaftServer server;
+
+    /** The nodes that have sent anything since {@link #takeSenders}. */
+    private final Set<String> senders = ConcurrentHashMap.newKeySet();
+
     private volatile boolean removed;
 
     private RatisServer(RaftSettings settings, DataDirectory directory, Duration settling) throws IOException {
@@ -183,6 +188,16 @@ final class RatisServer implements AutoCloseable {
 
     LeaderWatch watch() {
         return watch;
+    }
+
+    AdaptiveTimeouts timeouts() {
+        return timeouts;
+    }
+
+    Set<String> takeSenders() {
+        Set<String> taken = Set.copyOf(senders);
+        senders.removeAll(taken);
+        return taken;
     }
 
     TermClient terms() {
@@ -324,6 +339,7 @@ final class RatisServer implements AutoCloseable {
                                 watch,
                                 heartbeats,
                                 ElectionTimeouts.of(settings),
+                                senders::add,
                                 () -> removed = true),
                         peers,
                         new TermService(settings.self(), this::reportedTerm));
@@ -393,6 +409,7 @@ final class RatisServer implements AutoCloseable {
             RatisLog.open(
                     server.getDivision(raftGroup),
                     storage,
+                    timeouts::storedVote,
                     failure -> health.stop("cannot store its vote: " + failure.getMessage()));
         }
 

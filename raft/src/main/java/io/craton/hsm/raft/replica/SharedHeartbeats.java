@@ -80,12 +80,12 @@ final class SharedHeartbeats implements ServerCallHandler<SharedHeartbeat, Share
         return cover;
     }
 
-    /** Sends one heartbeat to each member that has led or followed this node. Call in every heartbeat interval. */
+    /** Sends one heartbeat to each other member, which also shows that the link works. Call in every heartbeat interval. */
     synchronized void send(List<RaftMember> members, long nowNanos) {
         List<String> receivers = new ArrayList<>();
         for (RaftMember member : members) {
             String name = member.name();
-            if (!closed && !name.equals(self) && (covers.containsKey(name) || accepted.containsKey(name))) {
+            if (!closed && !name.equals(self)) {
                 receivers.add(name);
                 send(name, stream(member.peer(), nowNanos), nowNanos);
             }

@@ -2,6 +2,7 @@ package io.craton.hsm.raft.workaround;
 
 import io.craton.hsm.raft.storage.VoteFiles;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
@@ -21,11 +22,13 @@ public final class RatisLog {
      * election. Votes are then stored with {@link VoteFiles}: Ratis would empty the file on a full disk, and its election
      * thread would end without a trace.
      *
+     * @param stored is told how long each vote took to store
      * @param failed is told when a vote cannot be stored; the replica must then stop
      */
-    public static void open(RaftServer.Division division, RaftStorage storage, Consumer<IOException> failed)
+    public static void open(
+            RaftServer.Division division, RaftStorage storage, Consumer<Duration> stored, Consumer<IOException> failed)
             throws IOException {
-        Votes votes = new Votes(storage, failed);
+        Votes votes = new Votes(storage, stored, failed);
         votes.write(storage.getMetadataFile().getMetadata());
         Object log = ((Supplier<?>) PrivateMember.STATE_LOG.get(PrivateMember.SERVER_STATE.get(division))).get();
         PrivateMember.LOG_STORAGE.set(log, votes);
@@ -54,20 +57,24 @@ public final class RatisLog {
 
     private static final class Votes implements RaftStorage, RaftStorageMetadataFile {
         private final RaftStorage storage;
+        private final Consumer<Duration> timed;
         private final Consumer<IOException> failed;
         private RaftStorageMetadata stored = RaftStorageMetadata.getDefault(); // guarded by this
 
-        Votes(RaftStorage storage, Consumer<IOException> failed) {
+        Votes(RaftStorage storage, Consumer<Duration> timed, Consumer<IOException> failed) {
+            this.timed = timed;
             this.storage = storage;
             this.failed = failed;
         }
 
         synchronized void write(RaftStorageMetadata vote) throws IOException {
+            long startNanos = System.nanoTime();
             VoteFiles.writeVote(
                     getStorageDir().getCurrentDir().toPath(),
                     vote.getTerm(),
                     vote.getVotedFor().toString());
             stored = vote;
+            timed.accept(Duration.ofNanos(System.nanoTime() - startNanos));
         }
 
         @Override

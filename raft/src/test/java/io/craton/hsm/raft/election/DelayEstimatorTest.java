@@ -45,9 +45,9 @@ class DelayEstimatorTest {
 
     @Test
     void keepTheLongestOfSeveralDelays() {
-        delays.recordDelay(300 * MILLI, now);
-        delays.recordDelay(500 * MILLI, now);
-        delays.recordDelay(100 * MILLI, now);
+        delays.recordOwnDelay(300 * MILLI, now);
+        delays.recordOwnDelay(500 * MILLI, now);
+        delays.recordOwnDelay(100 * MILLI, now);
         assertThat(delays.delayNanos(now)).isEqualTo(500 * MILLI);
     }
 
@@ -83,6 +83,28 @@ class DelayEstimatorTest {
 
         term.set(8);
         leaders.onHeartbeat(group, 7, now + 2_000 * MILLI);
+
+        assertThat(delays.delayNanos(now)).isZero();
+    }
+
+    @Test
+    void countOnlyAPartOfTheGapsOfABadLink() {
+        delays.recordMessageDelay(2_000 * MILLI, now);
+
+        assertThat(delays.delayNanos(now)).isEqualTo(DelayEstimator.MAX_MESSAGE_DELAY.toNanos());
+    }
+
+    @Test
+    void countLongerGapsWhileThisProcessIsLateToo() {
+        pass(TICK + 200 * MILLI);
+        delays.recordMessageDelay(2_000 * MILLI, now);
+
+        assertThat(delays.delayNanos(now)).isEqualTo(DelayEstimator.MESSAGE_DELAY_FACTOR * 200 * MILLI);
+    }
+
+    @Test
+    void forgetAtOnceAPauseThatWasAFailure() {
+        pass(TICK + ElectionTimeouts.LONGEST.toNanos() + 1);
 
         assertThat(delays.delayNanos(now)).isZero();
     }

@@ -100,6 +100,13 @@ public enum AlertKind {
             SHORT,
             "A node is unreachable",
             "Run 'craton-hsm status' on the node's machine to find the cause."),
+    NODE_UNHEALTHY(
+            "node-unhealthy",
+            WARNING,
+            NODE,
+            SHORT,
+            "A node is running but unhealthy",
+            "Repair the disk or the network that the alert names, or restart the node."),
     NODE_SEALED(
             "node-sealed",
             WARNING,

@@ -56,6 +56,7 @@ public final class AlertMonitor implements AutoCloseable {
             List<Finding> pins,
             List<Finding> rotations,
             List<Finding> replicas,
+            Map<String, String> symptoms,
             SharedAlerts shared) {}
 
     private final String self;
@@ -64,6 +65,7 @@ public final class AlertMonitor implements AutoCloseable {
     private final NodeAccess node;
     private final Supplier<Optional<AgreedState<SharedAlerts, AlertEvent>>> state;
     private final Supplier<Map<String, Long>> rejectedCalls;
+    private final Supplier<Map<String, String>> symptoms;
     private final AlertTracker tracker;
     private final AlertExchange exchange;
     private final PinCheck pins;
@@ -88,12 +90,14 @@ public final class AlertMonitor implements AutoCloseable {
     /**
      * @param state empty while this node rejoins the cluster
      * @param rejectedCalls the totals of this node, by application
+     * @param symptoms what is wrong with the unhealthy nodes, by node
      */
     public AlertMonitor(
             NodeConfiguration configuration,
             NodeAccess node,
             Supplier<Optional<AgreedState<SharedAlerts, AlertEvent>>> state,
-            Supplier<Map<String, Long>> rejectedCalls) {
+            Supplier<Map<String, Long>> rejectedCalls,
+            Supplier<Map<String, String>> symptoms) {
         long nanos = System.nanoTime();
         this.self = configuration.node().name();
         this.clusterName = configuration.cluster().name();
@@ -101,6 +105,7 @@ public final class AlertMonitor implements AutoCloseable {
         this.node = node;
         this.state = state;
         this.rejectedCalls = rejectedCalls;
+        this.symptoms = symptoms;
         this.tracker = new AlertTracker(settings.delay(), nanos);
         this.exchange = new AlertExchange(self, nanos);
         this.pins = new PinCheck(
@@ -167,7 +172,12 @@ public final class AlertMonitor implements AutoCloseable {
                 node.tokenChanges(), node.devices().map(DeviceService::lostKeys).orElse(Set.of()), System.nanoTime());
         nodes = node.admin().map(AdminService::lastKnown).orElse(nodes);
         Inputs inputs = new Inputs(
-                nodes, pins.findings(), KeyScheduleCheck.of(rotations.overdue()), replicaFindings(), exchange.known());
+                nodes,
+                pins.findings(),
+                KeyScheduleCheck.of(rotations.overdue()),
+                replicaFindings(),
+                symptoms.get(),
+                exchange.known());
         long nanos = System.nanoTime();
         boolean isDue = nanos - evaluatedNanos
                 >= Math.min(IDLE_INTERVAL.toNanos(), settings.delay().toNanos());
@@ -196,6 +206,7 @@ public final class AlertMonitor implements AutoCloseable {
 
     private List<Finding> findings(ClusterView cluster, Optional<DiskSpace> space, Instant now, long nanos) {
         List<Finding> found = new ArrayList<>(ClusterChecks.of(cluster, settings.lagEntries()));
+        found.addAll(ClusterChecks.ofSymptoms(symptoms.get()));
         ClusterChecks.ofBackup(clusterName, exchange.known(), settings.backupAge(), now)
                 .ifPresent(found::add);
         node.backups()

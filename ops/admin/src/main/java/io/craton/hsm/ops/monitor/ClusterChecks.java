@@ -2,6 +2,7 @@ package io.craton.hsm.ops.monitor;
 
 import static io.craton.hsm.ops.monitor.Finding.shared;
 
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.ops.alerts.AlertKind;
 import io.craton.hsm.ops.alerts.SharedAlerts;
 import io.craton.hsm.ops.audit.AuditProblem;
@@ -15,6 +16,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -97,7 +99,7 @@ final class ClusterChecks {
                     shared(
                             AlertKind.NODE_NOT_SERVING,
                             node.name(),
-                            "It is starting, catching up, cut off from a leader, cannot load a token, or cannot write to its disk."));
+                            "It is starting, catching up, unhealthy, cut off from a leader, cannot load a token, or cannot write to its disk."));
         }
         return found;
     }
@@ -131,6 +133,13 @@ final class ClusterChecks {
             }
         }
         return found;
+    }
+
+    /** @param symptoms phrases, by node */
+    static List<Finding> ofSymptoms(Map<String, String> symptoms) {
+        return symptoms.entrySet().stream()
+                .map(it -> shared(AlertKind.NODE_UNHEALTHY, it.getKey(), Wording.capitalized(it.getValue()) + "."))
+                .toList();
     }
 
     /** The audit tree keeps the key and the last anchor of a removed node, whose silence is no problem. */

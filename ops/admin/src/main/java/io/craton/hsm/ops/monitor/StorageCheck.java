@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.monitor;
 
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.formats.file.CheckedFile;
 import io.craton.hsm.ops.alerts.AlertKind;
 import io.craton.hsm.raft.StorageStatus;
@@ -46,6 +47,6 @@ record StorageCheck(String node, Path dataDirectory) {
     }
 
     private Finding finding(AlertKind kind, String line) {
-        return Finding.local(kind, node, Character.toUpperCase(line.charAt(0)) + line.substring(1) + ".");
+        return Finding.local(kind, node, Wording.capitalized(line) + ".");
     }
 }

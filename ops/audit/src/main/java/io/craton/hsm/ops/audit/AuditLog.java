@@ -4,6 +4,7 @@ import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.ChainHead;
+import io.craton.hsm.core.health.Backlog;
 import io.craton.hsm.formats.log.AuditLogException;
 import io.craton.hsm.formats.log.Batch;
 import io.craton.hsm.formats.log.Segment;
@@ -169,6 +170,12 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
     @Override
     public boolean isWritable() {
         return hasRoom && isWorking();
+    }
+
+    /** Present during a write. */
+    public Optional<Backlog> backlog() {
+        long since = writingSinceNanos;
+        return since == 0 ? Optional.empty() : Optional.of(new Backlog(Backlog.Work.DISK, this, since));
     }
 
     private boolean isWorking() {

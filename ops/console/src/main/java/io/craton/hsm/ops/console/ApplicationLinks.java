@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.console;
 
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.ops.api.application.ClientKind;
 import io.craton.hsm.ops.console.page.CommandLines;
 import java.net.URLEncoder;
@@ -17,7 +18,7 @@ public final class ApplicationLinks {
 
     /** The words of a credential, to stand alone. */
     public static String capitalised(String words) {
-        return Character.toUpperCase(words.charAt(0)) + words.substring(1);
+        return Wording.capitalized(words);
     }
 
     /** The value of {@code data-when} for a part of the onboarding form. */

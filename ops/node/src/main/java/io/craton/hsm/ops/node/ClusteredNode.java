@@ -56,7 +56,6 @@ import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.status.NodeReport;
 import io.craton.hsm.ops.upgrade.ClusterUpgrade;
 import io.craton.hsm.raft.GroupId;
-import io.craton.hsm.raft.RaftMember;
 import io.craton.hsm.raft.RaftStartException;
 import io.craton.hsm.raft.StorageStatus;
 import io.craton.hsm.raft.replica.RaftNode;
@@ -92,6 +91,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
     private final RaftNode raft;
     private final GroupReports groups;
     private final Majority majority;
+    private final HealthMonitor health;
     private final NodeMembership membership;
     private final LeadershipHandOver handOver;
     private final Drain drain;
@@ -134,6 +134,8 @@ public final class ClusteredNode implements NodeAssembly.Running {
         this.groups = new GroupReports(raft);
         this.majority = new Majority(raft.groups(), System::nanoTime);
         raft.addListener(majority);
+        this.health = new HealthMonitor(
+                raft, audit::backlog, () -> Optional.ofNullable(serving).map(ServingParts::health));
         this.membership = new NodeMembership(
                 raft,
                 new MemberKeyService(
@@ -146,7 +148,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
                 configuration.node().dataDirectory(),
                 this::knownNodes,
                 () -> Optional.ofNullable(serving).map(ServingParts::leaving));
-        this.handOver = new LeadershipHandOver(raft, this::voters, this::knownNodes, this::isDraining);
+        this.handOver = new LeadershipHandOver(raft, health::verdict, this::knownNodes, this::isDraining);
         this.drain = new Drain(handOver::all);
         this.local = new LocalNode(
                 ProgramVersion.number(),
@@ -168,21 +170,23 @@ public final class ClusteredNode implements NodeAssembly.Running {
                 configuration.kmsUrl(),
                 configuration.kmipAddress());
         this.clientCertificates = foundation.watchClients(configuration, () -> Optional.ofNullable(serving));
-        this.monitor = new AlertMonitor(configuration, access(), this::sharedAlerts, this::rejectedCalls);
+        this.monitor = new AlertMonitor(
+                configuration,
+                access(),
+                this::sharedAlerts,
+                this::rejectedCalls,
+                () -> health.verdict().cluster().symptoms());
         this.backups =
                 NodeBackups.scheduler(configuration, foundation, () -> Optional.ofNullable(serving), groups, monitor);
-    }
-
-    private List<String> voters(GroupId group) {
-        return raft.members(group).stream()
-                .filter(member -> member.role() == RaftMember.Role.VOTER)
-                .map(RaftMember::name)
-                .toList();
     }
 
     private List<NodeAnswer> knownNodes() {
         ServingParts parts = serving;
         return parts == null ? List.of() : parts.admin().lastKnown();
+    }
+
+    private boolean isCutOff() {
+        return raft.isCutOff() || health.fault().isPresent();
     }
 
     private boolean isDraining() {
@@ -236,6 +240,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
             ClusteredNode node = new ClusteredNode(configuration, foundation);
             started.add(node.drain);
             started.add(node.membership);
+            started.add(node.health).start(node.handOver::allTo);
             // Until the revocations of a restore are repeated, the API would accept revoked operators.
             boolean isRestored = PendingRevocations.existIn(DisasterRecovery.raftDirectory(configuration));
             if (isRestored) {
@@ -273,8 +278,8 @@ public final class ClusteredNode implements NodeAssembly.Running {
 
     private synchronized ServingParts startServing() throws NodeStartException {
         KmsEndpoint kms = new KmsEndpoint(configuration, foundation, this::isReady);
-        ServingParts parts =
-                ServingParts.start(configuration, foundation, membership, majority, local, kms, failure::complete);
+        ServingParts parts = ServingParts.start(
+                configuration, foundation, membership, majority, this::isCutOff, local, kms, failure::complete);
         tokens = new TokenProbe();
         serving = parts;
         watch.execute(() -> askTokens(parts));
@@ -531,7 +536,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
     }
 
     @Override
-    public Optional<String> storageFault() {
+    public Optional<String> fault() {
         return disk.lackOfSpace()
                 .or(() -> raft.storage().faults().stream().findFirst())
                 .or(() -> raft.storage().rebuilds().stream()
@@ -541,7 +546,8 @@ public final class ClusteredNode implements NodeAssembly.Running {
                 .or(() -> audit.isWritable()
                         ? Optional.empty()
                         : Optional.of("the audit log cannot be written; check the disk of " + disk.directory()
-                                + ", which needs " + (DiskReserve.BYTES >> 20) + " MiB of free space"));
+                                + ", which needs " + (DiskReserve.BYTES >> 20) + " MiB of free space"))
+                .or(() -> health.fault().map(symptom -> "the node is unhealthy: " + symptom));
     }
 
     @Override
@@ -561,7 +567,12 @@ public final class ClusteredNode implements NodeAssembly.Running {
     @Override
     public boolean serving() {
         ServingParts parts = serving;
-        return parts != null && parts.isGatewayOpen() && tokens.isAnswering() && groups.ready() && audit.isWritable();
+        return parts != null
+                && parts.isGatewayOpen()
+                && tokens.isAnswering()
+                && groups.ready()
+                && health.fault().isEmpty()
+                && audit.isWritable();
     }
 
     /** Reacts to changes in this node's membership. */
@@ -621,6 +632,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
         }
         closed = true;
         watch.shutdownNow();
+        health.close();
         monitor.close();
         backups.close();
         if (api != null) {

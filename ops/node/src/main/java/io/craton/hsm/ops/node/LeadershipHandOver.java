@@ -3,6 +3,7 @@ package io.craton.hsm.ops.node;
 import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.core.admin.NodeCondition;
+import io.craton.hsm.core.health.HealthTracker;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.GroupStatus;
 import io.craton.hsm.raft.NotLeaderException;
@@ -19,13 +20,12 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Transfers leadership gracefully: on an operator's request, when the node drains or stops, and back to a group's
+ * Transfers leadership gracefully: on an operator's request, when the node drains or stops, to a node that is better connected, and back to a group's
  * preferred leader. A transfer takes tens of milliseconds, much less than an election. It is best effort with a
  * timeout; if it fails, the current leader stays or an election follows. Thread-safe.
  */
@@ -35,30 +35,34 @@ final class LeadershipHandOver {
     /** Timeout for one transfer attempt. All groups are transferred in parallel. */
     private static final Duration ATTEMPT_TIMEOUT = Duration.ofMillis(400);
 
-    /** Timeout for a background transfer to the preferred leader. */
-    private static final Duration REBALANCE_TIMEOUT = Duration.ofSeconds(3);
+    /** Timeout for a transfer that no caller waits for. */
+    private static final Duration BACKGROUND_TIMEOUT = Duration.ofSeconds(3);
+
+    /** Links that come and go must not keep the groups moving. */
+    private static final Duration SUCCESSION_INTERVAL = Duration.ofSeconds(5);
 
     /** The maximum number of target nodes to try. */
     private static final int MAX_ATTEMPTS = 3;
 
     private final RaftNode raft;
-    private final Function<GroupId, List<String>> members;
+    private final Supplier<HealthTracker.Verdict> health;
     private final Supplier<List<NodeAnswer>> nodes;
     private final BooleanSupplier draining;
     private final LeaderRebalancer rebalancer = new LeaderRebalancer(); // guarded by itself
+    private volatile long nextSuccessionNanos = System.nanoTime();
 
     /**
-     * @param members returns the names of the nodes that can lead a group
+     * @param health the latest verdict on the nodes
      * @param nodes the last known status of the nodes; empty if unknown
      * @param draining whether this node is draining
      */
     LeadershipHandOver(
             RaftNode raft,
-            Function<GroupId, List<String>> members,
+            Supplier<HealthTracker.Verdict> health,
             Supplier<List<NodeAnswer>> nodes,
             BooleanSupplier draining) {
         this.raft = raft;
-        this.members = members;
+        this.health = health;
         this.nodes = nodes;
         this.draining = draining;
     }
@@ -70,14 +74,13 @@ final class LeadershipHandOver {
 
     /** Transfers all groups that this node leads to other nodes. Blocks for a few seconds at most. */
     void all() {
-        Set<String> drained = new HashSet<>();
-        describedNodes().stream().filter(NodeDescription::draining).forEach(node -> drained.add(node.node()));
+        Set<String> excluded = excluded();
         List<GroupId> led = led();
         for (int attempt = 0; attempt < MAX_ATTEMPTS && !led.isEmpty(); attempt++) {
             List<CompletableFuture<Void>> transfers = new ArrayList<>();
             for (GroupId group : led) {
-                List<String> others = members.apply(group).stream()
-                        .filter(name -> !name.equals(raft.name()) && !drained.contains(name))
+                List<String> others = raft.voters(group).stream()
+                        .filter(name -> !excluded.contains(name))
                         .filter(name -> !isSilent(group, name))
                         .sorted()
                         .toList();
@@ -90,6 +93,42 @@ final class LeadershipHandOver {
             await(transfers);
             led = led();
         }
+    }
+
+    /** The nodes that must not get this node's groups. */
+    private Set<String> excluded() {
+        Set<String> names = new HashSet<>(health.get().cluster().unhealthy());
+        describedNodes().stream().filter(NodeDescription::draining).forEach(node -> names.add(node.node()));
+        names.add(raft.name());
+        return names;
+    }
+
+    /** Begins to transfer all groups that this node leads to a better connected node. Does not block. */
+    void allTo(String successor) {
+        List<GroupId> led = led();
+        long now = System.nanoTime();
+        if (led.isEmpty() || now - nextSuccessionNanos < 0 || excluded().contains(successor)) {
+            return;
+        }
+        nextSuccessionNanos = now + SUCCESSION_INTERVAL.toNanos();
+        for (GroupId group : led) {
+            // The transfer takes a lock that a failing disk can hold.
+            Thread.startVirtualThread(() -> {
+                var _ = logged(group, successor, "which reaches more nodes");
+            });
+        }
+    }
+
+    /** Never fails. */
+    private CompletionStage<Boolean> logged(GroupId group, String to, String why) {
+        return transfer(group, to, BACKGROUND_TIMEOUT).handle((_, failure) -> {
+            if (failure == null) {
+                LOG.info("transferred leadership of {} to {}, {}", group, to, why);
+            } else {
+                LOG.warn("cannot transfer leadership of {} to {}, {}: {}", group, to, why, failure.toString());
+            }
+            return failure == null;
+        });
     }
 
     private boolean isSilent(GroupId group, String node) {
@@ -119,24 +158,15 @@ final class LeadershipHandOver {
 
     private void transferToPreferred(GroupId group) {
         String to = preferred(group).orElseThrow();
-        var _ = transfer(group, to, REBALANCE_TIMEOUT).whenComplete((_, failure) -> {
-            if (failure == null) {
-                LOG.info("transferred leadership of {} to its preferred leader {}", group, to);
-            } else {
-                LOG.warn(
-                        "cannot transfer leadership of {} to its preferred leader {}: {}",
-                        group,
-                        to,
-                        failure.toString());
-            }
+        var _ = logged(group, to, "its preferred leader").thenAccept(succeeded -> {
             synchronized (rebalancer) {
-                rebalancer.ended(failure == null, System.nanoTime());
+                rebalancer.ended(succeeded, System.nanoTime());
             }
         });
     }
 
     private Optional<String> preferred(GroupId group) {
-        return PreferredLeaders.of(group, members.apply(group));
+        return PreferredLeaders.of(group, raft.voters(group));
     }
 
     private boolean hasOtherHealthyPreferredLeader(GroupId group, List<NodeDescription> described) {
@@ -150,6 +180,7 @@ final class LeadershipHandOver {
     private boolean isHealthy(NodeDescription node, GroupId group) {
         long applied = raft.status(group).appliedIndex();
         return node.serving()
+                && health.get().fit().contains(node.node())
                 && !node.draining()
                 && node.groups().stream()
                         .filter(it -> it.name().equals(group.toString()))

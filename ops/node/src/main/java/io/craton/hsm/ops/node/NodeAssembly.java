@@ -30,8 +30,8 @@ public interface NodeAssembly {
     /** The running components. Thread-safe. */
     interface Running extends AutoCloseable {
         /**
-         * Whether PKCS#11 requests are served: the self-tests passed, the gateway is open, every group has a leader and
-         * every token responds.
+         * Whether PKCS#11 requests are served: the self-tests passed, the gateway is open, every group has a leader,
+         * every token responds and the node is healthy.
          */
         boolean serving();
 
@@ -52,8 +52,8 @@ public interface NodeAssembly {
         /** Completes with a one-line reason when the components must be closed and started again in this process. */
         CompletionStage<String> restart();
 
-        /** What is wrong with the node's disk or files, in one line. Does not block. */
-        Optional<String> storageFault();
+        /** What is wrong with the node's disk, its files or its connections, in one line. Does not block. */
+        Optional<String> fault();
 
         /** One line, if this node has recently refused a node with another profile. */
         default Optional<String> profileConflict() {

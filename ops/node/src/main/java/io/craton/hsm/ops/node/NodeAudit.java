@@ -6,6 +6,7 @@ import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeEvent;
+import io.craton.hsm.core.health.Backlog;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.tls.TlsFilesException;
@@ -233,6 +234,11 @@ final class NodeAudit implements AutoCloseable {
     /** False while this node rejects audited operations. */
     boolean isWritable() {
         return log.isWritable();
+    }
+
+    /** Present while records are being written. */
+    Optional<Backlog> backlog() {
+        return log.backlog();
     }
 
     /** Tracks how much of this log has been exported. */

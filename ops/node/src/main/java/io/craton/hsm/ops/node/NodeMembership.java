@@ -139,10 +139,7 @@ final class NodeMembership implements AutoCloseable {
     /** Whether applications may be served: this node is a voter in every group and is not being removed. */
     boolean mayServe() {
         return !leaving
-                && raft.groups().stream()
-                        .allMatch(group -> raft.members(group).stream()
-                                .anyMatch(member ->
-                                        member.name().equals(raft.name()) && member.role() == RaftMember.Role.VOTER));
+                && raft.groups().stream().allMatch(group -> raft.voters(group).contains(raft.name()));
     }
 
     private void poll(Host host) {

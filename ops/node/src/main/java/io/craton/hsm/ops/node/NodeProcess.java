@@ -177,9 +177,9 @@ public final class NodeProcess {
         if (parts.hasFailedSelfTest()) {
             return "a cryptographic self-test failed; see the node log for details";
         }
-        Optional<String> storage = parts.storageFault();
-        if (serving || storage.isPresent()) {
-            return storage.orElse(null);
+        Optional<String> fault = parts.fault();
+        if (serving || fault.isPresent()) {
+            return fault.orElse(null);
         }
         String leaderless = parts.groups().stream()
                 .filter(group -> group.leader() == null)

@@ -8,7 +8,6 @@ import io.craton.hsm.ops.members.MembershipStability;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.LeadershipListener;
 import io.craton.hsm.raft.PersistenceIds;
-import io.craton.hsm.raft.RaftMember;
 import io.craton.hsm.raft.journal.JournalRouter;
 import io.craton.hsm.raft.replica.RaftNode;
 import java.time.Duration;
@@ -73,8 +72,7 @@ final class RaftConsensus implements Consensus {
 
     @Override
     public boolean isVoter(int group, String node) {
-        return raft.members(new GroupId(group)).stream()
-                .anyMatch(member -> member.name().equals(node) && member.role() == RaftMember.Role.VOTER);
+        return raft.voters(new GroupId(group)).contains(node);
     }
 
     @Override

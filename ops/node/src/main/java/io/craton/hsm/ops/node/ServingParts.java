@@ -11,6 +11,7 @@ import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedStates;
 import io.craton.hsm.actors.downing.DowningLeases;
 import io.craton.hsm.actors.downing.LeaseSetup;
+import io.craton.hsm.actors.health.HealthExchange;
 import io.craton.hsm.actors.memory.HeapExchange;
 import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.system.NodeSystem;
@@ -77,6 +78,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -89,6 +91,7 @@ import org.jspecify.annotations.Nullable;
 final class ServingParts implements AutoCloseable {
     private final CryptoModule crypto;
     private final NodeSystem system;
+    private final HealthExchange health;
     private final HsmNode node;
     private final HsmService service;
     private final ClusterAdmin admin;
@@ -135,6 +138,7 @@ final class ServingParts implements AutoCloseable {
             KmsEndpoint kmsEndpoint) {
         this.crypto = crypto;
         this.system = system;
+        this.health = HealthExchange.start(system);
         this.node = node;
         this.service = service;
         this.admin = admin;
@@ -156,6 +160,7 @@ final class ServingParts implements AutoCloseable {
     /**
      * Does not take ownership of its arguments.
      *
+     * @param isCutOff whether clients that wait for an answer should move to another node
      * @param failed called with a one-line reason if this build cannot run in this cluster
      */
     static ServingParts start(
@@ -163,6 +168,7 @@ final class ServingParts implements AutoCloseable {
             NodeFoundation foundation,
             NodeMembership membership,
             Majority majority,
+            BooleanSupplier isCutOff,
             NodeFacts facts,
             KmsEndpoint kms,
             Consumer<String> failed)
@@ -299,7 +305,7 @@ final class ServingParts implements AutoCloseable {
                     applications,
                     gateway(configuration.gateway(), certificates, raft.name())
                             .withAdmission(applications.admission())
-                            .withCutOff(raft::isCutOff)
+                            .withCutOff(isCutOff)
                             .withApprovedMode(crypto.isInApprovedMode()),
                     kms);
             if (membership.mayServe()) {
@@ -336,6 +342,10 @@ final class ServingParts implements AutoCloseable {
      */
     CompletionStage<Void> ended() {
         return system.ended();
+    }
+
+    HealthExchange health() {
+        return health;
     }
 
     HsmService service() {

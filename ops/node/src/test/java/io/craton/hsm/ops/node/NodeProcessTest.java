@@ -92,7 +92,7 @@ class NodeProcessTest {
         NodeProcess node = new NodeProcess(configuration, c -> parts.closed ? second : parts);
         CompletableFuture<Void> run = run(node);
         parts.withoutMajority = true;
-        parts.storageFault = Optional.of("the disk is full");
+        parts.fault = Optional.of("the disk is full");
         awaitReason("the disk is full");
 
         parts.restart.complete("the replica of g1 has stopped");
@@ -298,7 +298,7 @@ class NodeProcessTest {
     private final class Parts implements NodeAssembly.Running {
         private final CompletableFuture<String> failure = new CompletableFuture<>();
         private final CompletableFuture<String> restart = new CompletableFuture<>();
-        private volatile Optional<String> storageFault = Optional.empty();
+        private volatile Optional<String> fault = Optional.empty();
         private volatile boolean serving;
         private volatile boolean withoutMajority;
         private volatile boolean failedSelfTest;
@@ -344,8 +344,8 @@ class NodeProcessTest {
         }
 
         @Override
-        public Optional<String> storageFault() {
-            return storageFault;
+        public Optional<String> fault() {
+            return fault;
         }
 
         @Override

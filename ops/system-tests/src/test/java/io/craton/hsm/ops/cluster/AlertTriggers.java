@@ -120,7 +120,7 @@ final class AlertTriggers {
             case CALLS_REJECTED -> new Caused("", sendWrongPins(3));
             case KEY_USAGE_LIMIT -> new Caused(cluster.token(), useUpKey());
             case CREDENTIAL_EXPIRING -> new Caused("short-lived", createApiTokenForOneDay());
-            case NODE_LAGGING -> new Caused(victim, slowDownDiskUnderLoad());
+            case NODE_LAGGING, NODE_UNHEALTHY -> new Caused(victim, slowDownDiskUnderLoad());
             case PLAIN_KEY_FILE -> new Caused(victim, reportPlainKeyFile());
             case MEMORY_LOW -> new Caused(victim, fillSessions());
             case DEVICE_UNAVAILABLE -> addDevice(Map.of(victim, "token = absent"));

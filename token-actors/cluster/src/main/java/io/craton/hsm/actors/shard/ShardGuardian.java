@@ -2,6 +2,7 @@ package io.craton.hsm.actors.shard;
 
 import io.craton.hsm.actors.message.ClusterMessage;
 import io.craton.hsm.actors.message.Consensus;
+import io.craton.hsm.actors.system.WatchedMailbox;
 import io.craton.hsm.core.id.SlotId;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -137,7 +138,8 @@ final class ShardGuardian<T extends ClusterMessage> extends AbstractBehavior<Sha
         Tenure tenure = new Tenure(ready.term(), sinceNanos, endedNanos.containsKey(slot));
         Behavior<T> token = behavior.create(new SlotId(slot), tenure, getContext());
         started++;
-        ActorRef<T> started = getContext().spawn(token, "slot-" + slot + "-" + ready.term() + "-" + this.started);
+        ActorRef<T> started = getContext()
+                .spawn(token, "slot-" + slot + "-" + ready.term() + "-" + this.started, WatchedMailbox.PROPS);
         getContext().watchWith(started, new TokenStopped(slot, started));
         return started;
     }

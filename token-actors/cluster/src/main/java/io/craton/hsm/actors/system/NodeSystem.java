@@ -185,7 +185,7 @@ public final class NodeSystem implements AutoCloseable {
      */
     public <T> ActorRef<T> spawn(String name, Behavior<T> behavior) {
         try {
-            return Adapter.spawn(system, behavior, name);
+            return Adapter.spawn(system, behavior, name, WatchedMailbox.PROPS);
         } catch (InvalidActorNameException e) {
             throw new IllegalArgumentException("invalid or duplicate actor name: " + name, e);
         }

@@ -13,6 +13,7 @@ import io.craton.hsm.actors.admin.QuestionActor;
 import io.craton.hsm.actors.agreed.AgreedMessage;
 import io.craton.hsm.actors.agreed.AgreedReply;
 import io.craton.hsm.actors.agreed.RevisionActor;
+import io.craton.hsm.actors.health.HealthExchange;
 import io.craton.hsm.actors.journal.RecentChanges;
 import io.craton.hsm.actors.message.WireLimits;
 import io.craton.hsm.actors.protocol.EdgeMessage;
@@ -40,6 +41,8 @@ import io.craton.hsm.core.device.LedgerCommand;
 import io.craton.hsm.core.device.PendingKey;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
+import io.craton.hsm.core.health.Backlog;
+import io.craton.hsm.core.health.HealthReport;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -499,6 +502,14 @@ public final class MessageRegistry {
             new Entry(984, UnattendedChange.Disabled.class), new Entry(985, UnattendedChange.PinRevoked.class),
             new Entry(986, UnattendedChange.PinRemoved.class), new Entry(987, TokenDetails.ApplicationPinStatus.class));
 
+    /** 1200 to 1219: health. */
+    private static final List<Entry> HEALTH = List.of(
+            new Entry(1200, HealthExchange.Envelope.class),
+            new Entry(1201, HealthReport.class),
+            new Entry(1202, HealthReport.Silence.class),
+            new Entry(1203, HealthReport.Stall.class),
+            new Entry(1204, Backlog.Work.class));
+
     private static final MessageRegistry STANDARD = new MessageRegistry(Stream.of(
                     VALUES,
                     ROUTING,
@@ -513,7 +524,8 @@ public final class MessageRegistry {
                     BACKUPS,
                     DEVICE_KEYS,
                     UNATTENDED,
-                    LOGIN_SECRETS)
+                    LOGIN_SECRETS,
+                    HEALTH)
             .flatMap(List::stream)
             .toList());
 

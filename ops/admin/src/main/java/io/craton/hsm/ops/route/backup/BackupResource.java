@@ -270,6 +270,6 @@ public final class BackupResource {
                     case UnavailableException _ -> ProblemKind.UNAVAILABLE;
                     case Throwable _ -> ProblemKind.STORAGE_FAILED;
                 },
-                Character.toUpperCase(message.charAt(0)) + message.substring(1) + ".");
+                Wording.capitalized(message) + ".");
     }
 }

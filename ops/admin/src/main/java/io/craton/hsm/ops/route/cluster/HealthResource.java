@@ -89,7 +89,7 @@ public final class HealthResource {
                 ? new Health(true, "the node is serving applications")
                 : new Health(
                         false,
-                        "the node is not serving applications: it is starting, a group has no leader, or its audit log cannot be written");
+                        "the node is not serving applications: it is starting or unhealthy, a group has no leader, or its audit log cannot be written");
     }
 
     static Health quorum(NodeDescription node) {

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.route.cluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
@@ -76,8 +77,7 @@ public final class UnsealResource {
                             it.sealed(),
                             words(it));
                 case UnsealService.Refused(UnsealService.Reason reason, String detail) ->
-                    throw new Refusal(
-                            kind(reason), Character.toUpperCase(detail.charAt(0)) + detail.substring(1) + ".");
+                    throw new Refusal(kind(reason), Wording.capitalized(detail) + ".");
             };
         }
     }

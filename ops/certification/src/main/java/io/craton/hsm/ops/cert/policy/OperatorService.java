@@ -9,6 +9,7 @@ import static io.craton.hsm.ops.cert.policy.Ssp.SECRET_KEY;
 
 import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.mechanism.Operation;
 import java.util.Arrays;
@@ -78,7 +79,7 @@ record OperatorService(Permission permission, Set<Operation> operations, Map<Ssp
 
     String title() {
         String words = permission.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        return Character.toUpperCase(words.charAt(0)) + words.substring(1);
+        return Wording.capitalized(words);
     }
 
     List<Role> roles() {

@@ -79,7 +79,7 @@ public final class KeyFormat {
     /** For example "Key pair with 2 certificates". */
     public static String kind(KeyEntry key) {
         int certificates = key.kind().equals("certificate") ? 0 : key.certificates();
-        return (key.kind().equals("data") ? "Secret" : capitalised(Format.words(key.kind())))
+        return (key.kind().equals("data") ? "Secret" : Wording.capitalized(Format.words(key.kind())))
                 + (certificates == 0 ? "" : " with " + Wording.count(certificates, "certificate"));
     }
 
@@ -88,7 +88,7 @@ public final class KeyFormat {
         List<String> words = key.usages().stream()
                 .map(usage -> USAGES.getOrDefault(usage, usage))
                 .toList();
-        return capitalised(
+        return Wording.capitalized(
                 words.size() < 2
                         ? String.join("", words)
                         : String.join(", ", words.subList(0, words.size() - 1)) + " and " + words.getLast());
@@ -96,7 +96,8 @@ public final class KeyFormat {
 
     /** A level or a reason, for example "Decrypt-only" or "Lost in device". */
     public static String state(String word) {
-        return capitalised(word.equals("pre-active") || word.equals("decrypt-only") ? word : Format.words(word));
+        return Wording.capitalized(
+                word.equals("pre-active") || word.equals("decrypt-only") ? word : Format.words(word));
     }
 
     public static String tone(AvailabilityView key) {
@@ -108,7 +109,7 @@ public final class KeyFormat {
 
     /** For example "Expired, suspended". */
     public static String reasons(AvailabilityView key) {
-        return capitalised(key.reasons().stream()
+        return Wording.capitalized(key.reasons().stream()
                 .map(it -> state(it).toLowerCase(Locale.ROOT))
                 .collect(Collectors.joining(", ")));
     }
@@ -131,7 +132,8 @@ public final class KeyFormat {
 
     /** For example "Private key, public key, certificate". */
     public static String parts(KeyDetails details) {
-        return capitalised(details.objects().stream().map(KeyFormat::part).collect(Collectors.joining(", ")));
+        return Wording.capitalized(
+                details.objects().stream().map(KeyFormat::part).collect(Collectors.joining(", ")));
     }
 
     public static String part(ObjectView object) {
@@ -150,7 +152,9 @@ public final class KeyFormat {
     public static String validity(KeyEntry key) {
         String from = key.validFrom() == null ? "" : "from " + key.validFrom() + " ";
         String until = key.validUntil() == null ? "" : "until " + key.validUntil();
-        return from.isEmpty() && until.isEmpty() ? "No dates set" : capitalised((from + until).strip()) + " (UTC)";
+        return from.isEmpty() && until.isEmpty()
+                ? "No dates set"
+                : Wording.capitalized((from + until).strip()) + " (UTC)";
     }
 
     /** A warning if the key has no certificate that lasts; otherwise empty. */
@@ -211,9 +215,5 @@ public final class KeyFormat {
     /** Encodes a name as one segment of a path. */
     public static String segment(String name) {
         return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
-    }
-
-    private static String capitalised(String text) {
-        return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 }

@@ -84,7 +84,7 @@ public final class Format {
 
     /** Turns a phrase of the API into a sentence. */
     public static String sentence(String words) {
-        return words.isEmpty() ? "" : Character.toUpperCase(words.charAt(0)) + words.substring(1) + ".";
+        return words.isEmpty() ? "" : Wording.capitalized(words) + ".";
     }
 
     /** Turns {@code security-officer} into {@code security officer}. */

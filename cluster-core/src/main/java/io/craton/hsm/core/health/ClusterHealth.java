@@ -1,0 +1,191 @@
+package io.craton.hsm.core.health;
+
+import io.craton.hsm.core.health.HealthReport.Silence;
+import io.craton.hsm.core.health.HealthReport.Stall;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The health of the voters as one node sees it, from its own {@link HealthReport} and the latest of every other node.
+ *
+ * <p>There is one rule: a node is <em>unhealthy</em> if it makes no progress for a majority that does make progress. It
+ * does not matter whether its work has stalled, or its messages are lost. If all nodes are slow or broken, none is
+ * unhealthy, because no other node could do better. Only availability depends on these conclusions. Immutable.
+ */
+public final class ClusterHealth {
+    private final HealthReport own;
+    private final List<String> voters;
+
+    /** Includes this node's own. */
+    private final Map<String, HealthReport> reports;
+
+    private final int patience;
+
+    /** The voters that make progress and exchange messages with this node. */
+    private final List<String> witnesses;
+
+    ClusterHealth(HealthReport own, Collection<HealthReport> others, List<String> voters) {
+        Map<String, HealthReport> byNode = new HashMap<>();
+        others.forEach(report -> byNode.put(report.node(), report));
+        byNode.put(own.node(), own);
+        this.own = own;
+        this.voters = List.copyOf(voters);
+        this.reports = Map.copyOf(byNode);
+        this.patience = sharedPatience(own, others);
+        this.witnesses = voters.stream()
+                .filter(node -> isWorking(node) && isLinked(own.node(), node))
+                .toList();
+    }
+
+    /** The second highest, so that no single node can make the others tolerate more. */
+    private static int sharedPatience(HealthReport own, Collection<HealthReport> others) {
+        return Stream.concat(Stream.of(own), others.stream().filter(it -> age(own, it) < it.patience()))
+                .map(HealthReport::patience)
+                .sorted(Comparator.reverseOrder())
+                .skip(1)
+                .findFirst()
+                .orElse(own.patience());
+    }
+
+    /** The rounds after which a stall or a silence is a fault. */
+    int patience() {
+        return patience;
+    }
+
+    /** Less than this counts as progress. The gap to {@link #patience} absorbs the differences between observers. */
+    int prompt() {
+        return 2 * patience / 3;
+    }
+
+    /** The voters that must not lead. They include those that are not running. */
+    public List<String> unhealthy() {
+        return voters.stream().filter(this::isUnhealthy).toList();
+    }
+
+    boolean isUnhealthy(String node) {
+        return isMajority(witnesses.stream()
+                .filter(witness -> !witness.equals(node) && (isStalled(node) || isBroken(witness, node)))
+                .count());
+    }
+
+    /** Whether the node makes progress, and exchanges messages with every node that does. */
+    boolean isFit(String node) {
+        return witnesses.contains(node) && witnesses.stream().allMatch(witness -> isLinked(witness, node));
+    }
+
+    /** A node that reaches all nodes that this one does, and also a running node that this one has lost. */
+    Optional<String> betterConnected() {
+        List<String> lost = voters.stream().filter(this::hasLost).toList();
+        return witnesses.stream()
+                .filter(other -> voters.stream().allMatch(node -> lost.contains(node) || isLinked(other, node)))
+                .filter(other -> lost.stream().anyMatch(node -> isLinked(other, node) && !isStalled(node)))
+                .findFirst();
+    }
+
+    /** Whether this node's link to {@code node} is broken. */
+    boolean hasLost(String node) {
+        return isBroken(own.node(), node);
+    }
+
+    /**
+     * What is wrong with a node that is running, as a phrase such as "its disk does not complete writes". A node that
+     * has no healthy majority around it knows only its own symptom.
+     */
+    public Optional<String> symptom(String node) {
+        if (node.equals(own.node())) {
+            return stall(node).or(() -> lostMessages(node, isMajority(witnesses.size()) ? witnesses : voters));
+        }
+        return isMajority(witnesses.size()) && !isGone(node)
+                ? stall(node).or(() -> lostMessages(node, witnesses))
+                : Optional.empty();
+    }
+
+    /** The nodes that have a {@link #symptom}, with that symptom. */
+    public SortedMap<String, String> symptoms() {
+        SortedMap<String, String> found = new TreeMap<>();
+        voters.forEach(node -> symptom(node).ifPresent(symptom -> found.put(node, symptom)));
+        return found;
+    }
+
+    private Optional<String> stall(String node) {
+        return fresh(node).stream()
+                .flatMap(report -> report.stalls().stream())
+                .filter(stall -> stall.rounds() >= patience)
+                .map(Stall::work)
+                .min(Comparator.naturalOrder())
+                .map(Backlog.Work::symptom);
+    }
+
+    private Optional<String> lostMessages(String node, List<String> peers) {
+        List<String> lost = peers.stream().filter(peer -> isBroken(node, peer)).toList();
+        List<Silence> silences =
+                lost.stream().flatMap(peer -> silences(node, peer)).toList();
+        boolean actor = silences.stream().anyMatch(it -> it.actorRounds() >= patience);
+        boolean raft = silences.stream().anyMatch(it -> it.raftRounds() >= patience);
+        String ports = actor && raft ? "actor and Raft ports" : actor ? "actor port" : "Raft port";
+        return lost.isEmpty()
+                ? Optional.empty()
+                : Optional.of("it loses messages to or from " + String.join(", ", lost) + " on the " + ports);
+    }
+
+    /** Whether no witness hears the node on any port. It is then probably not running. */
+    private boolean isGone(String node) {
+        return witnesses.stream()
+                .allMatch(witness -> fresh(witness)
+                        .flatMap(report -> report.silenceOf(node))
+                        .filter(it -> Math.min(it.actorRounds(), it.raftRounds()) >= prompt())
+                        .isPresent());
+    }
+
+    private boolean isWorking(String node) {
+        return fresh(node).filter(it -> it.stalledRounds() < prompt()).isPresent();
+    }
+
+    private boolean isStalled(String node) {
+        return fresh(node).filter(it -> it.stalledRounds() >= patience).isPresent();
+    }
+
+    /** Whether messages pass between two nodes, according to each of them that this node hears. */
+    private boolean isLinked(String a, String b) {
+        return a.equals(b) || ((fresh(a).isPresent() || fresh(b).isPresent()) && hears(a, b) && hears(b, a));
+    }
+
+    /** The silence may have gone on since the report was sent. */
+    private boolean hears(String node, String peer) {
+        return fresh(node)
+                .map(report -> report.silenceOf(peer)
+                        .filter(it -> it.rounds() + age(own, report) < prompt())
+                        .isPresent())
+                .orElse(true);
+    }
+
+    private boolean isBroken(String a, String b) {
+        return silences(a, b).anyMatch(it -> it.rounds() >= patience);
+    }
+
+    private Stream<Silence> silences(String a, String b) {
+        return Stream.concat(
+                fresh(a).flatMap(report -> report.silenceOf(b)).stream(),
+                fresh(b).flatMap(report -> report.silenceOf(a)).stream());
+    }
+
+    private Optional<HealthReport> fresh(String node) {
+        return Optional.ofNullable(reports.get(node)).filter(report -> age(own, report) < prompt());
+    }
+
+    /** Reports arrive on the actor port. */
+    private static int age(HealthReport own, HealthReport report) {
+        return own.silenceOf(report.node()).map(Silence::actorRounds).orElse(0);
+    }
+
+    private boolean isMajority(long nodes) {
+        return nodes > voters.size() / 2;
+    }
+}

@@ -1,0 +1,178 @@
+package io.craton.hsm.core.health;
+
+import io.craton.hsm.core.health.HealthReport.Silence;
+import io.craton.hsm.core.health.HealthReport.Stall;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Counts the stalls and silences that one node observes, and turns them and the reports of the other nodes into a
+ * {@link Verdict}. It has no clock: time is the number of calls of {@link #round}. Not thread-safe.
+ */
+public final class HealthTracker {
+    /** The pause between two rounds. */
+    public static final Duration ROUND = Duration.ofMillis(250);
+
+    /** On a machine that is not slow, a node may make no progress for 1.5 s. */
+    static final int MIN_PATIENCE = 6;
+
+    static final int MAX_PATIENCE = 40;
+
+    /** One step can take several syncs, so the patience is this many times the longest recent stall. */
+    private static final int PATIENCE_PER_STALL = 6;
+
+    /** The patience falls by one round in this many rounds. */
+    private static final int DECAY_ROUNDS = 4;
+
+    /** Counters stop here, long after every limit. */
+    private static final int MAX_ROUNDS = 10 * MAX_PATIENCE;
+
+    /**
+     * What a node has observed since its previous round.
+     *
+     * @param reports the latest from each node that has sent any in this time
+     * @param raftSenders the nodes from which anything has arrived on the Raft port
+     * @param backlogs the work that is waiting now
+     * @param leaders the leaders of all groups, as far as they are known
+     * @param silenceLimit how long the followers on this node wait for a silent leader; it grows under load
+     */
+    public record Observation(
+            List<String> voters,
+            Collection<HealthReport> reports,
+            Set<String> raftSenders,
+            Collection<Backlog> backlogs,
+            Set<String> leaders,
+            Duration silenceLimit) {}
+
+    /**
+     * The result of a round.
+     *
+     * @param report to be sent to the other nodes
+     * @param fault why clients should leave this node; empty unless that has been so for a while
+     * @param successor a node that should lead in place of this one, because it reaches more nodes
+     * @param fit the nodes that have had no trouble at all in the last second
+     */
+    public record Verdict(
+            HealthReport report,
+            ClusterHealth cluster,
+            Optional<String> fault,
+            Optional<String> successor,
+            Set<String> fit) {}
+
+    private final String self;
+    private final Map<String, HealthReport> reports = new HashMap<>();
+    private Map<String, Silence> silences = Map.of();
+    private Map<Backlog, Integer> waiting = Map.of();
+    private Map<String, Integer> fitRounds = Map.of();
+    private int ownPatience = MIN_PATIENCE;
+    private int sharedPatience = MIN_PATIENCE;
+    private int faultyRounds;
+    private int outreachedRounds;
+    private long calmRounds;
+
+    public HealthTracker(String self) {
+        this.self = self;
+    }
+
+    /** Call once in each {@link #ROUND}. */
+    public Verdict round(Observation seen) {
+        seen.reports().forEach(report -> reports.put(report.node(), report));
+        reports.keySet().retainAll(seen.voters());
+        countSilences(seen);
+        adaptPatience(countStalls(seen.backlogs()), seen);
+        HealthReport report = new HealthReport(self, List.copyOf(silences.values()), stalls(), ownPatience);
+        ClusterHealth cluster = new ClusterHealth(report, reports.values(), seen.voters());
+        sharedPatience = cluster.patience();
+        return new Verdict(
+                report, cluster, fault(cluster, seen.leaders()), successor(cluster), fit(cluster, seen.voters()));
+    }
+
+    private void countSilences(Observation seen) {
+        Set<String> actorSenders =
+                seen.reports().stream().map(HealthReport::node).collect(Collectors.toSet());
+        Map<String, Silence> next = new TreeMap<>();
+        for (String peer : seen.voters()) {
+            Silence before = silences.getOrDefault(peer, new Silence(peer, 0, 0));
+            int actorRounds = count(before.actorRounds(), !actorSenders.contains(peer));
+            int raftRounds = count(before.raftRounds(), !seen.raftSenders().contains(peer));
+            next.put(peer, new Silence(peer, actorRounds, raftRounds));
+        }
+        next.remove(self);
+        silences = next;
+    }
+
+    /** Returns the length of the longest stall that has ended. */
+    private int countStalls(Collection<Backlog> backlogs) {
+        Map<Backlog, Integer> ended = new HashMap<>(waiting);
+        Map<Backlog, Integer> next = new HashMap<>();
+        for (Backlog backlog : backlogs) {
+            next.put(backlog, count(waiting.getOrDefault(backlog, 0), true));
+            ended.remove(backlog);
+        }
+        waiting = next;
+        return ended.values().stream().max(Integer::compare).orElse(0);
+    }
+
+    private List<Stall> stalls() {
+        Map<Backlog.Work, Integer> longest = new EnumMap<>(Backlog.Work.class);
+        waiting.forEach((backlog, length) -> longest.merge(backlog.work(), length, Math::max));
+        return longest.entrySet().stream()
+                .map(it -> new Stall(it.getKey(), it.getValue()))
+                .toList();
+    }
+
+    /**
+     * A stall that ends was slowness. It can at most double the patience, so that a long fault is soon forgotten. The
+     * patience does not fall while another node has such a stall: work that is slow on every leader then finishes after
+     * a few elections. It also stays above the limit for heartbeats, which follows the load of the processor.
+     */
+    private void adaptPatience(int endedStall, Observation seen) {
+        boolean isCalm = seen.reports().stream()
+                .mapToInt(HealthReport::stalledRounds)
+                .noneMatch(length -> length > 1 && length < MAX_PATIENCE);
+        int decayed = isCalm && ++calmRounds % DECAY_ROUNDS == 0 ? ownPatience - 1 : ownPatience;
+        int forStall = Math.min(PATIENCE_PER_STALL * endedStall, 2 * sharedPatience);
+        long forLoad = seen.silenceLimit().multipliedBy(3).dividedBy(ROUND.multipliedBy(2));
+        ownPatience = Math.clamp(Math.max(Math.max(decayed, forStall), forLoad), MIN_PATIENCE, MAX_PATIENCE);
+    }
+
+    /** A healthy node can lose its leader too, but only until another one is elected. */
+    private Optional<String> fault(ClusterHealth cluster, Set<String> leaders) {
+        faultyRounds = count(
+                faultyRounds, cluster.isUnhealthy(self) || leaders.stream().anyMatch(cluster::hasLost));
+        return faultyRounds >= cluster.prompt()
+                ? cluster.symptom(self).or(() -> Optional.of("it has lost its connection to a leader"))
+                : Optional.empty();
+    }
+
+    /** The others may notice a little later than this node that a node has stopped. */
+    private Optional<String> successor(ClusterHealth cluster) {
+        Optional<String> better = cluster.betterConnected();
+        outreachedRounds = count(outreachedRounds, better.isPresent());
+        return better.filter(_ -> outreachedRounds >= cluster.prompt());
+    }
+
+    private Set<String> fit(ClusterHealth cluster, List<String> voters) {
+        Map<String, Integer> before = fitRounds;
+        fitRounds = voters.stream()
+                .collect(Collectors.toMap(
+                        node -> node, node -> count(before.getOrDefault(node, 0), cluster.isFit(node))));
+        long second = Duration.ofSeconds(1).dividedBy(ROUND);
+        return voters.stream()
+                .filter(node -> fitRounds.getOrDefault(node, 0) > second)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** The number of consecutive rounds in which a condition has held. */
+    private static int count(int before, boolean holds) {
+        return holds ? Math.min(before + 1, MAX_ROUNDS) : 0;
+    }
+}

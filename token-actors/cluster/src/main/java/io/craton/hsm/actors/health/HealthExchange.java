@@ -1,0 +1,82 @@
+package io.craton.hsm.actors.health;
+
+import io.craton.hsm.actors.message.ClusterMessage;
+import io.craton.hsm.actors.system.NodeSystem;
+import io.craton.hsm.actors.system.WatchedMailbox;
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.health.Backlog;
+import io.craton.hsm.core.health.HealthReport;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/**
+ * Sends this node's {@link HealthReport} to the other nodes, and collects theirs. Reports take the same connections and
+ * threads as requests to tokens, so they stop when those do. Thread-safe; no method blocks.
+ */
+public final class HealthExchange {
+    private static final String ACTOR_NAME = "health";
+
+    /** Every report of this many is padded, to find links that lose only large packets. */
+    private static final int PADDED_EVERY = 16;
+
+    /** Larger than a jumbo frame. */
+    private static final Octets PADDING = Octets.wrap(new byte[10_000]);
+
+    /** A report, with bytes that have no meaning. */
+    public record Envelope(HealthReport report, Octets padding) implements ClusterMessage {}
+
+    private final NodeSystem system;
+    private final Function<String, ActorRef<Envelope>> others;
+    private final Map<String, HealthReport> received = new ConcurrentHashMap<>();
+    private final AtomicLong sent = new AtomicLong();
+
+    private HealthExchange(NodeSystem system) {
+        this.system = system;
+        this.others = system.actorsNamed(ACTOR_NAME);
+    }
+
+    /** Starts the actor that receives reports. It ends with the system. */
+    public static HealthExchange start(NodeSystem system) {
+        HealthExchange exchange = new HealthExchange(system);
+        var _ = system.spawn(ACTOR_NAME, Behaviors.receiveMessage((Envelope it) -> {
+            exchange.receive(it.report());
+            return Behaviors.same();
+        }));
+        return exchange;
+    }
+
+    private void receive(HealthReport report) {
+        if (peers().contains(report.node())) {
+            received.put(report.node(), report);
+        }
+    }
+
+    public void send(HealthReport report) {
+        Envelope envelope = new Envelope(report, sent.incrementAndGet() % PADDED_EVERY == 0 ? PADDING : Octets.EMPTY);
+        peers().forEach(node -> others.apply(node).tell(envelope));
+    }
+
+    private List<String> peers() {
+        return system.settings().names().stream()
+                .filter(node -> !node.equals(system.settings().self()))
+                .toList();
+    }
+
+    /** The latest report of each node that has sent any since the previous call. */
+    public List<HealthReport> takeReports() {
+        return received.keySet().stream()
+                .flatMap(node -> Optional.ofNullable(received.remove(node)).stream())
+                .toList();
+    }
+
+    /** The actors of this node for which messages are waiting. */
+    public List<Backlog> backlogs() {
+        return WatchedMailbox.backlogs(system.system());
+    }
+}
