@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli.client;
 
+import io.craton.hsm.core.Background;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.outbound.Deadline;
 import io.craton.hsm.core.tls.NodeCredential;
@@ -103,16 +104,16 @@ final class ApiTransport {
     ApiReply exchange(String endpoint, Request request, Map<String, String> headers)
             throws CliException, NoAnswerException {
         boolean isConnected = false;
+        HttpsURLConnection connection;
+        try {
+            connection = open(endpoint, request);
+        } catch (IOException e) {
+            throw explain(endpoint, e, false);
+        }
         try (Deadline deadline = Deadline.after(request.timeout())) {
-            HttpsURLConnection connection = open(endpoint, request);
             headers.forEach(connection::setRequestProperty);
             Duration setUp = Collections.min(List.of(request.timeout(), SET_UP_TIMEOUT));
-            var _ = Deadline.within(
-                    setUp,
-                    it -> it.call(() -> {
-                        connection.connect();
-                        return connection;
-                    }));
+            var _ = Deadline.within(setUp, it -> it.call(() -> connect(connection)));
             requireUnrevoked(connection, endpoint);
             isConnected = true;
             Optional<ApiReply> reply = deadline.call(() -> send(connection, request, endpoint));
@@ -122,8 +123,18 @@ final class ApiTransport {
                             endpoint + " sent a response of more than " + MAX_RESPONSE_BYTES + " bytes")),
                     request.path());
         } catch (IOException e) {
+            // The time may have run out between two steps, while nothing waited on the connection.
+            Background.NOW.execute(connection::disconnect);
             throw explain(endpoint, e, isConnected);
         }
+    }
+
+    private static HttpsURLConnection connect(HttpsURLConnection connection) throws IOException {
+        connection.connect();
+        if (Thread.currentThread().isInterrupted()) {
+            connection.disconnect();
+        }
+        return connection;
     }
 
     /** @param keys in the form of {@link NodeCredential#key} */
