@@ -6,6 +6,7 @@ import io.craton.hsm.core.application.JwtIssuer;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.id.SlotSet;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.EnrolledClients;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -114,7 +115,7 @@ public final class AllowList {
 
     /** Whether a TLS handshake may accept this certificate without a CA. {@link #admit} decides on its holder. */
     public boolean isEnrolled(X509Certificate certificate) {
-        Instant now = Instant.now();
+        Instant now = TimeOfDay.CLOCK.instant();
         return !now.isBefore(certificate.getNotBefore().toInstant())
                 && !now.isAfter(certificate.getNotAfter().toInstant())
                 && EnrolledClients.applicationFingerprint(certificate)

@@ -1,7 +1,11 @@
 package io.craton.hsm.auth.oidc;
 
 import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.KeySourceException;
 import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.source.JWKSetBasedJWKSource;
+import com.nimbusds.jose.jwk.source.JWKSetCacheRefreshEvaluator;
+import com.nimbusds.jose.jwk.source.JWKSetSource;
 import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
 import com.nimbusds.jose.proc.JWSKeySelector;
@@ -73,6 +77,10 @@ public final class OidcProvider implements ProviderCheck, AutoCloseable {
 
     OidcSettings settings() {
         return settings;
+    }
+
+    Instant now() {
+        return clock.instant();
     }
 
     ProviderHttp http() {
@@ -161,12 +169,28 @@ public final class OidcProvider implements ProviderCheck, AutoCloseable {
                     .rateLimited(Math.min(
                             FETCH_INTERVAL.toMillis(),
                             settings.timing().keyAge().toMillis() / 2));
-            return settings.timing().outage().isZero()
+            JWKSource<SecurityContext> built = settings.timing().outage().isZero()
                     ? builder.outageTolerant(false).build()
                     : builder.outageTolerant(settings.timing().outage().toMillis())
                             .build();
+            return new JWKSetBasedJWKSource<>(
+                    new Timed(((JWKSetBasedJWKSource<SecurityContext>) built).getJWKSetSource(), clock));
         } catch (MalformedURLException e) {
             throw new IllegalArgumentException("invalid JWKS address: " + address, e);
+        }
+    }
+
+    /** Ages the cached keys by a given clock, instead of that of the machine. */
+    private record Timed(JWKSetSource<SecurityContext> cache, Clock clock) implements JWKSetSource<SecurityContext> {
+        @Override
+        public JWKSet getJWKSet(JWKSetCacheRefreshEvaluator refresh, long machineMillis, SecurityContext context)
+                throws KeySourceException {
+            return cache.getJWKSet(refresh, clock.millis(), context);
+        }
+
+        @Override
+        public void close() throws IOException {
+            cache.close();
         }
     }
 

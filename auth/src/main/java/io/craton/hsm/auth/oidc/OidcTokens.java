@@ -16,6 +16,7 @@ import com.nimbusds.oauth2.sdk.id.Issuer;
 import com.nimbusds.openid.connect.sdk.Nonce;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponseParser;
+import com.nimbusds.openid.connect.sdk.claims.ClaimsSet;
 import com.nimbusds.openid.connect.sdk.claims.IDTokenClaimsSet;
 import com.nimbusds.openid.connect.sdk.claims.LogoutTokenClaimsSet;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
@@ -26,6 +27,9 @@ import io.craton.hsm.auth.Identity.ProviderSession;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.SignInRefusal.Reason;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +45,9 @@ final class OidcTokens {
     static final int MAX_TOKEN_CHARS = 64 * 1024;
     static final int MAX_GROUPS = 1_000;
     private static final int MAX_CLAIM_CHARS = 1_024;
+
+    /** The SDK compares times with the clock of the machine, so {@link #checkTimes} does that instead. */
+    private static final int ANY_SKEW = Integer.MAX_VALUE;
 
     private final OidcProvider provider;
 
@@ -89,8 +96,9 @@ final class OidcTokens {
         try {
             IDTokenValidator validator =
                     new IDTokenValidator(issuer(), provider.clientId(), provider.keySelector(), null);
-            validator.setMaxClockSkew(skewSeconds());
+            validator.setMaxClockSkew(ANY_SKEW);
             IDTokenClaimsSet claims = validator.validate(token, nonce);
+            checkTimes(claims);
             return identified(claims);
         } catch (BadJOSEException e) {
             return Identification.refused(Reason.TOKEN_REFUSED, String.valueOf(e.getMessage()));
@@ -165,8 +173,10 @@ final class OidcTokens {
         try {
             LogoutTokenValidator validator =
                     new LogoutTokenValidator(issuer(), provider.clientId(), provider.keySelector(), null);
-            validator.setMaxClockSkew(skewSeconds());
-            return validator.validate(JWTParser.parse(token));
+            validator.setMaxClockSkew(ANY_SKEW);
+            LogoutTokenClaimsSet claims = validator.validate(JWTParser.parse(token));
+            checkTimes(claims);
+            return claims;
         } catch (java.text.ParseException e) {
             throw new BadJOSEException("cannot parse the logout token", e);
         } catch (JOSEException e) {
@@ -178,8 +188,20 @@ final class OidcTokens {
         return new Issuer(provider.settings().issuer().toString());
     }
 
-    private int skewSeconds() {
-        return (int) provider.settings().timing().skew().toSeconds();
+    /** The SDK has checked that the required claims are present. */
+    private void checkTimes(ClaimsSet claims) throws BadJOSEException {
+        Instant now = provider.now();
+        Duration skew = provider.settings().timing().skew();
+        Date expires = claims.getDateClaim("exp");
+        if (expires != null && !now.minus(skew).isBefore(expires.toInstant())) {
+            throw new BadJOSEException("the token has expired");
+        }
+        for (String start : List.of("iat", "nbf")) {
+            Date begins = claims.getDateClaim(start);
+            if (begins != null && now.plus(skew).isBefore(begins.toInstant())) {
+                throw new BadJOSEException(start + ": the token is not valid yet");
+            }
+        }
     }
 
     /** The scopes to request. {@code openid} makes the request a sign-in. */

@@ -24,6 +24,10 @@ public interface OperatorState {
     final class OperatorStateUnavailableException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
+        public OperatorStateUnavailableException(String message) {
+            super(message);
+        }
+
         public OperatorStateUnavailableException(String message, Throwable cause) {
             super(message, cause);
         }

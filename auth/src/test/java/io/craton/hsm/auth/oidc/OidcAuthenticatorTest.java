@@ -44,6 +44,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Token validation, against a provider that can return any token. */
 @Timeout(60)
@@ -136,6 +138,19 @@ final class OidcAuthenticatorTest {
         refusedWith(claims -> claims.claim("groups", List.of("staff", 7)), "claim groups");
         refusedWith(claims -> claims.claim("groups", Map.of("staff", true)), "claim groups");
         refusedWith(claims -> claims.claim("groups", Collections.nCopies(1_001, "g")), "claim groups");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-100, 100})
+    void judgesTokensByItsClockAndNotByThatOfTheMachine(int days) throws Exception {
+        Clock cluster = Clock.offset(Clock.systemUTC(), Duration.ofDays(days));
+        provider.close();
+        provider = new OidcProvider(settings(TIMING), cluster);
+        oidc = new OidcAuthenticator(provider, new SecureRandom());
+
+        acceptedWith(claims -> claims.issueTime(Date.from(cluster.instant()))
+                .expirationTime(Date.from(cluster.instant().plusSeconds(300))));
+        refusedWith(claims -> claims, days > 0 ? "expired" : "not valid yet");
     }
 
     @Test

@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 
 /** Computes the cluster time from the clocks of the voters, of which one may be wrong by any amount. */
 public final class ClockVote {
-    /** Two clocks that are this close confirm each other. The dates of keys are whole days. */
+    /** Two clocks that are this close confirm each other.  The later one is taken, so that nothing is valid for too long. */
     public static final Duration TOLERANCE = Duration.ofHours(1);
 
     private ClockVote() {}

@@ -3,6 +3,7 @@ package io.craton.hsm.core.tls;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -12,9 +13,13 @@ abstract class ExtendedTrust extends X509ExtendedTrustManager {
         void run(X509Certificate[] chain) throws CertificateException;
     }
 
-    private final X509ExtendedTrustManager authorities;
+    private final Supplier<X509ExtendedTrustManager> authorities;
 
     ExtendedTrust(X509ExtendedTrustManager authorities) {
+        this(() -> authorities);
+    }
+
+    ExtendedTrust(Supplier<X509ExtendedTrustManager> authorities) {
         this.authorities = authorities;
     }
 
@@ -24,40 +29,40 @@ abstract class ExtendedTrust extends X509ExtendedTrustManager {
 
     @Override
     public final void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        check(chain, true, it -> authorities.checkClientTrusted(it, authType));
+        check(chain, true, it -> authorities.get().checkClientTrusted(it, authType));
     }
 
     @Override
     public final void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
             throws CertificateException {
-        check(chain, true, it -> authorities.checkClientTrusted(it, authType, socket));
+        check(chain, true, it -> authorities.get().checkClientTrusted(it, authType, socket));
     }
 
     @Override
     public final void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        check(chain, true, it -> authorities.checkClientTrusted(it, authType, engine));
+        check(chain, true, it -> authorities.get().checkClientTrusted(it, authType, engine));
     }
 
     @Override
     public final void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        check(chain, false, it -> authorities.checkServerTrusted(it, authType));
+        check(chain, false, it -> authorities.get().checkServerTrusted(it, authType));
     }
 
     @Override
     public final void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
             throws CertificateException {
-        check(chain, false, it -> authorities.checkServerTrusted(it, authType, socket));
+        check(chain, false, it -> authorities.get().checkServerTrusted(it, authType, socket));
     }
 
     @Override
     public final void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        check(chain, false, it -> authorities.checkServerTrusted(it, authType, engine));
+        check(chain, false, it -> authorities.get().checkServerTrusted(it, authType, engine));
     }
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return authorities.getAcceptedIssuers();
+        return authorities.get().getAcceptedIssuers();
     }
 }

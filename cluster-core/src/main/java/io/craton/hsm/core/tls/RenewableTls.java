@@ -1,5 +1,6 @@
 package io.craton.hsm.core.tls;
 
+import io.craton.hsm.core.time.TimeOfDay;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,12 +107,12 @@ public final class RenewableTls {
         this.checkedNanos = nanos.getAsLong();
         this.triedNanos = checkedNanos;
         this.loaded = clock.instant();
-        this.material = TlsMaterial.read(use, files, loaded, profile, this::withClients);
+        this.material = TlsMaterial.read(use, files, clock, profile, this::withClients);
     }
 
     /** @throws TlsFilesException if the files cannot be used; see {@link TlsMaterial} */
     public static RenewableTls open(TlsUse use, TlsFiles files, Listener listener) {
-        return new RenewableTls(use, files, listener, InstantSource.system(), System::nanoTime);
+        return new RenewableTls(use, files, listener, TimeOfDay.CLOCK, System::nanoTime);
     }
 
     /** Except for {@link TlsUse#NODE}: also accepts these client certificates, which need not have a CA. */
@@ -170,7 +171,7 @@ public final class RenewableTls {
     private void load() {
         Instant now = clock.instant();
         try {
-            material = TlsMaterial.read(use, files, now, profile, this::withClients);
+            material = TlsMaterial.read(use, files, clock, profile, this::withClients);
             loaded = now;
             refusal = null;
             listener.renewed(use, material);

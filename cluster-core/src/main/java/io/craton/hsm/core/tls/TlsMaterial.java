@@ -3,18 +3,16 @@ package io.craton.hsm.core.tls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.CertPathValidator;
 import java.security.cert.CertificateFactory;
-import java.security.cert.PKIXBuilderParameters;
 import java.security.cert.PKIXParameters;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509CRL;
-import java.security.cert.X509CertSelector;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Date;
@@ -23,11 +21,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /** TLS material that was read completely and checked for consistency. Immutable. */
@@ -50,6 +46,7 @@ public final class TlsMaterial {
             List<X509Certificate> chain,
             PrivateKey key,
             List<X509Certificate> authorities,
+            InstantSource clock,
             NodeProfile profile,
             UnaryOperator<X509ExtendedTrustManager> extend) {
         this.chain = chain;
@@ -57,7 +54,7 @@ public final class TlsMaterial {
         this.key = key;
         this.profile = profile;
         try {
-            this.trust = extend.apply(trust(authorities, files.revocationLists()));
+            this.trust = extend.apply(new DatedTrust(this.authorities, revocationLists(files), clock));
             this.context = SSLContext.getInstance("TLSv1.3");
             context.init(new KeyManager[] {new CurrentKeyManager(() -> this)}, new TrustManager[] {trust}, null);
         } catch (GeneralSecurityException | IOException e) {
@@ -75,9 +72,10 @@ public final class TlsMaterial {
     static TlsMaterial read(
             TlsUse use,
             TlsFiles files,
-            Instant now,
+            InstantSource clock,
             NodeProfile profile,
             UnaryOperator<X509ExtendedTrustManager> extend) {
+        Instant now = clock.instant();
         List<X509Certificate> authorities = PemFiles.certificates(files.authorities());
         List<X509Certificate> chain = PemFiles.certificates(files.certificate());
         checkTimes(files.certificate(), chain, now);
@@ -86,7 +84,13 @@ public final class TlsMaterial {
             checkIssuer(files, chain, authorities, now);
         }
         return new TlsMaterial(
-                files, chain, PemFiles.privateKey(files.privateKey(), chain.getFirst()), authorities, profile, extend);
+                files,
+                chain,
+                PemFiles.privateKey(files.privateKey(), chain.getFirst()),
+                authorities,
+                clock,
+                profile,
+                extend);
     }
 
     private static void checkTimes(Path file, List<X509Certificate> certificates, Instant now) {
@@ -131,36 +135,12 @@ public final class TlsMaterial {
         }
     }
 
-    private static X509ExtendedTrustManager trust(List<X509Certificate> authorities, List<Path> revocationLists)
-            throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance("PKCS12");
-        store.load(null, null);
-        for (int i = 0; i < authorities.size(); i++) {
-            store.setCertificateEntry("ca-" + i, authorities.get(i));
-        }
-        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-        if (revocationLists.isEmpty()) {
-            factory.init(store);
-        } else {
-            factory.init(new CertPathTrustManagerParameters(withRevocation(store, revocationLists)));
-        }
-        return Stream.of(factory.getTrustManagers())
-                .filter(X509ExtendedTrustManager.class::isInstance)
-                .map(X509ExtendedTrustManager.class::cast)
-                .findFirst()
-                .orElseThrow(() -> new GeneralSecurityException("this JDK has no X.509 trust manager"));
-    }
-
-    /** The JDK accepts a list for 15 minutes after it expires. */
-    private static PKIXBuilderParameters withRevocation(KeyStore authorities, List<Path> revocationLists)
-            throws GeneralSecurityException, IOException {
+    private static List<X509CRL> revocationLists(TlsFiles files) throws GeneralSecurityException, IOException {
         List<X509CRL> lists = new ArrayList<>();
-        for (Path file : revocationLists) {
+        for (Path file : files.revocationLists()) {
             lists.addAll(RevocationList.readAll(file));
         }
-        PKIXBuilderParameters parameters = new PKIXBuilderParameters(authorities, new X509CertSelector());
-        RevocationList.require(parameters, lists);
-        return parameters;
+        return List.copyOf(lists);
     }
 
     /** The context for incoming and outgoing connections. Its sessions cannot be resumed with other material. */

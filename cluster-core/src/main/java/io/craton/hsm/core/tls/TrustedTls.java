@@ -1,13 +1,16 @@
 package io.craton.hsm.core.tls;
 
-import java.io.IOException;
+import io.craton.hsm.core.time.TimeOfDay;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** Creates TLS contexts for calls to servers that need no client certificate. */
@@ -22,18 +25,19 @@ public final class TrustedTls {
     /** @param random null for the generator of the JDK */
     public static SSLContext of(Set<X509Certificate> authorities, @Nullable SecureRandom random) {
         try {
-            KeyStore anchors = KeyStore.getInstance("PKCS12");
-            anchors.load(null, null);
-            for (X509Certificate authority : authorities) {
-                anchors.setCertificateEntry("authority-" + anchors.size(), authority);
-            }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-            trust.init(authorities.isEmpty() ? null : anchors);
+            TrustManager trust = new DatedTrust(
+                    authorities.isEmpty() ? ofPlatform() : Set.copyOf(authorities), List.of(), TimeOfDay.CLOCK);
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), random);
+            context.init(null, new TrustManager[] {trust}, random);
             return context;
-        } catch (GeneralSecurityException | IOException e) {
+        } catch (GeneralSecurityException e) {
             throw new IllegalStateException("cannot set up TLS", e);
         }
+    }
+
+    private static List<X509Certificate> ofPlatform() throws GeneralSecurityException {
+        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+        factory.init((KeyStore) null);
+        return List.of(((X509TrustManager) factory.getTrustManagers()[0]).getAcceptedIssuers());
     }
 }

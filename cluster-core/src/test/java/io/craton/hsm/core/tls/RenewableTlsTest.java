@@ -1,6 +1,7 @@
 package io.craton.hsm.core.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -200,6 +202,32 @@ class RenewableTlsTest {
         afterAChange(tls);
         tls.trustManager().checkClientTrusted(peer, "EC");
         assertThat(tls.trustManager().getAcceptedIssuers()).hasSize(2);
+    }
+
+    @Test
+    void judgesPeersAndRevocationListsByItsClockAndNotByThatOfTheMachine() throws CertificateException {
+        X509Certificate[] peer = {in(authority.issue("peer").certificate())};
+        X509TrustManager withList = open(
+                        TlsUse.GATEWAY,
+                        new TlsFiles(
+                                files.authorities(),
+                                files.certificate(),
+                                files.privateKey(),
+                                List.of(authority.revoke())))
+                .trustManager();
+        X509TrustManager withoutList = open().trustManager();
+        Instant start = Instant.now();
+
+        now = start;
+        withList.checkClientTrusted(peer, "EC");
+        now = start.plus(Duration.ofHours(30));
+        withoutList.checkClientTrusted(peer, "EC");
+        assertThatExceptionOfType(CertificateException.class).isThrownBy(() -> withList.checkClientTrusted(peer, "EC"));
+        for (int days : List.of(-3, 3)) {
+            now = start.plus(Duration.ofDays(days));
+            assertThatExceptionOfType(CertificateException.class)
+                    .isThrownBy(() -> withoutList.checkClientTrusted(peer, "EC"));
+        }
     }
 
     @Test

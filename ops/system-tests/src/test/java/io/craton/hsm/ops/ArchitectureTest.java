@@ -21,6 +21,7 @@ import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.hsm.StageClock;
 import io.craton.hsm.core.secret.SealedMaterial;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.crypto.CryptoModule;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -230,6 +231,31 @@ class ArchitectureTest {
                 .check(classes);
     }
 
+    /** Everything else reads {@link TimeOfDay}, so that one wrong clock decides nothing. */
+    @Test
+    void letsANodeReadTheClockOfItsMachineOnlyInTheListedClasses() {
+        String reads = "java.lang.System.currentTimeMillis\\(\\)|java.time.\\w+.now\\((java.time.ZoneId)?\\)"
+                + "|java.time.(Clock|InstantSource).(system|tick[A-Z])\\w*\\(.*|java.util.(Date|GregorianCalendar).<init>\\(\\)"
+                + "|java.util.Calendar.getInstance\\(.*|java.security.cert.X509Certificate.checkValidity\\(\\)"
+                + "|javax.net.ssl.TrustManagerFactory.getInstance\\(.*";
+        String allowed = "TimeOfDay|DatedTrust|TrustedTls"
+                // They pass the clock to the vote, or compare it with the result.
+                + "|ServingParts|ClockCheck|ClockMetrics"
+                // They work with times that the operating system has set.
+                + "|LocalNode|DirectoryStore|TokenBackupFiles|CheckedFile"
+                // They only note the time.
+                + "|CryptoStart|BackendTests|ModuleRandom|NodeBundle";
+        noClasses()
+                .that(not(resideInAnyPackage(
+                        ROOT + "ops.cli..", ROOT + "ops.cert..", ROOT + "kubernetes..", SETUP_PROGRAM)))
+                .and(not(nameMatching(".*\\.(DeviceServer|" + allowed + ")(\\$.*)?")))
+                .should()
+                .accessTargetWhere(describe(
+                        "it reads the clock of the machine",
+                        access -> access.getTarget().getFullName().matches(reads)))
+                .check(classes);
+    }
+
     /** All modules read PEM files through the same code. */
     @Test
     void keepsEverythingButTheJdkOutOfTlsMaterial() {
@@ -238,7 +264,8 @@ class ArchitectureTest {
                 .should()
                 .onlyDependOnClassesThat(resideInAnyPackage(ROOT + "core.tls..", "java..", "javax..", "org.jspecify..")
                         // It only wraps the JDK's digest.
-                        .or(equivalentTo(Sha256.class)))
+                        .or(equivalentTo(Sha256.class))
+                        .or(equivalentTo(TimeOfDay.class)))
                 .check(classes);
     }
 

@@ -8,10 +8,12 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.time.ClusterTime;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.keys.KeyGrants;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.ResidentSessions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -107,5 +109,10 @@ public final class KmsAccess {
 
     void closeIdle(Duration idle) {
         sessions.closeIdle(idle);
+    }
+
+    /** @throws Refusal UNAVAILABLE while this node does not know the cluster time */
+    public Instant now() {
+        return TimeOfDay.agreedOnly(time).instant();
     }
 }

@@ -4,6 +4,7 @@ import io.craton.hsm.auth.application.Admission;
 import io.craton.hsm.auth.application.AdmissionControl;
 import io.craton.hsm.auth.application.AllowList;
 import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.OpenConnections;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
@@ -215,7 +216,10 @@ public final class GatewayServer implements AutoCloseable {
      * another node.
      */
     private void acceptRemote(SocketChannel client, NetworkSettings network, OpenConnections open) throws IOException {
-        if (open.isFull()) {
+        // A node that is cut off still answers probes, and gives access to no private or secret key.
+        boolean canCheckCertificates =
+                TimeOfDay.CLOCK.isAgreed() || service.settings().isCutOff().getAsBoolean();
+        if (open.isFull() || !canCheckCertificates) {
             service.counters().connectionsRefused.increment();
             client.close();
             return;

@@ -1,6 +1,7 @@
 package io.craton.hsm.raft.replica;
 
 import io.craton.hsm.core.lease.TermRound;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.RaftSettings;
@@ -27,7 +28,6 @@ import io.craton.hsm.raft.workaround.RatisChannels;
 import io.craton.hsm.raft.workaround.RatisLog;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -307,7 +307,7 @@ final class RatisServer implements AutoCloseable {
                 && replica.health().damage().isEmpty()) {
             try {
                 directory.recovered(replica.group(), replica.raftGroup().getUuid());
-                replica.health().endRebuild(Instant.now());
+                replica.health().endRebuild(TimeOfDay.CLOCK.instant());
                 replica.endRecovery();
                 LOG.info("the local replica of {} has recovered", replica.group());
             } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.craton.hsm.raft.replica;
 
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.raft.StorageStatus;
 import io.craton.hsm.raft.storage.DamagedException;
 import java.io.IOException;
@@ -65,7 +66,7 @@ final class Scrubber implements AutoCloseable {
     /** Checks every replica once, and reports damage to it. Blocks. */
     void pass() {
         replicas.forEach(this::scrub);
-        lastPass = Instant.now();
+        lastPass = TimeOfDay.CLOCK.instant();
         passes.incrementAndGet();
     }
 

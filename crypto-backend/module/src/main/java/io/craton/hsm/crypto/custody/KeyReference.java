@@ -7,9 +7,9 @@ import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.device.DeviceEntry;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.cryptoki.DeviceKey;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -70,7 +70,7 @@ record KeyReference(String label, Attributes key) {
     /** For an object that no ledger records. The label has the time, so that what a crash leaves can be removed. */
     static String temporaryLabel() {
         return TEMPORARY_PREFIX
-                + "%08x".formatted(Instant.now().getEpochSecond())
+                + "%08x".formatted(TimeOfDay.CLOCK.instant().getEpochSecond())
                 + random(7).toHex();
     }
 
@@ -86,7 +86,8 @@ record KeyReference(String label, Attributes key) {
         int start = TEMPORARY_PREFIX.length();
         return isOwn(label)
                 && !isPermanent(label)
-                && Instant.now().getEpochSecond() - Long.parseLong(label, start, start + 8, 16) > TEMPORARY_SECONDS;
+                && TimeOfDay.CLOCK.instant().getEpochSecond() - Long.parseLong(label, start, start + 8, 16)
+                        > TEMPORARY_SECONDS;
     }
 
     static Octets random(int length) {

@@ -4,6 +4,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import io.craton.hsm.core.Background;
+import io.craton.hsm.core.time.TimeOfDay;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
@@ -57,7 +58,8 @@ public final class LogLevels {
     /** Replaces any earlier change of the component. */
     public synchronized void set(Component component, Level level, Duration duration) {
         reset(component);
-        Change change = new Change(logger(component).getLevel(), Instant.now().plus(duration));
+        Change change = new Change(
+                logger(component).getLevel(), TimeOfDay.CLOCK.instant().plus(duration));
         changes.put(component, change);
         logger(component).setLevel(level);
         Background.after(duration).execute(() -> expire(component, change));

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.admin;
 
 import io.craton.hsm.actors.admin.NodeAnswer;
+import io.craton.hsm.core.time.TimeOfDay;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -53,8 +54,7 @@ public final class TrafficRecorder implements AutoCloseable {
 
     /** @param nodes the last known status of all nodes; must not block */
     public static TrafficRecorder start(Path dataDirectory, Supplier<List<NodeAnswer>> nodes) {
-        TrafficRecorder recorder =
-                new TrafficRecorder(dataDirectory.resolve(TrafficFile.NAME), nodes, InstantSource.system());
+        TrafficRecorder recorder = new TrafficRecorder(dataDirectory.resolve(TrafficFile.NAME), nodes, TimeOfDay.CLOCK);
         var _ = recorder.sampling.scheduleWithFixedDelay(
                 recorder::sample, 0, SAMPLE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         return recorder;

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.monitor;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.agreed.AgreedState;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.keys.RotationScheduler;
 import io.craton.hsm.ops.alerts.Alert;
 import io.craton.hsm.ops.alerts.AlertBoard;
@@ -186,7 +187,7 @@ public final class AlertMonitor implements AutoCloseable {
         }
         evaluated = inputs;
         evaluatedNanos = nanos;
-        Instant now = Instant.now();
+        Instant now = TimeOfDay.CLOCK.instant();
         ClusterView cluster = ClusterView.of(clusterName, self, nodes, List.of(), node.sealedNodes());
 
         isMetaLeader = leadsMeta(cluster);
@@ -237,10 +238,7 @@ public final class AlertMonitor implements AutoCloseable {
         }
         node.admin()
                 .flatMap(admin -> ClockCheck.of(
-                        self,
-                        admin.time(),
-                        Instant.now(),
-                        cluster.failureTolerance().quorum()))
+                        self, admin.time(), cluster.failureTolerance().quorum()))
                 .ifPresent(found::add);
         found.addAll(rejections.check(rejectedCalls.get(), nanos));
         found.addAll(ClusterChecks.ofAudit(node.audit().problems(), cluster));
@@ -248,7 +246,9 @@ public final class AlertMonitor implements AutoCloseable {
     }
 
     private List<Finding> replicaFindings() {
-        return node.storage().map(it -> storage.ofReplicas(it, Instant.now())).orElse(List.of());
+        return node.storage()
+                .map(it -> storage.ofReplicas(it, TimeOfDay.CLOCK.instant()))
+                .orElse(List.of());
     }
 
     /** The alerts of the whole cluster. Those that several nodes report are combined. */

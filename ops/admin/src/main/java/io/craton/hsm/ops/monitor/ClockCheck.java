@@ -13,13 +13,17 @@ final class ClockCheck {
 
     private ClockCheck() {}
 
+    static Optional<Finding> of(String node, ClusterTime time, boolean hasQuorum) {
+        return of(node, time, Instant.now(), hasQuorum);
+    }
+
     /** Without a quorum, a node may have no other clock to compare with, which is not the fault of its clock. */
     static Optional<Finding> of(String node, ClusterTime time, Instant own, boolean hasQuorum) {
         if (!time.isAgreed()) {
             return Optional.of(Finding.local(
                             AlertKind.CLOCK_SKEW,
                             node,
-                            "No other node confirms its clock, so it refuses keys with dates."))
+                            "No other node confirms its clock, so it refuses credentials and keys with dates."))
                     .filter(_ -> hasQuorum);
         }
         Duration skew = Duration.between(time.instant(), own);

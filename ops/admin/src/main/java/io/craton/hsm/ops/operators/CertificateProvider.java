@@ -11,10 +11,10 @@ import io.craton.hsm.auth.SecondFactorPolicy;
 import io.craton.hsm.auth.certificate.CertificateAuthenticator;
 import io.craton.hsm.auth.certificate.CertificateSettings;
 import io.craton.hsm.auth.settings.AccessRules;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.ops.config.NodeConfiguration.Admin;
 import java.security.cert.X509Certificate;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,7 +43,7 @@ public record CertificateProvider(
     public static CertificateProvider of(Admin admin, OperatorSettingsService service) {
         AccessRules rules = service.lastKnown();
         return new CertificateProvider(
-                new CertificateAuthenticator(() -> settings(admin), service.certificates()::current, Clock.systemUTC()),
+                new CertificateAuthenticator(() -> settings(admin), service.certificates()::current, TimeOfDay.CLOCK),
                 rules.mapping(NAME),
                 rules.settings().policy().secondFactorOf(NAME),
                 rules.revision());

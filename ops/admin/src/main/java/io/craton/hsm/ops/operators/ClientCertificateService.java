@@ -13,6 +13,7 @@ import io.craton.hsm.auth.certificate.UsedCertificates.Used;
 import io.craton.hsm.auth.certificate.UsedCertificatesCodec;
 import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.members.AgreedJournal;
@@ -115,7 +116,7 @@ public final class ClientCertificateService {
         }
         List<Used> noted =
                 pending.stream().limit(UsedCertificates.MAX_CERTIFICATES).toList();
-        UsedCertificates added = new UsedCertificates(noted, System.currentTimeMillis());
+        UsedCertificates added = new UsedCertificates(noted, TimeOfDay.CLOCK.millis());
         try {
             UsedCertificates latest = state.get().follow(TIMEOUT);
             known = noted.isEmpty() || !isChangedBy(latest, added)

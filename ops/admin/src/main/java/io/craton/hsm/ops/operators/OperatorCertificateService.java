@@ -9,6 +9,7 @@ import io.craton.hsm.auth.certificate.CertificateCodec;
 import io.craton.hsm.auth.certificate.CertificateEvent;
 import io.craton.hsm.auth.certificate.CertificateRegistry;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.formats.file.CheckedFile;
 import io.craton.hsm.ops.members.AgreedJournal;
 import io.craton.hsm.ops.operators.OperatorSettingsService.Following;
@@ -185,7 +186,7 @@ public final class OperatorCertificateService {
     public boolean isEnrolled(X509Certificate certificate) {
         return known.find(certificate)
                 .or(() -> current().find(certificate))
-                .filter(enrolled -> enrolled.isValid(System.currentTimeMillis()))
+                .filter(enrolled -> enrolled.isValid(TimeOfDay.CLOCK.millis()))
                 .isPresent();
     }
 

@@ -29,6 +29,7 @@ import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.audit.OperatorTrail;
@@ -61,6 +62,10 @@ public final class OperatorSignInService implements AutoCloseable {
     /** The provider name under which one-time codes are counted. */
     private static final String CODE = "code";
 
+    /** Sign-ins and approvals are neither judged nor swept by a clock that may be wrong. */
+    public static final Clock CLOCK =
+            TimeOfDay.agreedOnly(TimeOfDay.CLOCK, () -> new OperatorStateUnavailableException(TimeOfDay.UNKNOWN));
+
     /** A password provider and its role mapping. */
     public record PasswordProvider(Authenticator<NameAndPassword> authenticator, RoleMapping mapping) {}
 
@@ -87,7 +92,7 @@ public final class OperatorSignInService implements AutoCloseable {
             ClusterKey clusterKey,
             OperatorTrail trail) {
         return new OperatorSignInService(
-                state, clusterKey, new ProviderPool(configuration, settings, store), Clock.systemUTC(), trail);
+                state, clusterKey, new ProviderPool(configuration, settings, store), CLOCK, trail);
     }
 
     /** Takes ownership of {@code inForce}. */

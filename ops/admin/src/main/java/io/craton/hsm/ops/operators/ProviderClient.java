@@ -6,13 +6,13 @@ import io.craton.hsm.auth.ldap.LdapSettings;
 import io.craton.hsm.auth.oidc.OidcSettings;
 import io.craton.hsm.auth.settings.ProviderDefinition;
 import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.ops.config.ApiSettings;
 import io.craton.hsm.ops.config.NodeConfiguration.Directory;
 import io.craton.hsm.ops.config.NodeConfiguration.OpenId;
 import java.security.cert.X509Certificate;
-import java.time.Clock;
 import java.util.Set;
 
 /** This node's client for one provider, with the provider's secret. Thread-safe. */
@@ -70,7 +70,7 @@ public sealed interface ProviderClient extends ProviderCheck, AutoCloseable {
                     authorities,
                     it.claims(),
                     it.timing());
-            return new Oidc(new OpenIdProvider(settings, Clock.systemUTC()), secret);
+            return new Oidc(new OpenIdProvider(settings, TimeOfDay.CLOCK), secret);
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.rest;
 
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.admin.TrafficHistory;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.backup.TokenBackupFiles;
@@ -57,7 +58,6 @@ import io.craton.hsm.ops.route.token.RecoveryResource;
 import io.craton.hsm.ops.route.token.SlotResource;
 import io.craton.hsm.ops.route.token.TokenResource;
 import io.craton.hsm.ops.route.token.UnattendedResource;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -77,7 +77,7 @@ public final class Api {
             TokenSessions sessions,
             Supplier<Text> metrics,
             String version) {
-        return routes(configuration, node, sessions, metrics, version, new TrafficHistory(InstantSource.system()));
+        return routes(configuration, node, sessions, metrics, version, new TrafficHistory(TimeOfDay.CLOCK));
     }
 
     /**

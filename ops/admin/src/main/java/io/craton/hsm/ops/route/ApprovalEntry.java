@@ -5,6 +5,7 @@ import io.craton.hsm.auth.approval.ChangeRequest;
 import io.craton.hsm.auth.approval.ChangeRequest.Progress;
 import io.craton.hsm.auth.approval.ChangeText;
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.approvals.ApprovalExecutor.Result;
 import io.craton.hsm.ops.approvals.ApprovalService.StoredRequest;
 import java.util.List;
@@ -70,7 +71,7 @@ public record ApprovalEntry(
                         .toList(),
                 OperatorEntry.time(request.askedMillis()),
                 OperatorEntry.time(request.untilMillis()),
-                request.isOpen(System.currentTimeMillis()),
+                request.isOpen(TimeOfDay.CLOCK.millis()),
                 outdated ? "outdated" : state(request),
                 response,
                 failure,

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.craton.hsm.core.audit.Checkpoint;
 import io.craton.hsm.core.audit.Link;
 import io.craton.hsm.core.outbound.BoundedHttp;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.formats.record.AuditRecord;
 import io.craton.hsm.formats.record.OtlpLogs;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.security.cert.X509Certificate;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -87,7 +87,7 @@ public record OtlpCollector(String node, URI url, Set<X509Certificate> authoriti
 
         @Override
         public void send(Checkpoint.Signed checkpoint) {
-            waiting.addCheckpoint(checkpoint.text(), Clock.systemUTC().instant());
+            waiting.addCheckpoint(checkpoint.text(), TimeOfDay.CLOCK.instant());
         }
 
         @Override

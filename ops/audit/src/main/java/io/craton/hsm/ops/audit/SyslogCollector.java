@@ -3,11 +3,11 @@ package io.craton.hsm.ops.audit;
 import io.craton.hsm.core.audit.Checkpoint;
 import io.craton.hsm.core.audit.Link;
 import io.craton.hsm.core.outbound.Deadline;
+import io.craton.hsm.core.time.TimeOfDay;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
-import java.time.Clock;
 import java.time.Duration;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -106,7 +106,7 @@ public record SyslogCollector(String host, int port, SSLSocketFactory sockets, D
 
         @Override
         public void send(Checkpoint.Signed checkpoint) throws IOException {
-            out.write(SyslogMessage.ofCheckpoint(checkpoint, Clock.systemUTC().instant()));
+            out.write(SyslogMessage.ofCheckpoint(checkpoint, TimeOfDay.CLOCK.instant()));
         }
 
         @Override

@@ -33,6 +33,7 @@ import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
@@ -186,7 +187,7 @@ public final class ApplicationService implements AutoCloseable {
                 (address, reason) -> trail.refusedAnonymous(
                         address, Act.of("AuthenticateApplication"), "INVALID_CREDENTIAL", reason, ""),
                 LoggerFactory.getLogger(ApplicationService.class)::warn,
-                clock);
+                TimeOfDay.agreedOnly(TimeOfDay.CLOCK));
     }
 
     /** The registry that is in effect on this node. Before the import, it has the entries of the file. Does not block. */
@@ -215,7 +216,7 @@ public final class ApplicationService implements AutoCloseable {
 
     /** What {@link #change} would decide. Changes nothing. */
     public static Decision check(ApplicationRegistry registry, ApplicationCommand command) {
-        return decide(registry, command, new Author("", System.currentTimeMillis()));
+        return decide(registry, command, new Author("", TimeOfDay.CLOCK.millis()));
     }
 
     private static Decision decide(ApplicationRegistry registry, ApplicationCommand command, Author author) {

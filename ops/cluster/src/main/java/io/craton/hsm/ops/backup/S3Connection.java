@@ -6,6 +6,7 @@ import com.github.davidmoten.aws.lw.client.Request;
 import com.github.davidmoten.aws.lw.client.Response;
 import com.github.davidmoten.aws.lw.client.ResponseInputStream;
 import io.craton.hsm.core.outbound.BoundedHttp;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.core.tls.TrustedTls;
@@ -62,6 +63,7 @@ final class S3Connection implements AutoCloseable {
                 .credentials(credentials)
                 .baseUrlFactory((_, _) -> settings.bucketUrl())
                 .httpClient((url, method, headers, body, _, _) -> exchange(url, method, headers, body))
+                .clock(TimeOfDay.CLOCK::millis)
                 .retryMaxAttempts(ATTEMPTS)
                 .retryInitialInterval(RETRY_MILLIS, TimeUnit.MILLISECONDS)
                 .retryException(_ -> !Thread.currentThread().isInterrupted())

@@ -14,6 +14,7 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.secret.WrappedSecret;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.RestoreStep;
 import io.craton.hsm.core.token.StoredObject;
@@ -34,7 +35,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -172,7 +172,7 @@ public record TokenBackups(
                 TokenManifest.FORMAT,
                 cluster,
                 version,
-                Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
+                TimeOfDay.CLOCK.instant().truncatedTo(ChronoUnit.SECONDS).toString(),
                 identity.label(),
                 identity.serial(),
                 identity.minPinBytes(),

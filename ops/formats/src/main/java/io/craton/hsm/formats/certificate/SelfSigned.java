@@ -1,6 +1,7 @@
 package io.craton.hsm.formats.certificate;
 
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.core.x509.Extensions;
 import java.io.ByteArrayInputStream;
@@ -31,7 +32,7 @@ public final class SelfSigned {
     /** A client certificate that the cluster can enrol. */
     public static byte[] certificate(X500Principal issuer, X500Principal subject, KeyPair keys, Duration lifetime)
             throws GeneralSecurityException {
-        Instant now = Instant.now();
+        Instant now = TimeOfDay.CLOCK.instant();
         // A key may be certified several times.
         MessageDigest unique = Sha256.newDigest();
         unique.update(now.toString().getBytes(StandardCharsets.US_ASCII));

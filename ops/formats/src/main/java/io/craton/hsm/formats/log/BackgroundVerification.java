@@ -1,6 +1,7 @@
 package io.craton.hsm.formats.log;
 
 import io.craton.hsm.core.audit.NoteKey;
+import io.craton.hsm.core.time.TimeOfDay;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -46,7 +47,7 @@ public final class BackgroundVerification {
         if (status.state() == State.RUNNING) {
             throw new IllegalStateException("it is still verifying its log");
         }
-        Status running = new Status(State.RUNNING, Instant.now(), "", List.of());
+        Status running = new Status(State.RUNNING, TimeOfDay.CLOCK.instant(), "", List.of());
         status = running;
         Thread.ofPlatform().daemon().name("craton-audit-verification").start(() -> run(keys));
         return running;

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.node;
 
 import io.craton.hsm.actors.admin.AdminService;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.ops.admin.TrafficRecorder;
@@ -29,7 +30,6 @@ import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.TokenSessions;
 import java.io.IOException;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -79,7 +79,7 @@ final class AdminEndpoint implements AutoCloseable {
                     configuration.cluster().name(),
                     new SlotReadings(node),
                     () -> signIns(node, certificates),
-                    Clock.systemUTC());
+                    TimeOfDay.CLOCK);
             TokenSessions sessions = started.add(new TokenSessions(node));
             PrometheusExporter metrics = started.add(new PrometheusExporter(readings));
             TrafficRecorder traffic = started.add(TrafficRecorder.start(

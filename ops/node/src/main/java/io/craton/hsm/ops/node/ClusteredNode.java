@@ -14,6 +14,7 @@ import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeEvent;
 import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TlsFilesException;
@@ -60,7 +61,6 @@ import io.craton.hsm.raft.RaftStartException;
 import io.craton.hsm.raft.StorageStatus;
 import io.craton.hsm.raft.replica.RaftNode;
 import java.io.IOException;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -338,7 +338,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
             if (configuration
                     .admin()
                     .flatMap(admin -> admin.operators().breakGlass())
-                    .filter(new OperatorRegister(parts.operators(), Clock.systemUTC())::createBreakGlass)
+                    .filter(new OperatorRegister(parts.operators(), TimeOfDay.CLOCK)::createBreakGlass)
                     .isPresent()) {
                 LOG.info("created the break-glass account");
             }
@@ -569,6 +569,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
         ServingParts parts = serving;
         return parts != null
                 && parts.isGatewayOpen()
+                && parts.node().time().isAgreed()
                 && tokens.isAnswering()
                 && groups.ready()
                 && health.fault().isEmpty()

@@ -9,6 +9,7 @@ import io.craton.hsm.core.audit.AuditTreeEvent;
 import io.craton.hsm.core.health.Backlog;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.selftest.BackendStatus;
@@ -114,14 +115,14 @@ final class NodeAudit implements AutoCloseable {
                 directory(configuration),
                 keyFile(configuration),
                 configuration.node().name(),
-                Clock.systemUTC());
+                TimeOfDay.CLOCK);
     }
 
     /** Opens the audit log and records the start. The node does not start if that record cannot be written. */
     static NodeAudit start(NodeConfiguration configuration) throws NodeStartException {
         Path directory = directory(configuration);
         String node = configuration.node().name();
-        Clock clock = Clock.systemUTC();
+        Clock clock = TimeOfDay.CLOCK;
         try (CloseStack started = new CloseStack()) {
             AuditLog log = started.add(openLog(configuration));
             AuditTreeUpdater tree = started.add(AuditTreeUpdater.open(
@@ -209,8 +210,10 @@ final class NodeAudit implements AutoCloseable {
     private void housekeeping() {
         try {
             operators.recordSuppressed();
-            retention.apply(new Retention.Progress(
-                    tree.anchored(), receivers.settled(), exports.confirmed(), exports.confirmedAt()));
+            if (TimeOfDay.CLOCK.isAgreed()) {
+                retention.apply(new Retention.Progress(
+                        tree.anchored(), receivers.settled(), exports.confirmed(), exports.confirmedAt()));
+            }
         } catch (IOException | RuntimeException e) {
             LOG.error("cannot delete old audit records: {}", e.toString());
         }

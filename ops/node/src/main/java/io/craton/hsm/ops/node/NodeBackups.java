@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.node;
 
 import io.craton.hsm.core.time.ClusterTime;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.backup.BackupScheduler;
 import io.craton.hsm.ops.backup.Backups;
 import io.craton.hsm.ops.backup.TokenBackups;
@@ -8,7 +9,6 @@ import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.monitor.AlertMonitor;
 import io.craton.hsm.ops.program.ProgramVersion;
 import io.craton.hsm.raft.GroupId;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -35,7 +35,7 @@ final class NodeBackups {
             GroupReports groups,
             AlertMonitor monitor) {
         // A node with a wrong clock must not date a backup in the future, where it would always be the newest.
-        ClusterTime clock = new ServingTime(serving);
+        ClusterTime clock = TimeOfDay.CLOCK;
         return new BackupScheduler(
                 configuration.node().name(),
                 configuration.backup(),
@@ -50,22 +50,5 @@ final class NodeBackups {
                 () -> groups.led().contains(GroupId.META.toString()) && groups.ready(),
                 clock,
                 foundation.audit().operators());
-    }
-
-    /** The node's own clock while it rejoins the cluster. */
-    private record ServingTime(Supplier<Optional<ServingParts>> serving) implements ClusterTime {
-        private Optional<ClusterTime> time() {
-            return serving.get().map(parts -> parts.admin().time());
-        }
-
-        @Override
-        public boolean isAgreed() {
-            return time().filter(ClusterTime::isAgreed).isPresent();
-        }
-
-        @Override
-        public Instant instant() {
-            return time().map(ClusterTime::instant).orElseGet(Instant::now);
-        }
     }
 }

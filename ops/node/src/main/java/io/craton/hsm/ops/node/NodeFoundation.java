@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.crypto.CryptoModule;
@@ -39,6 +40,7 @@ record NodeFoundation(
     /** Adds each component to {@code started} as soon as it runs, so that it is closed if a later one fails. */
     static NodeFoundation start(NodeConfiguration configuration, KeyFileAccess keyFile, CloseStack started)
             throws IOException, TlsFilesException, NodeStartException {
+        started.<AutoCloseable>add(TimeOfDay.CLOCK::release);
         KnownLevel level = KnownLevel.open(configuration.node().dataDirectory());
         NodeCertificates certificates = NodeCertificates.open(configuration);
         ClusterKey clusterKey = started.add(keyFile.load(configuration));
@@ -140,5 +142,6 @@ record NodeFoundation(
         CloseStack.close(crypto);
         CloseStack.close(audit);
         CloseStack.close(clusterKey);
+        TimeOfDay.CLOCK.release();
     }
 }

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.node;
 
 import io.craton.hsm.actors.system.NodeAddress;
 import io.craton.hsm.core.audit.Act;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.crypto.memory.SecretMemoryException;
 import io.craton.hsm.crypto.random.RandomFailureException;
@@ -19,7 +20,6 @@ import io.craton.hsm.ops.keyring.unseal.MemberFile;
 import io.craton.hsm.ops.keyring.unseal.SealedNode;
 import io.craton.hsm.ops.keyring.unseal.SealedPeers;
 import java.io.IOException;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -78,7 +78,7 @@ public final class SealedStart implements NodeAssembly {
         NodeCertificates certificates = NodeCertificates.open(configuration);
         try (CloseStack started = new CloseStack()) {
             AuditLog log = started.add(NodeAudit.openLog(configuration));
-            OperatorTrail trail = new OperatorTrail(log, Clock.systemUTC());
+            OperatorTrail trail = new OperatorTrail(log, TimeOfDay.CLOCK);
             started.<AutoCloseable>add(trail::recordSuppressed);
             List<NodeAddress> members = members(configuration);
             SealedPeers peers = new SealedPeers(name, () -> members, certificates.node(), trail);

@@ -26,6 +26,7 @@ import io.craton.hsm.auth.state.OperatorState;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeEvent;
 import io.craton.hsm.core.hsm.HsmService;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.MemberKeys;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.crypto.CryptoModule;
@@ -71,8 +72,8 @@ import io.craton.hsm.raft.journal.JournalRouter;
 import io.craton.hsm.raft.journal.RaftJournalSetup;
 import io.craton.hsm.raft.replica.RaftNode;
 import java.io.IOException;
-import java.time.Clock;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -209,10 +210,11 @@ final class ServingParts implements AutoCloseable {
                     configuration.crypto().pinIterations(),
                     configuration.pkcs11().maxFailedLogins(),
                     configuration.gateway().minority(),
-                    Clock.systemUTC(),
+                    InstantSource.system(),
                     foundation.devices()));
+            TimeOfDay.CLOCK.follow(node.time());
             foundation.devices().connect(system, node::surveyDevice);
-            ClusterAdmin admin = started.add(node.startAdmin(system, consensus, facts, Clock.systemUTC()));
+            ClusterAdmin admin = started.add(node.startAdmin(system, consensus, facts, TimeOfDay.CLOCK));
             audit.cluster()
                     .connect(QuestionActor.start(
                             system, QuestionActor.Topic.AUDIT, admin::lastKnown, audit.cluster()::answer));
@@ -259,7 +261,9 @@ final class ServingParts implements AutoCloseable {
                     admin::lastKnown,
                     audit.operators()));
             ApprovalService approvals = started.add(new ApprovalService(
-                    new AgreedApprovals(agreed.state(AgreedApprovals.KIND)), audit.operators(), Clock.systemUTC()));
+                    new AgreedApprovals(agreed.state(AgreedApprovals.KIND)),
+                    audit.operators(),
+                    OperatorSignInService.CLOCK));
             ApplicationService applications = started.add(new ApplicationService(
                     system,
                     consensus,
@@ -268,14 +272,14 @@ final class ServingParts implements AutoCloseable {
                     configuration.gateway().applications(),
                     listener -> raft.addChangeListener(GroupId.META, listener),
                     node.traffic()::denied,
-                    Clock.systemUTC()));
+                    TimeOfDay.CLOCK));
             HsmService audited = audit.of(node.service());
             new PendingRevocations(
                             admin,
                             audited,
                             applications,
                             foundation.operatorSettings(),
-                            new OperatorRegister(operators, Clock.systemUTC()),
+                            new OperatorRegister(operators, TimeOfDay.CLOCK),
                             audit.operators())
                     .repeatAll(DisasterRecovery.raftDirectory(configuration));
             ServingParts parts = new ServingParts(

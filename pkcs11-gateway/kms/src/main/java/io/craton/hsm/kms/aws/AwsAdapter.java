@@ -38,8 +38,7 @@ public final class AwsAdapter implements KmsAdapter {
     public KmsResponse handle(KmsRequest request) {
         try {
             Optional<String> target = request.header(TARGET);
-            SignatureV4 signature = SignatureV4.of(
-                    request, target.isPresent() ? "kms" : "sts", access.time().instant());
+            SignatureV4 signature = SignatureV4.of(request, target.isPresent() ? "kms" : "sts", access.now());
             var application = access.authenticate(request, signature.proof());
             if (target.isEmpty()) {
                 return CallerIdentity.answer(request, application.peer().name());

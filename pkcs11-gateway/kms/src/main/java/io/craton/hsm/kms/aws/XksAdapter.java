@@ -92,8 +92,7 @@ public final class XksAdapter implements KmsAdapter {
     }
 
     private KeyService keys(KmsRequest request, String token) {
-        SignatureV4 signature =
-                SignatureV4.of(request, "kms-xks-proxy", access.time().instant());
+        SignatureV4 signature = SignatureV4.of(request, "kms-xks-proxy", access.now());
         var application = access.authenticate(request, signature.proof());
         try {
             return access.keysOrDefault(request, application, token);

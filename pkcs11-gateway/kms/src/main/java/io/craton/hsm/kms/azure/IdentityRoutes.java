@@ -6,11 +6,11 @@ import io.craton.hsm.auth.application.ApplicationAuthenticator.Proof;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.SignInToken;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.kms.KmsAccess;
 import io.craton.hsm.kms.KmsRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -126,7 +126,10 @@ final class IdentityRoutes {
                 token.token(),
                 "Bearer",
                 Long.toString(token.expires().getEpochSecond()),
-                Math.max(0, Duration.between(Instant.now(), token.expires()).toSeconds()),
+                Math.max(
+                        0,
+                        Duration.between(TimeOfDay.CLOCK.instant(), token.expires())
+                                .toSeconds()),
                 resource);
     }
 

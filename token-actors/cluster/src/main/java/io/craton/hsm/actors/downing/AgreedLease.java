@@ -3,6 +3,7 @@ package io.craton.hsm.actors.downing;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedState.Change;
 import io.craton.hsm.core.Background;
+import io.craton.hsm.core.time.TimeOfDay;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +27,7 @@ public final class AgreedLease extends Lease {
     private final CompletableFuture<AgreedState<DowningLeases, Hold>> holds;
     private final Duration timeout;
     private final Duration lasts;
-    private final Clock clock = Clock.systemUTC();
+    private final Clock clock = TimeOfDay.CLOCK;
     private volatile long heldUntilNanos = System.nanoTime();
 
     /** Called by Pekko, which finds the class in the configuration. */

@@ -49,13 +49,13 @@ import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.time.ClusterTime;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.custody.KeyCustodian;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.Purpose;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -223,8 +223,7 @@ public final class Edge implements AutoCloseable {
                 memory.requests(),
                 slots,
                 isOperational);
-        KeyUseCollector keyUses =
-                new KeyUseCollector(incarnation, client::report, timer(system), InstantSource.system());
+        KeyUseCollector keyUses = new KeyUseCollector(incarnation, client::report, timer(system), TimeOfDay.CLOCK);
         return new Edge(
                 client,
                 residencies,

@@ -33,7 +33,7 @@ public final class ClusterClock implements ClusterTime, AutoCloseable {
     private static final String ACTOR_NAME = "clock";
     private static final int META = 0;
     private static final Duration INTERVAL = Duration.ofSeconds(10);
-    private static final Duration INTERVAL_UNTIL_AGREED = Duration.ofMillis(500);
+    private static final Duration INTERVAL_UNTIL_AGREED = Duration.ofMillis(200);
 
     /** Also bounds the error of a reading, which is half of its round trip. */
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(1);

@@ -13,6 +13,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.leader.Decided;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.secret.WrappedSecret;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.TokenCommand;
@@ -142,7 +143,7 @@ final class PinService implements AutoCloseable {
                 new PinUse.ForUse(it.session()),
                 it.pin(),
                 _ -> new TokenCommand.LogInForUse(
-                        it.cause(), it.session(), it.key(), it.use(), System.currentTimeMillis())));
+                        it.cause(), it.session(), it.key(), it.use(), TimeOfDay.CLOCK.millis())));
     }
 
     void changePin(TokenState state, TokenMessage.ChangePin it) {

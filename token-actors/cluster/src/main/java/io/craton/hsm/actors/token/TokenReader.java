@@ -25,6 +25,7 @@ import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.rules.ObjectRules;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.token.ContextLogins;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.DueScan;
@@ -315,7 +316,7 @@ final class TokenReader {
     /** The key with its material, if the PIN was given for this use. */
     TokenReply lend(TokenState state, TokenMessage.LendKey it) {
         boolean mayUse = ContextLogins.valid(
-                        state, it.application(), it.session(), it.key(), it.use(), System.currentTimeMillis())
+                        state, it.application(), it.session(), it.key(), it.use(), TimeOfDay.CLOCK.millis())
                 .isPresent();
         return mayUse
                 ? object(state, it.application(), it.session(), it.key(), false, _ -> true)

@@ -21,6 +21,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.formats.statement.AttestationException;
 import io.craton.hsm.formats.statement.StatementFormat;
@@ -32,7 +33,6 @@ import io.craton.hsm.keys.TokenAccess;
 import io.craton.hsm.keys.TokenObject;
 import io.craton.hsm.keys.certificate.CertificateText;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -75,7 +75,7 @@ public final class IncomingTransfer {
             if (chain.isEmpty()) {
                 throw new AttestationException("the file has no statement, because the source has no attestation key");
             }
-            StatementVerifier.Verified verified = StatementVerifier.verify(chain, trusted, Instant.now());
+            StatementVerifier.Verified verified = StatementVerifier.verify(chain, trusted, TimeOfDay.CLOCK.instant());
             JsonNode claims = JSON.readTree(verified.claims());
             if (!claims.path("type").asText().equals(StatementFormat.KEY_TRANSFER)
                     || !claims.at("/document/sha256").asText().equals(Sha256.hex(file.encode()))) {

@@ -6,6 +6,7 @@ import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.ResourceLimits;
 import io.craton.hsm.core.application.SecretKind;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.api.application.ApplicationEntry;
 import io.craton.hsm.ops.api.application.ApplicationEntry.GeneratedEntry;
 import io.craton.hsm.ops.api.application.ApplicationEntry.GrantedKeys;
@@ -67,7 +68,7 @@ final class ApplicationEntries {
     }
 
     private static List<GeneratedEntry> generated(SecretKind kind, RegisteredApplication application) {
-        long nowMillis = System.currentTimeMillis();
+        long nowMillis = TimeOfDay.CLOCK.millis();
         String ifValid = application.needsNew(kind, nowMillis) ? "expiring" : "valid";
         return application.generated(kind).stream()
                 .map(it -> new GeneratedEntry(

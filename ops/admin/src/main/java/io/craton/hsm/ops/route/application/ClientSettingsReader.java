@@ -12,6 +12,7 @@ import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.hsm.TokenView;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.api.application.ClientInterface;
 import io.craton.hsm.ops.api.application.ClientSettings;
 import io.craton.hsm.ops.route.NodeAccess;
@@ -95,7 +96,7 @@ final class ClientSettingsReader {
                         orElse(urls, HTTPS + "HOST:PORT"),
                         orElse(kmip, "HOST:PORT")))
                 .toList();
-        long nowMillis = System.currentTimeMillis();
+        long nowMillis = TimeOfDay.CLOCK.millis();
         return new ClientSettings(
                 authorities,
                 Stream.concat(

@@ -10,6 +10,7 @@ import io.craton.hsm.core.application.JwtIssuer;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.ops.api.Digested;
 import io.craton.hsm.ops.api.Nothing;
@@ -110,7 +111,8 @@ public final class CredentialResource {
     }
 
     private IssuedSecret issue(SecretKind kind, ApiCall<SecretLifetime> call) {
-        Instant expires = Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(Duration.ofDays(days(call)));
+        Instant expires =
+                TimeOfDay.CLOCK.instant().truncatedTo(ChronoUnit.SECONDS).plus(Duration.ofDays(days(call)));
         return registry.serve(service -> service.issue(kind, expires));
     }
 

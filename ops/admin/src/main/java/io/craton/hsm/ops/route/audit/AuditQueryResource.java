@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.formats.log.AuditFiles;
 import io.craton.hsm.formats.log.Search;
 import io.craton.hsm.formats.query.KeyQuery;
@@ -196,7 +197,7 @@ public final class AuditQueryResource {
                     .orElseThrow(() ->
                             new Refusal(ProblemKind.NOT_FOUND, "This node no longer has the report. Start it again."));
         }
-        Instant until = Optional.ofNullable(time(request.until())).orElseGet(Instant::now);
+        Instant until = Optional.ofNullable(time(request.until())).orElseGet(TimeOfDay.CLOCK::instant);
         Instant since = Optional.ofNullable(time(request.since())).orElseGet(() -> until.minus(DEFAULT_PERIOD));
         KeyQuery query;
         try {

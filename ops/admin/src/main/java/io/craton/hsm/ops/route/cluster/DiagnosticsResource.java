@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.route.cluster;
 
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.admin.ProcessFacts;
 import io.craton.hsm.ops.admin.RecentLog;
 import io.craton.hsm.ops.admin.ThreadDump;
@@ -8,7 +9,6 @@ import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.config.EffectiveSettings;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.route.Route;
-import java.time.Instant;
 import java.util.List;
 
 /** Describes this node's process for a support bundle. Uses only local state, so it works without a majority. */
@@ -45,7 +45,7 @@ public final class DiagnosticsResource {
         return new Diagnostics(
                 configuration.node().name(),
                 version,
-                Instant.now().toString(),
+                TimeOfDay.CLOCK.instant().toString(),
                 settings.describe(),
                 ProcessFacts.describe(configuration.node().dataDirectory()),
                 settings.redact(RecentLog.PROCESS.text()),

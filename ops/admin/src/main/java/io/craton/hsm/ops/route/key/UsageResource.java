@@ -7,6 +7,7 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.TokenSlots;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UsageLimits;
 import io.craton.hsm.keys.KeyWords;
@@ -54,7 +55,7 @@ public final class UsageResource {
             throw Refusal.malformed("The number of days must be between 1 and " + UsageLimits.MAX_DAYS
                     + ", and the limit between 1 and " + MAX_LIMIT + ".");
         }
-        LocalDate first = LocalDate.now(ZoneOffset.UTC).minusDays(days - 1L);
+        LocalDate first = TimeOfDay.CLOCK.today().minusDays(days - 1L);
         String since = first.atStartOfDay(ZoneOffset.UTC).toInstant().toString();
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         TokenSlots slots = admin.tokenSlots(deadline - TIMEOUT.toNanos() / 2);

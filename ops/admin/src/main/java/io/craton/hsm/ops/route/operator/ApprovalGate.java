@@ -10,6 +10,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.approvals.ApprovalExecutor.Result;
 import io.craton.hsm.ops.approvals.ApprovalService;
 import io.craton.hsm.ops.approvals.ApprovalService.ApprovalStatus;
@@ -100,7 +101,7 @@ public final class ApprovalGate {
                             + " characters.");
         }
         ProposedChange change = new ProposedChange(call.caller().id(), route.operation(), needed, described);
-        long receivedMillis = System.currentTimeMillis();
+        long receivedMillis = TimeOfDay.CLOCK.millis();
         char[] whole = text.whole();
         try {
             return OptionalServices.ofApprovals(node, approvals -> switch (status(

@@ -10,6 +10,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.approvals.ApprovalExecutor.Result;
 import io.craton.hsm.ops.approvals.ApprovalService;
@@ -98,7 +99,7 @@ public final class ApprovalResource {
     private boolean mayApprove(Operator operator, StoredRequest stored) {
         return operator.may(Permission.APPROVE_REQUESTS)
                 && hasPermission(operator, stored)
-                && stored.request().awaits(operator.id(), System.currentTimeMillis())
+                && stored.request().awaits(operator.id(), TimeOfDay.CLOCK.millis())
                 && !concerns(stored, operator);
     }
 
@@ -165,7 +166,7 @@ public final class ApprovalResource {
     }
 
     private static boolean isWaitingForRequester(StoredRequest stored) {
-        return stored.request().isApproved() && stored.request().isOpen(System.currentTimeMillis());
+        return stored.request().isApproved() && stored.request().isOpen(TimeOfDay.CLOCK.millis());
     }
 
     /** Whether the same request was made again, and had other consequences by then. */

@@ -10,6 +10,7 @@ import io.craton.hsm.auth.settings.Assignee;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.route.ApiCall;
 import java.util.List;
@@ -65,7 +66,7 @@ record CertificateDuties(AccessRules rules, CertificateRegistry registry) {
     private Stream<EnrolledCertificate> holders(Assignee assignee) {
         return registry.enrolled().stream()
                 .filter(it ->
-                        assignee.provider().equals(OperatorId.CERTIFICATE) && it.isValid(System.currentTimeMillis()))
+                        assignee.provider().equals(OperatorId.CERTIFICATE) && it.isValid(TimeOfDay.CLOCK.millis()))
                 .filter(it -> assignee.kind() == Assignee.Kind.GROUP
                         ? it.groups().contains(assignee.name())
                         : it.name().equals(assignee.name()));

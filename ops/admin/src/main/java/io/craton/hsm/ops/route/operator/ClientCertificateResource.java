@@ -8,6 +8,7 @@ import io.craton.hsm.auth.certificate.EnrolledCertificate;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.operators.ClientCertificateService;
 import io.craton.hsm.ops.route.ApiCall;
@@ -19,7 +20,6 @@ import io.craton.hsm.ops.route.ServingNode;
 import io.craton.hsm.ops.route.operator.OperatorCertificateResource.CertificateEnrolment;
 import io.craton.hsm.ops.route.operator.OperatorCertificateResource.CertificatesChanged;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 
@@ -66,7 +66,7 @@ public final class ClientCertificateResource {
     }
 
     private static ClientCertificates list(ClientCertificateService service) {
-        return new ClientCertificates(service.list(Instant.now()).stream()
+        return new ClientCertificates(service.list(TimeOfDay.CLOCK.instant()).stream()
                 .map(it -> new ClientCertificate(
                         it.certificate().ofApplication() ? "application" : "operator",
                         it.certificate().name(),

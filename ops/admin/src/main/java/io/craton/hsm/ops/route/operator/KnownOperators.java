@@ -6,6 +6,7 @@ import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.settings.AccessRules;
 import io.craton.hsm.auth.settings.Assignee;
 import io.craton.hsm.auth.settings.OperatorSettings;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.operators.ClientCertificateService;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.route.NodeAccess;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  */
 record KnownOperators(Map<OperatorId, Set<Role>> roles, OperatorSettings settings) {
     static KnownOperators of(NodeAccess node) {
-        Instant now = Instant.now();
+        Instant now = TimeOfDay.CLOCK.instant();
         return of(
                 node.operatorSettings().map(OperatorSettingsService::current).orElse(CertificateDuties.BLANK.rules()),
                 node.clientCertificates().stream()

@@ -15,6 +15,7 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.api.Digested;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.OnRecord;
@@ -133,7 +134,7 @@ public final class OperatorCertificateResource {
     }
 
     private EnrolledEntry entry(CertificateDuties duties, EnrolledCertificate it) {
-        String unrevoked = it.isValid(System.currentTimeMillis()) ? "valid" : "expired";
+        String unrevoked = it.isValid(TimeOfDay.CLOCK.millis()) ? "valid" : "expired";
         return new EnrolledEntry(
                 it.name(),
                 it.serial(),
@@ -157,7 +158,7 @@ public final class OperatorCertificateResource {
             X509Certificate parsed = (X509Certificate) CertificateFactory.getInstance("X.509")
                     .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
             EnrolledCertificate certificate =
-                    EnrolledCertificate.of(parsed, call.caller().id(), System.currentTimeMillis());
+                    EnrolledCertificate.of(parsed, call.caller().id(), TimeOfDay.CLOCK.millis());
             if (!certificate.name().equals(request.name())) {
                 throw Refusal.malformed("The certificate is for the operator " + quote(certificate.name()) + ".");
             }
@@ -267,7 +268,7 @@ public final class OperatorCertificateResource {
             throw Refusal.malformed("The name is invalid, or the serial number is not hexadecimal.");
         }
         return new CertificateRevocation(
-                call.request().name(), serial, call.caller().id(), System.currentTimeMillis());
+                call.request().name(), serial, call.caller().id(), TimeOfDay.CLOCK.millis());
     }
 
     private static String subject(CertificateRevocation revocation) {

@@ -10,6 +10,7 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.OnRecord;
@@ -30,7 +31,6 @@ import io.craton.hsm.ops.route.operator.OperatorResource.ActionResult;
 import io.craton.hsm.ops.route.operator.SettingsRoutes.Edit;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -229,7 +229,7 @@ public final class ProviderResource {
     private Check test(ApiCall<Nothing> call) {
         String provider = call.parameter("provider");
         if (provider.equals(CertificateProvider.NAME) && operators().isPresent()) {
-            return answer(new CertificateCheck(operators().get(), Clock.systemUTC()).check());
+            return answer(new CertificateCheck(operators().get(), TimeOfDay.CLOCK).check());
         }
         try {
             return answer(ServingNode.signIn(node).check(provider).orElseThrow(() -> Parameters.noSuch("provider")));

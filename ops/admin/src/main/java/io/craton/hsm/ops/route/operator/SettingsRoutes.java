@@ -13,6 +13,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.config.ApiSettings;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
@@ -155,6 +156,9 @@ final class SettingsRoutes {
         try {
             Optional<OperatorSettingsService> service = node.operatorSettings();
             Optional<AccessRules> rules = service.map(OperatorSettingsService::latest);
+            if (!TimeOfDay.CLOCK.isAgreed()) {
+                throw new Refusal(ProblemKind.UNAVAILABLE, "Nothing was changed: " + TimeOfDay.UNKNOWN + ".");
+            }
             if (rules.filter(it -> it.revision() > 0).isPresent()) {
                 CertificateDuties.refuseRevoked(
                         service.orElseThrow().certificates().latest(), call);

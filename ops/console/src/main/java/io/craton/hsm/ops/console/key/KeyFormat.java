@@ -6,6 +6,7 @@ import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.Obstacle;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.api.key.AvailabilityView;
 import io.craton.hsm.ops.api.key.CertificateEntry;
 import io.craton.hsm.ops.api.key.KeyDetails;
@@ -162,7 +163,7 @@ public final class KeyFormat {
         if (key.certifiedUntil() == null) {
             return "";
         }
-        long days = ChronoUnit.DAYS.between(LocalDate.now(ZoneOffset.UTC), LocalDate.parse(key.certifiedUntil()));
+        long days = ChronoUnit.DAYS.between(TimeOfDay.CLOCK.today(), LocalDate.parse(key.certifiedUntil()));
         if (days <= 0) {
             return days < 0 ? "Certificate expired" : "Certificate expires today";
         }
@@ -170,7 +171,7 @@ public final class KeyFormat {
     }
 
     public static boolean hasExpired(CertificateEntry certificate) {
-        return Instant.parse(certificate.notAfter()).isBefore(Instant.now());
+        return Instant.parse(certificate.notAfter()).isBefore(TimeOfDay.CLOCK.instant());
     }
 
     /** The handles of the objects besides the main one, separated by commas. */

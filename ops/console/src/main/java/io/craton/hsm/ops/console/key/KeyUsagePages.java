@@ -3,6 +3,7 @@ package io.craton.hsm.ops.console.key;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.CommandLines;
 import io.craton.hsm.ops.console.page.Frame;
@@ -51,7 +52,7 @@ public final class KeyUsagePages implements Area {
         Map<String, String> shown = new HashMap<>(query);
         String period = parameters.queryParam("period").orElse("30d");
         shown.put("period", period);
-        putPeriod(query, period, request.times().zone(), Instant.now());
+        putPeriod(query, period, request.times().zone(), TimeOfDay.CLOCK.instant());
         Frame frame = writer.frame(request, Section.AUDIT, "Audit", commandLine(query));
         if (!query.containsKey("label") && !query.containsKey("handle")) {
             return page("audit-usage.jte", frame, shown, parameters, MissingNode.getInstance());

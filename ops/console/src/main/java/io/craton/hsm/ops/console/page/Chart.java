@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.console.page;
 
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.api.PeriodText;
 import java.time.Duration;
 import java.time.Instant;
@@ -130,7 +131,9 @@ public record Chart(
 
     /** The labels of the time axis: start, middle and end. */
     public List<String> ticks(Times times) {
-        String end = start.plus(step.multipliedBy(width())).isAfter(Instant.now()) ? "now" : when(width(), times);
+        String end = start.plus(step.multipliedBy(width())).isAfter(TimeOfDay.CLOCK.instant())
+                ? "now"
+                : when(width(), times);
         return List.of(when(0, times), when(width() / 2, times), step.toDays() >= 1 ? when(width() - 1, times) : end);
     }
 

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.console.page;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.time.TimeOfDay;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
@@ -49,7 +50,8 @@ public final class Format {
 
     /** The time since or until an ISO 8601 instant. */
     public static String ago(String instant) {
-        long seconds = Duration.between(Instant.parse(instant), Instant.now()).toSeconds();
+        long seconds = Duration.between(Instant.parse(instant), TimeOfDay.CLOCK.instant())
+                .toSeconds();
         if (seconds < -2) {
             return "in " + duration(-seconds);
         }
@@ -73,7 +75,7 @@ public final class Format {
 
     /** The days until an ISO 8601 instant. */
     public static String until(String instant) {
-        Duration left = Duration.between(Instant.now(), Instant.parse(instant));
+        Duration left = Duration.between(TimeOfDay.CLOCK.instant(), Instant.parse(instant));
         return left.isNegative() ? "expired" : left.toDays() + " days";
     }
 

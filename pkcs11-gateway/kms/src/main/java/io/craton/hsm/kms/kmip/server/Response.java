@@ -2,6 +2,7 @@ package io.craton.hsm.kms.kmip.server;
 
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.kms.KmsRequest;
 import io.craton.hsm.kms.kmip.ttlv.ItemType;
 import io.craton.hsm.kms.kmip.ttlv.KmipError;
@@ -11,7 +12,6 @@ import io.craton.hsm.kms.kmip.ttlv.Ttlv;
 import io.craton.hsm.kms.kmip.ttlv.TtlvCodec;
 import io.craton.hsm.kms.kmip.ttlv.Version;
 import io.craton.hsm.kms.kmip.ttlv.value.ResultStatus;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -113,7 +113,7 @@ final class Response implements AutoCloseable {
     }
 
     private Ttlv header() {
-        List<Ttlv> fields = new ArrayList<>(List.of(version.item(), Tag.TIME_STAMP.of(Instant.now())));
+        List<Ttlv> fields = new ArrayList<>(List.of(version.item(), Tag.TIME_STAMP.of(TimeOfDay.CLOCK.instant())));
         fields.addAll(correlation);
         fields.add(Tag.BATCH_COUNT.of(items.size()));
         return Tag.RESPONSE_HEADER.of(fields);

@@ -2,13 +2,13 @@ package io.craton.hsm.kms.vault.sys;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.kms.KmsNode;
 import io.craton.hsm.kms.vault.Parameters;
 import io.craton.hsm.kms.vault.Reply;
 import io.craton.hsm.kms.vault.Routes;
 import io.craton.hsm.kms.vault.VaultCall;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.UUID;
 
 /** Describes a node as an active Vault server without standbys. A node that cannot serve requests is sealed. */
@@ -41,7 +41,7 @@ public final class ServerStatus {
                         .put("performance_standby", false)
                         .put("replication_performance_mode", "disabled")
                         .put("replication_dr_mode", "disabled")
-                        .put("server_time_utc", Instant.now().getEpochSecond())
+                        .put("server_time_utc", TimeOfDay.CLOCK.instant().getEpochSecond())
                         .put("enterprise", false)
                         .put("echo_duration_ms", 0)
                         .put("clock_skew_ms", 0)

@@ -7,6 +7,7 @@ import io.craton.hsm.auth.application.ApplicationAuthenticator.SignInToken;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.kms.KmsAccess;
 import io.craton.hsm.kms.vault.Parameters;
 import io.craton.hsm.kms.vault.Reply;
@@ -87,7 +88,7 @@ public final class SignIn {
         String name = call.application().peer().name();
         String token = call.token().orElse("");
         Instant expires = call.application().expires();
-        Instant now = Instant.now();
+        Instant now = TimeOfDay.CLOCK.instant();
         ObjectNode data = described(token, name)
                 .put("id", token)
                 .put("type", type(token))
@@ -154,6 +155,7 @@ public final class SignIn {
     private static long secondsUntil(@Nullable Instant expires) {
         return expires == null
                 ? 0
-                : Math.max(1, Duration.between(Instant.now(), expires).toSeconds());
+                : Math.max(
+                        1, Duration.between(TimeOfDay.CLOCK.instant(), expires).toSeconds());
     }
 }

@@ -17,6 +17,7 @@ import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.session.SessionCommand;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.Requester;
 import io.craton.hsm.core.token.Result;
@@ -118,7 +119,7 @@ public final class ObjectPlacement {
 
     private TokenCommand command(
             Call call, SessionHandle session, List<NewObject> objects, Optional<KeyCreation> creation) {
-        UserAndTime by = new UserAndTime(KeyUser.of(call.names().caller()), System.currentTimeMillis());
+        UserAndTime by = new UserAndTime(KeyUser.of(call.names().caller()), TimeOfDay.CLOCK.millis());
         return new TokenCommand.CreateObjects(
                 sessions.cause(call),
                 session,

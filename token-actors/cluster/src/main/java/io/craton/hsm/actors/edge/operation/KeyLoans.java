@@ -18,6 +18,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.custody.OpenKey;
@@ -166,7 +167,7 @@ public final class KeyLoans {
     private Outcome<Outcome.Unit> spend(Call call, SessionHandle session, OperationSpec use, Octets input) {
         long number = use.login().orElseThrow().use();
         TokenCommand spend = new TokenCommand.SpendLogin(
-                call.application(), session, use.key(), number, input, System.currentTimeMillis());
+                call.application(), session, use.key(), number, input, TimeOfDay.CLOCK.millis());
         return sessions.ask(call, session.slot(), spend).map(_ -> Outcome.Unit.UNIT);
     }
 }
