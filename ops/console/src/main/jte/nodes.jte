@@ -64,7 +64,7 @@
             @endif
           @endif
           @if(nodes.size() > 1 && frame.may(AdminOperation.NODE_REMOVE))
-            @template.ui.confirm(frame = frame, label = "Remove", about = "node " + name, action = "/nodes/" + name + "/remove", type = name, cli = "craton-admin node remove " + name, loss = name + " leaves every Raft group and shuts down. Applications can no longer connect to it, and the cluster keeps " + (nodes.size() - 1) + " of its " + nodes.size() + " copies of each token.", content = @`
+            @template.ui.confirm(frame = frame, label = "Remove", about = "node " + name, action = "/nodes/" + name + "/remove", type = name, cli = "craton-admin node remove " + name, loss = name + " leaves every Raft group and shuts down. Applications can no longer connect to it, and the cluster keeps " + (nodes.size() - 1) + " of its " + nodes.size() + " copies of each token. Its audit log is on no other node: export it first, or keep its directory 'audit'.", content = @`
               @template.ui.check(label = "Remove it even if the cluster can then tolerate no failure", name = "force")
             `)
           @endif

@@ -17,6 +17,7 @@ import io.craton.hsm.actors.shard.RouterLimits;
 import io.craton.hsm.actors.shard.Shards;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.time.ClusterClock;
+import io.craton.hsm.actors.time.RunHistory;
 import io.craton.hsm.actors.token.DeviceSurvey;
 import io.craton.hsm.actors.token.EndedSessions;
 import io.craton.hsm.actors.token.LoginSecretService;
@@ -114,6 +115,7 @@ public final class HsmNode implements AutoCloseable {
         EndedSessions endedSessions = new EndedSessions(consensus);
         LoginSecretService loginSecrets = new LoginSecretService(system, consensus, clusterKey, secrets);
         TokenDirectory directory = new TokenDirectory(consensus, slots);
+        RunHistory runs = new RunHistory();
         TokenEnvironment environment = new TokenEnvironment(
                 consensus,
                 crypto,
@@ -129,6 +131,7 @@ public final class HsmNode implements AutoCloseable {
                 pinIterations,
                 maxFailedLogins,
                 time,
+                runs,
                 isOperational);
         Shards<TokenMessage> shards = Shards.start(
                 system,
@@ -154,6 +157,7 @@ public final class HsmNode implements AutoCloseable {
                 minority,
                 time,
                 isOperational);
+        runs.start(system, edge.incarnation());
         return new HsmNode(
                 consensus,
                 shards,

@@ -45,12 +45,16 @@ public record AuditLogService(
      */
     public boolean renew(String node) throws AgreedState.UnavailableException {
         Optional<AgreedState<AuditTree, AuditTreeEvent>> present = state.get();
-        return present.isPresent()
-                && present.get()
-                        .change(
-                                TIMEOUT,
-                                tree -> tree.log(node).isEmpty()
-                                        ? new AgreedState.Change<>(List.of(), false)
-                                        : new AgreedState.Change<>(List.of(new AuditTreeEvent.Renewed(node)), true));
+        return present.isPresent() && renew(present.get(), node);
+    }
+
+    /** As {@link #renew(String)}. */
+    public static boolean renew(AgreedState<AuditTree, AuditTreeEvent> state, String node)
+            throws AgreedState.UnavailableException {
+        return state.change(
+                TIMEOUT,
+                tree -> tree.log(node).isEmpty()
+                        ? new AgreedState.Change<>(List.of(), false)
+                        : new AgreedState.Change<>(List.of(new AuditTreeEvent.Renewed(node)), true));
     }
 }

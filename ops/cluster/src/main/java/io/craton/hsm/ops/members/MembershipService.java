@@ -6,6 +6,9 @@ import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.admin.NodeDescription.Member;
 import io.craton.hsm.actors.agreed.AgreedState;
+import io.craton.hsm.core.audit.AuditTree;
+import io.craton.hsm.core.audit.AuditTreeEvent;
+import io.craton.hsm.ops.audit.AuditLogService;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.GroupProgress;
 import io.craton.hsm.raft.JournalException;
@@ -55,14 +58,17 @@ public final class MembershipService {
     private final MembershipReconciler reconciler;
     private final Supplier<List<NodeAnswer>> nodes;
     private final Supplier<Optional<AgreedState<Leaving, LeavingEvent>>> agreed;
+    private final Supplier<Optional<AgreedState<AuditTree, AuditTreeEvent>>> auditTree;
 
-    /** See {@link MembershipReconciler} for the parameters. */
+    /** See {@link MembershipReconciler} for the other parameters. */
     public MembershipService(
             RaftNode raft,
             MemberKeyService keys,
             MembershipReconciler reconciler,
             Supplier<List<NodeAnswer>> nodes,
-            Supplier<Optional<AgreedState<Leaving, LeavingEvent>>> agreed) {
+            Supplier<Optional<AgreedState<Leaving, LeavingEvent>>> agreed,
+            Supplier<Optional<AgreedState<AuditTree, AuditTreeEvent>>> auditTree) {
+        this.auditTree = auditTree;
         this.raft = raft;
         this.keys = keys;
         this.reconciler = reconciler;
@@ -101,7 +107,17 @@ public final class MembershipService {
 
     private Optional<MembersAnswer> admit(RaftPeer peer) {
         try {
-            return keys.admit(peer).map(MembersAnswer::refused);
+            Optional<String> refusal = keys.admit(peer);
+            if (refusal.isEmpty()) {
+                // A new member brings a new log. The tree may know its name from before a restore or a removal.
+                var _ = AuditLogService.renew(
+                        auditTree
+                                .get()
+                                .orElseThrow(() -> new AgreedState.UnavailableException(
+                                        "this node is starting or rejoining the cluster")),
+                        peer.name());
+            }
+            return refusal.map(MembersAnswer::refused);
         } catch (AgreedState.UnavailableException e) {
             return Optional.of(MembersAnswer.unavailable(String.valueOf(e.getMessage())));
         }
@@ -233,7 +249,9 @@ public final class MembershipService {
                             deadline,
                             now -> new AgreedState.Change<>(
                                     now.after(event).equals(now) ? List.of() : List.of(event), event));
-            return MembersAnswer.agreed(name + " is being removed: it hands over its work, then leaves every group");
+            return MembersAnswer.agreed(
+                    name
+                            + " is being removed: it hands over its work, then leaves every group. Its audit log is on no other node, so keep its directory 'audit' unless you have exported all of it");
         } catch (AgreedState.UnavailableException e) {
             return MembersAnswer.unavailable(String.valueOf(e.getMessage()));
         }

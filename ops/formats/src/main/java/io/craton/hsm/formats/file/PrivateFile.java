@@ -36,11 +36,7 @@ public final class PrivateFile {
         Path absolute = file.toAbsolutePath();
         Path directory = absolute.resolveSibling(".").normalize();
         Files.createDirectories(directory);
-        Path written = Files.createTempFile(
-                directory,
-                absolute.getFileName() + "-",
-                TEMPORARY_SUFFIX,
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Path written = temporary(absolute);
         try {
             try (FileChannel channel = FileChannel.open(written, StandardOpenOption.WRITE);
                     OutputStream out = new BufferedOutputStream(new Syncing(channel))) {
@@ -52,6 +48,15 @@ public final class PrivateFile {
         } finally {
             Files.deleteIfExists(written);
         }
+    }
+
+    /** Creates an empty file next to {@code file}, which the caller moves there or deletes. */
+    public static Path temporary(Path file) throws IOException {
+        return Files.createTempFile(
+                file.toAbsolutePath().resolveSibling(".").normalize(),
+                file.getFileName() + "-",
+                TEMPORARY_SUFFIX,
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
 
     /** Whether the file is one that {@link #replace} is writing, or has left behind in a crash. */

@@ -147,7 +147,8 @@ public final class ClusteredNode implements NodeAssembly.Running {
                 NodeFoundation.peers(configuration),
                 configuration.node().dataDirectory(),
                 this::knownNodes,
-                () -> Optional.ofNullable(serving).map(ServingParts::leaving));
+                () -> Optional.ofNullable(serving).map(ServingParts::leaving),
+                this::auditTree);
         this.handOver = new LeadershipHandOver(raft, health::verdict, this::knownNodes, this::isDraining);
         this.drain = new Drain(handOver::all);
         this.local = new LocalNode(

@@ -3,6 +3,8 @@ package io.craton.hsm.ops.node;
 import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.system.Roster;
+import io.craton.hsm.core.audit.AuditTree;
+import io.craton.hsm.core.audit.AuditTreeEvent;
 import io.craton.hsm.ops.members.Leaving;
 import io.craton.hsm.ops.members.LeavingEvent;
 import io.craton.hsm.ops.members.MemberKeyService;
@@ -80,13 +82,14 @@ final class NodeMembership implements AutoCloseable {
             List<RaftPeer> configured,
             Path dataDirectory,
             Supplier<List<NodeAnswer>> nodes,
-            Supplier<Optional<AgreedState<Leaving, LeavingEvent>>> agreed) {
+            Supplier<Optional<AgreedState<Leaving, LeavingEvent>>> agreed,
+            Supplier<Optional<AgreedState<AuditTree, AuditTreeEvent>>> auditTree) {
         this.raft = raft;
         this.keys = keys;
         this.groups = groups;
         this.roster = new MetaRoster(raft, configured);
         this.reconciler = new MembershipReconciler(raft, keys, nodes, agreed);
-        this.service = new MembershipService(raft, keys, reconciler, nodes, agreed);
+        this.service = new MembershipService(raft, keys, reconciler, nodes, agreed, auditTree);
         this.mark = new RemovalMarker(dataDirectory);
     }
 

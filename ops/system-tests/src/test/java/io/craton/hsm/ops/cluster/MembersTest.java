@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.Shell;
 import io.craton.hsm.core.tls.MemberKeys;
@@ -100,6 +101,8 @@ class MembersTest {
     }
 
     private void returnsOnlyWithANewKey(String node) throws IOException {
+        String earlierAuditKey = auditLog(node).path("key").asText();
+        assertThat(earlierAuditKey).isNotEmpty();
         Files.move(home.resolve(node).resolve("data"), home.resolve(node).resolve("data.removed"));
         start(node);
         Awaitility.await()
@@ -109,6 +112,23 @@ class MembersTest {
         renew(node);
         Awaitility.await().atMost(PATIENCE).until(() -> add("n2", node).status() == 200);
         awaitServing(node);
+        // As after a restore, the audit tree knows the name with another key.
+        Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+            JsonNode log = auditLog(node);
+            assertThat(log.path("key").asText()).isNotEqualTo(earlierAuditKey);
+            assertThat(log.path("anchored").asLong()).isPositive();
+        });
+    }
+
+    private JsonNode auditLog(String node) {
+        try (ApiClient api = ApiClient.demo(home, "n2")) {
+            return api.get("/api/v1/audit/tree")
+                    .at("/logs")
+                    .valueStream()
+                    .filter(log -> log.path("node").asText().equals(node))
+                    .findFirst()
+                    .orElse(MissingNode.getInstance());
+        }
     }
 
     @Test

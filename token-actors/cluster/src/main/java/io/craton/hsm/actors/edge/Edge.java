@@ -316,4 +316,9 @@ public final class Edge implements AutoCloseable {
     public NewPinSealer newPins() {
         return sessions.newPins();
     }
+
+    /** The name of this run of the node. */
+    public String incarnation() {
+        return residencies.incarnation();
+    }
 }

@@ -1,5 +1,6 @@
 package io.craton.hsm.actors.token;
 
+import io.craton.hsm.actors.time.RunHistory;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ResidencyName;
 import io.craton.hsm.core.token.ApplicationState;
@@ -29,11 +30,16 @@ final class Orphans {
      */
     static final Duration ARRIVALS = Duration.ofSeconds(3);
 
+    /** How long a new leader waits before it believes that a node has been gone for longer than its own term. */
+    static final Duration NEW_LEADER = RunHistory.INTERVAL.multipliedBy(3);
+
+    private final RunHistory runs;
     private final long sinceNanos;
     private final Map<String, Long> heardNanos = new HashMap<>();
     private long restoreStepNanos;
 
-    Orphans(long sinceNanos) {
+    Orphans(long sinceNanos, RunHistory runs) {
+        this.runs = runs;
         this.restoreStepNanos = sinceNanos;
         this.sinceNanos = sinceNanos;
     }
@@ -54,12 +60,22 @@ final class Orphans {
         for (Map.Entry<ApplicationId, ApplicationState> entry :
                 state.applications().entrySet()) {
             for (String residency : entry.getValue().nodes()) {
-                if (nowNanos - heardNanos.getOrDefault(ResidencyName.run(residency), sinceNanos) > TIMEOUT.toNanos()) {
+                if (silenceNanos(ResidencyName.run(residency), nowNanos) > TIMEOUT.toNanos()) {
                     due.add(new TokenCommand.Detach(entry.getKey(), residency));
                 }
             }
         }
         return due;
+    }
+
+    /** The silence of a node that was gone before this leader's term does not start again with the term. */
+    private long silenceNanos(String run, long nowNanos) {
+        Long heard = heardNanos.get(run);
+        if (heard != null) {
+            return nowNanos - heard;
+        }
+        long term = nowNanos - sinceNanos;
+        return term < NEW_LEADER.toNanos() ? term : Math.max(term, nowNanos - runs.lastAliveNanos(run, nowNanos));
     }
 
     void restoreContinued(long nowNanos) {

@@ -5,6 +5,7 @@ import io.craton.hsm.actors.device.Devices;
 import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.message.Consensus;
 import io.craton.hsm.actors.protocol.EdgeMessage;
+import io.craton.hsm.actors.time.RunHistory;
 import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.seal.ClusterKey;
@@ -38,4 +39,5 @@ public record TokenEnvironment(
         int pinIterations,
         int maxFailedLogins,
         ClusterTime time,
+        RunHistory runs,
         BooleanSupplier isOperational) {}

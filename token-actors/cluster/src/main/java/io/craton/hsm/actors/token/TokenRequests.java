@@ -80,7 +80,7 @@ final class TokenRequests implements AutoCloseable {
                 (events, then) -> leader.change(
                         now -> new Decision.Accepted<>(events.apply(now), Result.NOTHING),
                         (now, _) -> then.accept(now)));
-        this.orphans = new Orphans(tenure.sinceNanos());
+        this.orphans = new Orphans(tenure.sinceNanos(), environment.runs());
     }
 
     /** Call before any request. */

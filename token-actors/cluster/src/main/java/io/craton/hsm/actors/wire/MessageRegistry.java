@@ -23,6 +23,7 @@ import io.craton.hsm.actors.shard.Busy;
 import io.craton.hsm.actors.shard.NotLeader;
 import io.craton.hsm.actors.shard.ToSlot;
 import io.craton.hsm.actors.time.ClusterClock;
+import io.craton.hsm.actors.time.RunHistory;
 import io.craton.hsm.actors.token.LoginSecretService;
 import io.craton.hsm.actors.view.ApplicationView;
 import io.craton.hsm.actors.view.OperationUse;
@@ -331,7 +332,9 @@ public final class MessageRegistry {
             new Entry(609, StateRecord.class),
             new Entry(610, KeyValidity.class),
             new Entry(611, KeyStatus.class),
-            new Entry(616, TokenCommand.Duplicate.class));
+            new Entry(616, TokenCommand.Duplicate.class),
+            new Entry(618, RunHistory.Report.class),
+            new Entry(619, RunHistory.Run.class));
 
     /** 500 to 599: cluster-wide states. */
     private static final List<Entry> AGREED = List.of(

@@ -2,6 +2,7 @@ package io.craton.hsm.actors.token;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.actors.time.RunHistory;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
@@ -24,7 +25,7 @@ class OrphansTest {
     private static final long LATER = START + Orphans.TIMEOUT.toNanos();
 
     private final TokenState state = opened();
-    private final Orphans orphans = new Orphans(START);
+    private final Orphans orphans = new Orphans(START, new RunHistory());
 
     private static ApplicationId application(int number) {
         byte[] id = new byte[ApplicationId.BYTES];
@@ -76,6 +77,34 @@ class OrphansTest {
     void aLaterRunOfTheSameNodeIsAnotherOne() {
         orphans.heard("n1/z", LATER);
         assertThat(orphans.detachments(state, LATER + 1)).contains(new TokenCommand.Detach(STAYED, "n1/a/2"));
+    }
+
+    @Test
+    void aNewLeaderDoesNotStartTheTimeAgainEvenAfterItsOwnRestart() {
+        RunHistory witness = new RunHistory();
+        witness.merge(new RunHistory().report("n1/a", START), START);
+        RunHistory restarted = new RunHistory();
+        restarted.merge(witness.report("n2/b", LATER), LATER);
+        Orphans next = new Orphans(LATER, restarted);
+        long settled = LATER + Orphans.NEW_LEADER.toNanos();
+
+        assertThat(next.detachments(state, settled - 1))
+                .as("a node that was cut off has time to return")
+                .isEmpty();
+        assertThat(next.detachments(state, settled))
+                .containsExactly(new TokenCommand.Detach(MOVED, "n1/a/1"), new TokenCommand.Detach(STAYED, "n1/a/2"));
+    }
+
+    @Test
+    void keepsTheSessionsOfANodeThatOnlyTheNewLeaderHasNotHeard() {
+        RunHistory witness = new RunHistory();
+        witness.merge(new RunHistory().report("n1/a", LATER), LATER);
+        RunHistory own = new RunHistory();
+        own.merge(new RunHistory().report("n1/a", START), START);
+        own.merge(witness.report("n2/b", LATER), LATER);
+
+        assertThat(new Orphans(LATER, own).detachments(state, LATER + Orphans.NEW_LEADER.toNanos()))
+                .isEmpty();
     }
 
     @Test

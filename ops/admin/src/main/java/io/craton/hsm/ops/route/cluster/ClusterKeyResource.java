@@ -155,7 +155,8 @@ public final class ClusterKeyResource {
     }
 
     private static String remaining(List<String> where) {
-        return "Data is still sealed with an old key: " + String.join("; ", where) + ".";
+        return "Data is still sealed with an old key: " + String.join("; ", where)
+                + ". The sessions of a node that has crashed count until their applications return, or for 15 minutes.";
     }
 
     private static Left left(Remainder remainder) {

@@ -61,7 +61,8 @@ public final class MembersResource {
                                 call -> "Remove node " + Wording.quote(call.parameter("node")) + " from the cluster"
                                         + (call.request().force()
                                                 ? ", even if the cluster can then tolerate no failure"
-                                                : "")));
+                                                : "")
+                                        + ". Its audit log is on no other node, and can then no longer be searched or exported"));
     }
 
     private Accepted add(AdminService admin, ApiCall<AddRequest> call) {

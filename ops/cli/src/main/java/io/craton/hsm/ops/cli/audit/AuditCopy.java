@@ -14,30 +14,29 @@ import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.ClusterText;
 import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.zip.GZIPInputStream;
+import java.util.stream.Collectors;
 
-/** A local copy of one node's audit log. The files are append-only, so only new bytes are fetched. */
+/** A local copy of one node's audit log. The files are append-only, so only new bytes are fetched. Nothing is added unless the node's log still has the end
+ * of the copy: the copy may be the only evidence of records that the node has lost.
+ */
 public final class AuditCopy {
 
-    private static final String COMPRESSED = ".gz";
     private static final int MAX_LISTINGS = 5;
-    private static final int COMPARED_BYTES = 256 * 1024;
+
+    private static final Predicate<String> TREE =
+            Pattern.compile("tree-\\d+\\.jsonl(\\.gz)?").asMatchPredicate();
     private static final Predicate<String> RECORDS =
             Pattern.compile("\\d+\\.jsonl(\\.gz)?").asMatchPredicate();
 
@@ -103,6 +102,7 @@ public final class AuditCopy {
         JsonNode all = listed;
         for (int attempt = 1; ; attempt++) {
             try {
+                requireContinuation(all);
                 fetch(all, filter);
                 return;
             } catch (CliException e) {
@@ -127,6 +127,7 @@ public final class AuditCopy {
                 .filter(RECORDS)
                 .sorted(Comparator.reverseOrder())
                 .toList();
+        requireContinuation(all);
         // An earlier copy must be continued without a gap.
         Optional<String> oldestCopy = AuditFiles.in(List.of(directory)).stream()
                 .map(file -> file.getFileName().toString())
@@ -150,26 +151,55 @@ public final class AuditCopy {
         return all.path("keyUses").asBoolean();
     }
 
-    private void fetch(JsonNode all, Predicate<String> filter) throws CliException, IOException {
+    private void requireContinuation(JsonNode all) throws CliException, IOException {
+        bytes += requireContinuation(directory, sizes(all), this::read);
+    }
+
+    /** The listed files, in the order of the list. */
+    private static Map<String, Long> sizes(JsonNode all) throws CliException {
+        Map<String, Long> sizes = new LinkedHashMap<>();
         for (JsonNode file : all.path("files")) {
             String name = file.path("name").asText();
             if (!AuditFiles.isFileName(name)) {
                 throw new CliException(ExitCode.FAILED, "the node listed a file that is not an audit log file");
             }
-            if (filter.test(name)) {
-                fetch(name, file.path("bytes").asLong());
+            sizes.put(name, file.path("bytes").asLong());
+        }
+        return sizes;
+    }
+
+    private void fetch(JsonNode all, Predicate<String> filter) throws CliException, IOException {
+        for (Map.Entry<String, Long> file : sizes(all).entrySet()) {
+            if (filter.test(file.getKey())) {
+                bytes += CopiedFile.update(directory.resolve(file.getKey()), file.getValue(), this::read);
             }
         }
     }
 
-    private void fetch(String name, long size) throws CliException, IOException {
-        Path target = directory.resolve(name);
-        bytes += name.equals(AuditFiles.CHECKPOINT)
-                ? overwrite(target, read(name, 0))
-                : extend(target, size, offset -> read(name, offset));
-        if (name.endsWith(COMPRESSED)) {
-            replace(directory.resolve(name.substring(0, name.length() - COMPRESSED.length())), target);
+    /**
+     * Compares the newest records and the newest part of the tree with the node's, before anything else is written.
+     *
+     * @param listed the sizes of the node's files
+     * @return the number of bytes that were copied for this
+     */
+    static long requireContinuation(Path directory, Map<String, Long> listed, CopiedFile.Source source)
+            throws CliException, IOException {
+        long copied = 0;
+        for (Predicate<String> kind : List.of(RECORDS, TREE)) {
+            Optional<Path> newest = AuditFiles.in(List.of(directory)).stream()
+                    .filter(file -> kind.test(file.getFileName().toString())
+                            && file.toFile().length() > 0)
+                    .max(Comparator.naturalOrder());
+            if (newest.isPresent()) {
+                copied += CopiedFile.compare(
+                        newest.get(),
+                        listed.entrySet().stream()
+                                .filter(it -> kind.test(it.getKey()))
+                                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)),
+                        source);
+            }
         }
+        return copied;
     }
 
     private byte[] read(String name, long offset) throws CliException {
@@ -178,58 +208,6 @@ public final class AuditCopy {
                                 + (query.isEmpty() ? "" : "&" + query))
                         .path("content")
                         .asText());
-    }
-
-    /** Reads a part of a file on the node. */
-    interface Source {
-        byte[] read(long offset) throws CliException;
-    }
-
-    /**
-     * Extends {@code target} to {@code size} bytes, and returns the number of new bytes. The listed size is the end of a
-     * record. The file may have grown since, and then a part can end anywhere.
-     */
-    static long extend(Path target, long size, Source source) throws CliException, IOException {
-        try (FileChannel file = open(target)) {
-            long from = file.size();
-            if (from > size) {
-                throw new CliException(
-                        ExitCode.FAILED,
-                        target + " is longer than the node's file: the node has lost or changed records");
-            }
-            while (file.size() < size) {
-                byte[] part = source.read(file.size());
-                if (part.length == 0) {
-                    throw new CliException(
-                            ExitCode.FAILED, "the node's file " + target.getFileName() + " has been truncated");
-                }
-                append(file, ByteBuffer.wrap(part, 0, (int) Math.min(part.length, size - file.size())));
-            }
-            file.force(true);
-            return size - from;
-        }
-    }
-
-    /** The checkpoint may have been replaced since it was listed, so its listed size does not count. */
-    private static long overwrite(Path target, byte[] content) throws IOException {
-        try (FileChannel file = open(target)) {
-            append(file.truncate(0), ByteBuffer.wrap(content));
-            file.force(true);
-            return content.length;
-        }
-    }
-
-    private static FileChannel open(Path target) throws IOException {
-        return FileChannel.open(
-                target,
-                Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    }
-
-    private static void append(FileChannel file, ByteBuffer bytes) throws IOException {
-        while (bytes.hasRemaining()) {
-            file.write(bytes);
-        }
     }
 
     /**
@@ -252,28 +230,5 @@ public final class AuditCopy {
                     .put("hash", log.head().map(Octets::toHex).orElse(""));
             var _ = client.send(AdminOperation.AUDIT_CONFIRM_EXPORT, body);
         }
-    }
-
-    /**
-     * Deletes the plain copy of a segment that the node has since compressed. The copy must be a prefix of the
-     * compressed segment.
-     */
-    private static void replace(Path copy, Path compressed) throws CliException, IOException {
-        if (!Files.exists(copy)) {
-            return;
-        }
-        try (InputStream old = Files.newInputStream(copy);
-                InputStream whole = new GZIPInputStream(Files.newInputStream(compressed))) {
-            byte[] part = old.readNBytes(COMPARED_BYTES);
-            while (part.length > 0) {
-                if (!Arrays.equals(part, whole.readNBytes(part.length))) {
-                    throw new CliException(
-                            ExitCode.FAILED,
-                            compressed + " does not match " + copy + ": the node has lost or changed records");
-                }
-                part = old.readNBytes(COMPARED_BYTES);
-            }
-        }
-        Files.delete(copy);
     }
 }

@@ -41,6 +41,9 @@ final class AuditExport extends AdminCommand {
             })
     private boolean confirm;
 
+    /** Whether the log of a node has failed a check. */
+    private boolean hasFailed;
+
     /** A step that runs for each node. Unreachable nodes are reported and skipped. */
     private interface Step {
         void run(AuditCopy copy) throws CliException, IOException;
@@ -52,9 +55,10 @@ final class AuditExport extends AdminCommand {
         try {
             while (true) {
                 List<AuditCopy> copies = copy(clients);
-                if (!follow) {
+                if (!follow || hasFailed) {
                     print(document(copies), () -> lines(copies));
-                    return copies.size() == clients.size() ? ExitCode.OK : ExitCode.UNAVAILABLE;
+                    int incomplete = hasFailed ? ExitCode.FAILED : ExitCode.UNAVAILABLE;
+                    return copies.size() == clients.size() ? ExitCode.OK : incomplete;
                 }
                 progress(copies.stream().mapToLong(AuditCopy::bytes).sum() + " bytes copied");
                 TimeUnit.SECONDS.sleep(FOLLOW_INTERVAL_SECONDS);
@@ -100,11 +104,13 @@ final class AuditExport extends AdminCommand {
         }
     }
 
-    /** An unreachable node must not prevent the export of the other nodes' logs. */
+    /** An unreachable node, or a damaged log, must not prevent the export of the other nodes' logs. */
     private void skipOrThrow(CliException problem, int nodes) throws CliException {
-        if (nodes == 1 || problem.exitCode() != ExitCode.UNAVAILABLE) {
+        boolean isFailure = problem.exitCode() == ExitCode.FAILED;
+        if (nodes == 1 || !(isFailure || problem.exitCode() == ExitCode.UNAVAILABLE)) {
             throw problem;
         }
+        hasFailed |= isFailure;
         note(String.valueOf(problem.getMessage()));
     }
 

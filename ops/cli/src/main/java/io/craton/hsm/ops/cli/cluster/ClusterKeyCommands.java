@@ -119,13 +119,14 @@ final class ClusterKeyCommands {
             name = "finish",
             description = {
                 "Wait until no data depends on the old cluster keys, then delete them.",
-                "In a small cluster, this takes about two minutes after 'activate'."
+                "In a small cluster, this takes about two minutes after 'activate'.",
+                "The sessions of a node that has crashed can add 15 minutes."
             })
     static final class Finish extends AdminCommand {
         private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-        @Option(names = "--timeout", paramLabel = "SECONDS", description = "Maximum time to wait (default: 600).")
-        private int waitSeconds = 600;
+        @Option(names = "--timeout", paramLabel = "SECONDS", description = "Maximum time to wait (default: 1800).")
+        private int waitSeconds = 1_800;
 
         @Mixin
         private Confirmation confirmation = new Confirmation();

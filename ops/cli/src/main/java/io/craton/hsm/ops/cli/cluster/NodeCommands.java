@@ -29,7 +29,12 @@ public final class NodeCommands {
 
     private static String removal(String node) {
         return "This removes " + node
-                + " from the cluster. Its key is revoked: it can join again only with a new certificate and without its data.";
+                + " from the cluster. Its key is revoked: it can join again only with a new certificate and without its data."
+                + " Its audit log is on no other node: run 'audit export' for it first, or keep its directory 'audit'.";
+    }
+
+    private static String keepLog(String node) {
+        return " Keep the directory 'audit' of " + node + ": no other node has its audit log.";
     }
 
     /** Address options of a new node. */
@@ -147,8 +152,8 @@ public final class NodeCommands {
             return finish(
                     name,
                     MembersWatch.Goal.REMOVED,
-                    name + " has been removed from every group.",
-                    name + " is being removed.");
+                    name + " has been removed from every group." + keepLog(name),
+                    name + " is being removed." + keepLog(name));
         }
     }
 
@@ -180,8 +185,8 @@ public final class NodeCommands {
             return finish(
                     old,
                     MembersWatch.Goal.REMOVED,
-                    name + " is a voter in every group; " + old + " has been removed.",
-                    name + " is a voter in every group; " + old + " is being removed.");
+                    name + " is a voter in every group; " + old + " has been removed." + keepLog(old),
+                    name + " is a voter in every group; " + old + " is being removed." + keepLog(old));
         }
     }
 

@@ -335,4 +335,9 @@ public final class Residencies implements EdgeSession.Host {
             }
         }
     }
+
+    /** The name of this run of the node. */
+    public String incarnation() {
+        return incarnation;
+    }
 }
