@@ -1,12 +1,13 @@
 /*
  * An LD_PRELOAD library that lets the fault runs make a node's system calls fail. The file named by FAULT_SHIM contains
- * five 64-bit words, which the tests change while the node runs:
+ * six 64-bit words, which the tests change while the node runs:
  *
  *   0  1: fsync and fdatasync fail with EIO
  *   1  1: writes to files under the directory FAULT_SHIM_DATA fail with ENOSPC
  *   2  nanoseconds added to the wall clock
  *   3  unless 0, the MiB that are reported as free, on a file system of 100 GiB
  *   4  milliseconds that fsync and fdatasync take in addition
+ *   5  1: writes and syncs under FAULT_SHIM_DATA block until the word is 0 again
  *
  * Words that the file lacks are 0. Without the file, the library has no effect.
  */
@@ -35,7 +36,7 @@ __attribute__((constructor)) static void open_words(void) {
     if (file < 0) {
         return;
     }
-    void *mapped = mmap(NULL, 5 * sizeof(int64_t), PROT_READ, MAP_SHARED, file, 0);
+    void *mapped = mmap(NULL, 6 * sizeof(int64_t), PROT_READ, MAP_SHARED, file, 0);
     close(file);
     data = getenv("FAULT_SHIM_DATA");
     words = mapped == MAP_FAILED ? NULL : mapped;
@@ -43,8 +44,8 @@ __attribute__((constructor)) static void open_words(void) {
 
 static int64_t word(int i) { return words ? words[i] : 0; }
 
-static int is_full(int file) {
-    if (word(1) == 0 || !data) {
+static int is_data(int file) {
+    if (!data) {
         return 0;
     }
     char link[64];
@@ -58,9 +59,23 @@ static int is_full(int file) {
     return strncmp(target, data, strlen(data)) == 0;
 }
 
+static void wait_for_disk(int file) {
+    if (word(5) && is_data(file)) {
+        while (word(5)) {
+            nanosleep(&(struct timespec){.tv_nsec = 20000000}, NULL);
+        }
+    }
+}
+
+static int write_fails(int file) {
+    wait_for_disk(file);
+    return word(1) && is_data(file);
+}
+
 #define NEXT(type, name, ...) ((type(*)(__VA_ARGS__))dlsym(RTLD_NEXT, #name))
 
-static void slow_down(void) {
+static void slow_down(int file) {
+    wait_for_disk(file);
     int64_t millis = word(4);
     if (millis) {
         nanosleep(&(struct timespec){.tv_sec = millis / 1000, .tv_nsec = millis % 1000 * 1000000}, NULL);
@@ -81,7 +96,7 @@ int statvfs(const char *path, struct statvfs *space) {
 int statvfs64(const char *path, struct statvfs64 *space) { return statvfs(path, (struct statvfs *)space); }
 
 int fsync(int file) {
-    slow_down();
+    slow_down(file);
     if (word(0)) {
         errno = EIO;
         return -1;
@@ -90,7 +105,7 @@ int fsync(int file) {
 }
 
 int fdatasync(int file) {
-    slow_down();
+    slow_down(file);
     if (word(0)) {
         errno = EIO;
         return -1;
@@ -103,7 +118,7 @@ ssize_t write(int file, const void *bytes, size_t count) {
     if (!next) {
         next = NEXT(ssize_t, write, int, const void *, size_t);
     }
-    if (word(1) && is_full(file)) {
+    if (write_fails(file)) {
         errno = ENOSPC;
         return -1;
     }
@@ -111,7 +126,7 @@ ssize_t write(int file, const void *bytes, size_t count) {
 }
 
 ssize_t pwrite(int file, const void *bytes, size_t count, off_t offset) {
-    if (word(1) && is_full(file)) {
+    if (write_fails(file)) {
         errno = ENOSPC;
         return -1;
     }
@@ -119,7 +134,7 @@ ssize_t pwrite(int file, const void *bytes, size_t count, off_t offset) {
 }
 
 ssize_t pwrite64(int file, const void *bytes, size_t count, off64_t offset) {
-    if (word(1) && is_full(file)) {
+    if (write_fails(file)) {
         errno = ENOSPC;
         return -1;
     }
@@ -127,7 +142,7 @@ ssize_t pwrite64(int file, const void *bytes, size_t count, off64_t offset) {
 }
 
 ssize_t writev(int file, const struct iovec *parts, int count) {
-    if (word(1) && is_full(file)) {
+    if (write_fails(file)) {
         errno = ENOSPC;
         return -1;
     }

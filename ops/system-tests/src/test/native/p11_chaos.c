@@ -8,6 +8,7 @@
  *   p11_chaos MODULE TOKEN PIN_FILE login CLIENT CLIENTS SEED SECONDS
  *   p11_chaos MODULE TOKEN PIN_FILE guess CLIENT CLIENTS SEED SECONDS
  *   p11_chaos MODULE TOKEN PIN_FILE lease CLIENT CLIENTS SEED SECONDS
+ *   p11_chaos MODULE TOKEN PIN_FILE probe CLIENT CLIENTS NUMBER SECONDS
  *   p11_chaos MODULE TOKEN PIN_FILE hoard RESOURCE RESOURCES SEED SECONDS
  *   p11_chaos MODULE TOKEN PIN_FILE look CLIENT CLIENTS ROUNDS -
  *
@@ -16,11 +17,13 @@
  * other's recent keys. "sign" only uses them. "look" searches once for every key of all rounds. "login" logs in to and
  * out of its own token, tries wrong PINs in between, and queries the state each time. "guess" tries wrong PINs until
  * the PIN is locked or the time is up, and then tries the correct PIN once. "session" has no rounds: its threads
- * create, read, change, use and destroy session keys, labelled sCLIENT-NUMBER, until the time is up or it gets SIGTERM.
+ * create, read, change, use and destroy session keys, labelled sCLIENT-NUMBER.
  * "leaves" signs different messages with one HSS key, which client 0 generates, and reports a hash of each one-time
  * signature under the label leaf-KEY-LEVEL-INDEX. "hoard" takes as much as it gets of one resource, keeps it for some
  * seconds, and says on standard error how far it got. In "lease", client 0 creates the key labelled "leased" and signs
- * with it until it is gone, and client 1 destroys it.
+ * with it until it is gone, and client 1 destroys it. "probe" slowly creates a key, signs with it twice and destroys it,
+ * and repeats each call until it is answered. SIGTERM ends the time of a task early. The environment
+ * variable PAUSE_MILLIS sets the pause between the calls of the other tasks.
  * Output:
  *
  *   START END OPERATION LABEL VALUE RESULT
@@ -44,8 +47,11 @@
 #include "pkcs11.h"
 
 #define ROUND_NANOS 2000000000LL
-#define PAUSE_NANOS 15000000L
-#define LOGIN_PAUSE_NANOS 700000000L
+#define DEFAULT_PAUSE_MILLIS 15
+#define LOGIN_PAUSE_NANOS 670000000L
+/* The same as in Probe.java. */
+#define PROBE_PAUSE_NANOS 1000000000L
+#define RETRY_PAUSE_NANOS 100000000L
 #define MOST_TRIES 4
 #define MAX_CLIENTS 16
 #define KEPT_ROUNDS 6
@@ -55,7 +61,7 @@
 #define SESSION_THREADS 2
 /* "session" remembers this many keys. It has destroyed the older half. */
 #define RECENT_KEYS 32
-#define LEAF_PAUSE_NANOS 150000000L
+#define LEAF_PAUSE_NANOS 135000000L
 /* Each level has LMS_SHA256_M32_H5 and LMOTS_SHA256_N32_W2, whose small trees change often. */
 #define HSS_LEVELS 4
 #define LMS_SIGNATURE_BYTES 4460
@@ -71,6 +77,8 @@ static char self[LABEL_SIZE];
 static int logged_in;
 static _Atomic uint64_t random_state;
 static _Atomic uint64_t written;
+static atomic_bool stopped;
+static long long pause_nanos;
 
 static long long now_nanos(void) {
     struct timespec now;
@@ -78,12 +86,16 @@ static long long now_nanos(void) {
     return now.tv_sec * 1000000000LL + now.tv_nsec;
 }
 
-static void rest_for(long nanos) {
-    struct timespec pause = {0, nanos};
+static void stop(int signal_number) { stopped = signal_number != 0; }
+
+static int goes_on(long long end) { return !stopped && now_nanos() < end; }
+
+static void rest_for(long long nanos) {
+    struct timespec pause = {nanos / 1000000000, nanos % 1000000000};
     nanosleep(&pause, NULL);
 }
 
-static void rest(void) { rest_for(PAUSE_NANOS); }
+static void rest(void) { rest_for(pause_nanos); }
 
 /* splitmix64 */
 static uint64_t draw(void) {
@@ -213,8 +225,8 @@ static CK_BYTE wrong[] = "not the PIN";
 static void log_in_and_out(const char *token, double seconds) {
     long long end = now_nanos() + (long long)(seconds * 1e9);
     int tries = 0;
-    while (now_nanos() < end) {
-        rest_for(LOGIN_PAUSE_NANOS);
+    while (goes_on(end)) {
+        rest_for(LOGIN_PAUSE_NANOS + 2 * pause_nanos);
         if (!open_session(token)) {
             continue;
         }
@@ -242,10 +254,10 @@ static void log_in_and_out(const char *token, double seconds) {
 
 static void guess(const char *token, double seconds) {
     long long end = now_nanos() + (long long)(seconds * 1e9);
-    while (!open_session(token) && now_nanos() < end) {
+    while (!open_session(token) && goes_on(end)) {
         rest();
     }
-    while (log_in(wrong, sizeof wrong - 1) != CKR_PIN_LOCKED && now_nanos() < end) {
+    while (log_in(wrong, sizeof wrong - 1) != CKR_PIN_LOCKED && goes_on(end)) {
         rest();
     }
     log_in(pin, pin_length);
@@ -323,9 +335,11 @@ static CK_RV sign(const char *label, CK_OBJECT_HANDLE object) {
     return rv;
 }
 
-static void destroy(const char *label, CK_OBJECT_HANDLE object) {
+static CK_RV destroy(const char *label, CK_OBJECT_HANDLE object) {
     long long start = now_nanos();
-    say(start, "destroy", label, 0, p11->C_DestroyObject(session, object));
+    CK_RV rv = p11->C_DestroyObject(session, object);
+    say(start, "destroy", label, 0, rv);
+    return rv;
 }
 
 /* The handles found so far for the keys of the latest rounds. */
@@ -352,13 +366,13 @@ static void work(const char *token, uint64_t client, uint64_t clients, double se
     long long begin = now_nanos();
     long long end = begin + (long long)(seconds * 1e9);
     long long round = -1;
-    while (now_nanos() < end) {
+    while (goes_on(end)) {
         rest();
         if (!ensure_session(token)) {
             continue;
         }
         long long current = (now_nanos() - begin) / ROUND_NANOS;
-        while (round < current) {
+        while (round < current && goes_on(end)) {
             begin_round(client, ++round);
         }
         char label[LABEL_SIZE];
@@ -390,7 +404,7 @@ static void work(const char *token, uint64_t client, uint64_t clients, double se
 static void sign_only(const char *token, uint64_t clients, double seconds) {
     long long begin = now_nanos();
     long long end = begin + (long long)(seconds * 1e9);
-    while (now_nanos() < end) {
+    while (goes_on(end)) {
         rest();
         if (!ensure_session(token)) {
             continue;
@@ -402,7 +416,7 @@ static void sign_only(const char *token, uint64_t clients, double seconds) {
             name(label, whose, round);
             found[whose] = find(label);
         }
-        while (now_nanos() < end && now_nanos() < begin + (round + KEPT_ROUNDS + ROUNDS_AROUND_END) * ROUND_NANOS) {
+        while (goes_on(end) && now_nanos() < begin + (round + KEPT_ROUNDS + ROUNDS_AROUND_END) * ROUND_NANOS) {
             rest();
             uint64_t whose = draw() % clients;
             if (found[whose]) {
@@ -413,13 +427,35 @@ static void sign_only(const char *token, uint64_t clients, double seconds) {
     }
 }
 
+static void probe(const char *token, double seconds) {
+    long long end = now_nanos() + (long long)(seconds * 1e9);
+    while (goes_on(end) && !ensure_session(token)) {
+        rest_for(RETRY_PAUSE_NANOS);
+    }
+    char label[2 * LABEL_SIZE];
+    CK_OBJECT_HANDLE key = 0;
+    for (int step = 0; goes_on(end);) {
+        int is_answered;
+        if (step == 0) {
+            snprintf(label, sizeof label, "%s-%llu", self, (unsigned long long)++written);
+            key = create(label, written, CK_TRUE);
+            is_answered = key != 0;
+        } else {
+            CK_RV rv = step == 3 ? destroy(label, key) : sign(label, key);
+            is_answered = rv == CKR_OK || is_absent(rv);
+        }
+        step = (step + is_answered) % 4;
+        rest_for(is_answered ? PROBE_PAUSE_NANOS : RETRY_PAUSE_NANOS);
+    }
+}
+
 static void outlive_lease(const char *token, uint64_t client, double seconds) {
     long long end = now_nanos() + (long long)(seconds * 1e9);
-    while (!ensure_session(token) && now_nanos() < end) {
+    while (!ensure_session(token) && goes_on(end)) {
         rest();
     }
     CK_OBJECT_HANDLE key = client == 0 ? create("leased", 1, CK_TRUE) : 0;
-    for (int is_gone = 0; !is_gone && now_nanos() < end; rest()) {
+    for (int is_gone = 0; !is_gone && goes_on(end); rest()) {
         if (client == 0) {
             is_gone = is_absent(sign("leased", key));
         } else if (key) {
@@ -497,8 +533,8 @@ static void sign_with_leaf(CK_OBJECT_HANDLE key) {
 static void use_leaves(const char *token, uint64_t client, double seconds) {
     long long end = now_nanos() + (long long)(seconds * 1e9);
     CK_OBJECT_HANDLE key = 0;
-    while (now_nanos() < end) {
-        rest_for(LEAF_PAUSE_NANOS);
+    while (goes_on(end)) {
+        rest_for(LEAF_PAUSE_NANOS + pause_nanos);
         if (!ensure_session(token)) {
             continue;
         }
@@ -516,7 +552,6 @@ static struct {
     const char *token;
     uint64_t client;
     long long end;
-    atomic_bool stopped;
     atomic_llong next;
     pthread_mutex_t lock; /* guards recent */
     struct {
@@ -577,10 +612,8 @@ static void change_session_keys(void) {
     use_session_key(shared.next - 1 - (long long)(draw() % (draw() % 2 ? SESSION_THREADS : RECENT_KEYS)));
 }
 
-static int goes_on(void) { return !shared.stopped && now_nanos() < shared.end; }
-
 static void *session_thread(void *unused) {
-    while (goes_on()) {
+    while (goes_on(shared.end)) {
         rest();
         if (open_session(shared.token)) {
             change_session_keys();
@@ -589,16 +622,13 @@ static void *session_thread(void *unused) {
     return unused;
 }
 
-static void stop(int signal_number) { shared.stopped = signal_number != 0; }
-
 /* Each thread has its own session, and uses the keys of all threads. */
 static void work_in_sessions(const char *token, uint64_t client, double seconds) {
     pthread_t threads[SESSION_THREADS];
     shared.token = token;
     shared.client = client;
     shared.end = now_nanos() + (long long)(seconds * 1e9);
-    signal(SIGTERM, stop);
-    while (goes_on() && !ensure_session(token)) {
+    while (goes_on(shared.end) && !ensure_session(token)) {
         rest();
     }
     for (int i = 0; i < SESSION_THREADS; i++) {
@@ -712,7 +742,7 @@ static const struct {
 
 static void hoard(const char *token, uint64_t resource, double seconds) {
     long long end = now_nanos() + (long long)(seconds * 1e9);
-    while (!ensure_session(token) && now_nanos() < end) {
+    while (!ensure_session(token) && goes_on(end)) {
         rest();
     }
     if (!logged_in || resource >= sizeof resources / sizeof *resources) {
@@ -721,7 +751,7 @@ static void hoard(const char *token, uint64_t resource, double seconds) {
     }
     CK_RV rv = CKR_OK;
     unsigned long taken = 0;
-    while (rv != CKR_DEVICE_MEMORY && rv != CKR_SESSION_COUNT && now_nanos() < end) {
+    while (rv != CKR_DEVICE_MEMORY && rv != CKR_SESSION_COUNT && goes_on(end)) {
         rv = resources[resource].take();
         taken += rv == CKR_OK;
     }
@@ -734,9 +764,10 @@ static void hoard(const char *token, uint64_t resource, double seconds) {
 
 int main(int argc, char **argv) {
     if (argc != 9) {
-        fprintf(stderr, "usage: p11_chaos MODULE TOKEN PIN_FILE work|sign|session|leaves|login|guess|lease|hoard CLIENT CLIENTS SEED SECONDS | look CLIENT CLIENTS ROUNDS -\n");
+        fprintf(stderr, "usage: p11_chaos MODULE TOKEN PIN_FILE work|sign|session|leaves|login|guess|lease|probe|hoard CLIENT CLIENTS SEED SECONDS | look CLIENT CLIENTS ROUNDS -\n");
         return 2;
     }
+    signal(SIGTERM, stop);
     void *module = dlopen(argv[1], RTLD_NOW | RTLD_LOCAL);
     CK_C_GetFunctionList functions = module ? (CK_C_GetFunctionList)dlsym(module, "C_GetFunctionList") : NULL;
     if (!functions || functions(&p11) != CKR_OK || p11->C_Initialize(NULL) != CKR_OK) {
@@ -744,6 +775,8 @@ int main(int argc, char **argv) {
         return 1;
     }
     read_pin(argv[3]);
+    const char *pause = getenv("PAUSE_MILLIS");
+    pause_nanos = (pause ? atoll(pause) : DEFAULT_PAUSE_MILLIS) * 1000000;
     uint64_t client = strtoull(argv[5], NULL, 10);
     uint64_t clients = strtoull(argv[6], NULL, 10);
     if (clients < 1 || clients > MAX_CLIENTS || client >= clients) {
@@ -766,6 +799,9 @@ int main(int argc, char **argv) {
         log_in_and_out(token, atof(argv[8]));
     } else if (strcmp(task, "lease") == 0) {
         outlive_lease(token, client, atof(argv[8]));
+    } else if (strcmp(task, "probe") == 0) {
+        snprintf(self, sizeof self, "%s-%s", task, argv[7]);
+        probe(token, atof(argv[8]));
     } else if (strcmp(task, "hoard") == 0) {
         snprintf(self, sizeof self, "%s-%s", task, argv[7]); /* each process has a login of its own */
         hoard(token, client, atof(argv[8]));

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Disk failures on a running node, and restarts afterwards. */
-@Tag("full")
 class DiskFaultTest {
     private final TestCluster cluster = TestCluster.shared();
     private final TestWriter writer = new TestWriter(cluster);
@@ -35,6 +34,7 @@ class DiskFaultTest {
 
     /** A file replaces the log directory, so the next segment cannot be created. */
     @Test
+    @Tag("full")
     void aLeaderThatCannotWriteItsLogStepsAsideAndComesBack() throws IOException {
         RaftNode leader = cluster.leader(G1);
         String name = leader.name();
@@ -61,6 +61,7 @@ class DiskFaultTest {
 
     /** Simulates what Ratis reports for a full or read-only disk, or a failed fsync. */
     @Test
+    @Tag("full")
     void aLeaderWhoseDiskIsFullStepsAsideAndComesBack() {
         RaftNode leader = cluster.leader(G1);
         leader.replica(G1).machine().notifyLogFailed(new IOException("No space left on device"), null);
@@ -72,6 +73,7 @@ class DiskFaultTest {
     }
 
     @Test
+    @Tag("full")
     void aTornEndOfTheLogIsCutOffAndFilledAgain() throws IOException {
         String victim = cluster.follower(G1).name();
         cluster.stop(victim);
@@ -97,6 +99,7 @@ class DiskFaultTest {
     }
 
     @Test
+    @Tag("full")
     void theScrubFindsADamagedLeaderWhichIsRebuiltOnlyWhenTheOthersAreAMajority() throws IOException {
         cluster.takeSnapshots(G1);
         RaftNode leader = cluster.leader(G1);
@@ -119,6 +122,7 @@ class DiskFaultTest {
     }
 
     @Test
+    @Tag("full")
     void theScrubFindsASnapshotThatIsMissingAltogether() throws IOException {
         cluster.takeSnapshots(G1);
         RaftNode victim = cluster.follower(G1);
@@ -133,6 +137,7 @@ class DiskFaultTest {
     }
 
     @Test
+    @Tag("full")
     void aDistrustedReplicaStopsAtOnceAndIsRebuilt() {
         RaftNode leader = cluster.leader(G1);
 
@@ -144,6 +149,7 @@ class DiskFaultTest {
 
     /** Writes to /dev/full fail like those to a full disk. */
     @Test
+    @Tag("full")
     void anElectionWhileAllDisksAreFullLosesNoVoteAndNoData() throws IOException {
         List<String> names = cluster.nodes().stream().map(RaftNode::name).toList();
         RaftNode leader = cluster.leader(G1);

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that lost their disk have forgotten their votes and acknowledgements. This must not lose data. */
-@Tag("full")
 class WipedNodeTest {
     /** Long enough for several elections. */
     private static final Duration A_WHILE = Duration.ofSeconds(2);
@@ -65,6 +64,7 @@ class WipedNodeTest {
 
     /** With the founding marker, the wiped node would vote. Here, a node that it can reach remembers its log. */
     @Test
+    @Tag("full")
     void isNotTrustedAfterFoundingAgain() {
         cluster = own = TestCluster.of(directory, 3).startAll();
         acknowledgedOnlyByN1AndN2();
@@ -77,6 +77,7 @@ class WipedNodeTest {
     }
 
     @Test
+    @Tag("full")
     void acknowledgesNothingToALeaderThatHasNoMajorityWithoutIt() {
         cluster = TestCluster.shared();
         TestWriter writer = new TestWriter(cluster);
@@ -110,6 +111,7 @@ class WipedNodeTest {
     }
 
     @Test
+    @Tag("full")
     void restartsAfterAnInterruption() {
         cluster = TestCluster.shared();
         TestWriter writer = new TestWriter(cluster);
@@ -133,6 +135,7 @@ class WipedNodeTest {
     }
 
     @Test
+    @Tag("full")
     void aNodeThatLostItsVoteDoesNotVoteAndKeepsItsFilesUntilItIsRebuilt() throws IOException {
         cluster = TestCluster.shared();
         TestWriter writer = acknowledgedOnlyByN1AndN2();
@@ -156,6 +159,7 @@ class WipedNodeTest {
     }
 
     @Test
+    @Tag("full")
     void aSingleNodeLeavesItsDamagedFilesInPlace() throws IOException {
         cluster = own = TestCluster.of(directory, 1).startAll();
         cluster.stop("n1");
@@ -173,6 +177,7 @@ class WipedNodeTest {
     }
 
     @Test
+    @Tag("full")
     void foundsOnlyOnce() throws IOException {
         cluster = own = TestCluster.of(directory, 1).startAll();
         Path data = cluster.settings("n1").dataDirectory();
@@ -188,6 +193,7 @@ class WipedNodeTest {
     }
 
     @Test
+    @Tag("full")
     void resumesAnInterruptedFounding() throws IOException {
         cluster = own = TestCluster.of(directory, 1).startAll();
         cluster.stop("n1");

@@ -20,11 +20,13 @@ import java.util.stream.Stream;
 
 /** The tokens of a fault run, and the client processes that use them ({@code p11_chaos.c}). */
 final class ChaosClients implements AutoCloseable {
-    /** All clients use the first token; the others are for PIN attempts. */
+    /** In the order of their slots. The applications use the first token, and the next two for PIN attempts. */
     enum Token {
         SHARED,
         LOGINS,
-        GUESSED
+        GUESSED,
+        /** Created by {@link Probes}, in the group of the first token. */
+        PROBED
     }
 
     private static final Path BUILT = Repository.resolve("pkcs11-gateway/client/target/native");
@@ -32,6 +34,9 @@ final class ChaosClients implements AutoCloseable {
 
     /** The number of nodes that may join during a run. Clients know their sockets in advance. */
     private static final int JOINING = 4;
+
+    /** The time of a client that runs until it is stopped. */
+    static final Duration UNTIL_STOPPED = Duration.ofDays(30);
 
     private static final int MOST_TRIES = 10;
     private static final Duration LOOKING = Duration.ofMinutes(5);
@@ -52,6 +57,7 @@ final class ChaosClients implements AutoCloseable {
     private final ChaosCluster cluster;
     private final List<Process> working = new ArrayList<>();
     private final List<Path> hoardings = new ArrayList<>();
+    private int probes;
 
     /** @param directory where programs, PINs and histories are kept */
     ChaosClients(Path directory, ChaosCluster cluster) {
@@ -65,7 +71,7 @@ final class ChaosClients implements AutoCloseable {
         Files.writeString(directory.resolve("so.pin"), "chaos-officer");
         Files.writeString(pinFile(), "chaos-user");
         Files.createFile(log());
-        for (Token token : Token.values()) {
+        for (Token token : List.of(Token.SHARED, Token.LOGINS, Token.GUESSED)) {
             initialise(token, MOST_TRIES);
         }
     }
@@ -152,8 +158,15 @@ final class ChaosClients implements AutoCloseable {
                 .toList();
     }
 
-    /** The number of clients, their seed and how long they run. */
-    record Work(int clients, long seed, Duration time) {}
+    /** The number of clients, their seed, how long they run, and how long they pause between their calls. */
+    record Work(int clients, long seed, Duration time, Duration pause) {
+        /** On two processors, such clients leave no time unused. */
+        static final Duration BUSY = Duration.ofMillis(15);
+
+        Work(int clients, long seed, Duration time) {
+            this(clients, seed, time, BUSY);
+        }
+    }
 
     /**
      * Starts a client that runs until its time is up, and returns its output file.
@@ -169,7 +182,7 @@ final class ChaosClients implements AutoCloseable {
     Path start(String task, Token token, int client, List<Integer> inOrder, Work work) {
         Path lines = directory.resolve(task + client + ".history");
         working.add(start(
-                List.of(),
+                List.of("env", "PAUSE_MILLIS=" + work.pause().toMillis()),
                 token,
                 inOrder,
                 lines,
@@ -179,6 +192,16 @@ final class ChaosClients implements AutoCloseable {
                 String.valueOf(work.seed()),
                 String.valueOf(work.time().toSeconds())));
         return lines;
+    }
+
+    /** Starts a probe of this node, which the caller must end. */
+    Pkcs11Probe probe(Step.Client client, int node) {
+        String number = String.valueOf(++probes);
+        Path lines = directory.resolve("probe" + number + ".history");
+        List<Integer> known = client == Step.Client.MOVING_PKCS11 ? preferring(node) : List.of(node);
+        String seconds = String.valueOf(UNTIL_STOPPED.toSeconds());
+        Process process = start(List.of(), Token.PROBED, known, lines, "probe", "0", "1", number, seconds);
+        return new Pkcs11Probe(node, client, process, lines);
     }
 
     /** Searches for the keys of all rounds through a single node. */
@@ -248,7 +271,7 @@ final class ChaosClients implements AutoCloseable {
         }
     }
 
-    /** Asks the clients to end early. Only the task {@code session} ends gracefully. */
+    /** Asks the clients to end early. */
     void stop() {
         working.forEach(Process::destroy);
     }
@@ -259,7 +282,7 @@ final class ChaosClients implements AutoCloseable {
         working.clear();
     }
 
-    private static void awaitSuccess(Process client, Duration longest) {
+    static void awaitSuccess(Process client, Duration longest) {
         try {
             if (!client.waitFor(longest.toSeconds(), TimeUnit.SECONDS)) {
                 throw new AssertionError("a client hangs");

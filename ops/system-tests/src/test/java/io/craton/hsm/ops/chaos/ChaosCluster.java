@@ -9,10 +9,8 @@ import io.craton.hsm.ops.status.NodeReport;
 import io.craton.hsm.ops.status.StatusClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,10 +18,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,10 +47,28 @@ final class ChaosCluster implements AutoCloseable {
     private static final String ALL_RIGHTS = "gateway.applications = [ { name = any-local-user, slots = all,"
             + " allow = [ use, export, create, destroy, lifecycle, so ] } ]\n";
 
-    private static final int SHOWN_LOG_LINES = 6;
+    /** The group of the tokens that the applications and the probes use. */
+    static final String TOKEN_GROUP = "g1";
 
     /** The directory for node logs and client output. */
     static final Path LOGS = Path.of("target/chaos-logs");
+
+    /**
+     * @param mistake the bug that all nodes have, if any
+     * @param canStick whether the nodes load the agent of {@link StuckMethod}
+     * @param isOptimised whether the nodes use the optimising compiler, which tests switch off because it slows starts
+     * @param roundTrip between two sites; zero for no delay
+     */
+    record Setup(
+            int nodes,
+            BrokenBuild.@Nullable Mistake mistake,
+            boolean canStick,
+            boolean isOptimised,
+            Duration roundTrip) {
+        static Setup of(int nodes) {
+            return new Setup(nodes, null, false, false, Duration.ZERO);
+        }
+    }
 
     private final Path directory;
     private final Path home;
@@ -58,39 +76,42 @@ final class ChaosCluster implements AutoCloseable {
     private final ChaosClients clients;
     private volatile List<Integer> members;
     private final Map<Integer, FaultDescriptions> words = new HashMap<>();
+    private final Map<Integer, StuckMethod> stuck = new HashMap<>();
+    private final boolean canStick;
     private final Map<Integer, Process> processes = new HashMap<>();
     private final Disks disks = new Disks(node -> home(node).resolve("data"));
 
     /** Flags of the nodes' JVMs. The heap is small, so that a hostile application soon reaches its budgets. */
     private String flags = System.getenv().getOrDefault("CRATON_NODE_JAVA_OPTS", "") + " -Xmx512m";
 
-    private ChaosCluster(Path directory, int nodes, Namespaces network) {
+    private ChaosCluster(Path directory, Setup setup, Namespaces network) {
+        this.canStick = setup.canStick();
         this.directory = directory;
         this.home = directory.resolve("c");
         this.network = network;
         this.clients = new ChaosClients(directory, this);
-        this.members = IntStream.rangeClosed(1, nodes).boxed().toList();
+        this.members = IntStream.rangeClosed(1, setup.nodes()).boxed().toList();
     }
 
-    static ChaosCluster start(int nodes) {
-        return start(nodes, null);
-    }
-
-    /** Starts nodes that all have the given bug, or none. */
-    static ChaosCluster start(int nodes, BrokenBuild.@Nullable Mistake mistake) {
+    static ChaosCluster start(Setup setup) {
+        BrokenBuild.Mistake mistake = setup.mistake();
         try {
             Path directory = Files.createTempDirectory(Path.of("/tmp"), "chaos");
-            Namespaces network = Namespaces.create(ThreadLocalRandom.current().nextInt(1, 251), nodes);
-            ChaosCluster cluster = new ChaosCluster(directory, nodes, network);
+            Namespaces network = Namespaces.create(
+                    ThreadLocalRandom.current().nextInt(1, 251), setup.nodes(), setup.roundTrip(), directory);
+            ChaosCluster cluster = new ChaosCluster(directory, setup, network);
             try {
                 if (mistake != null) {
                     cluster.flags += " " + BrokenBuild.flags(mistake, directory);
                 }
+                if (setup.isOptimised()) {
+                    cluster.flags += " -XX:TieredStopAtLevel=4";
+                }
                 cluster.prepare();
                 return cluster;
             } catch (AssertionError e) {
-                cluster.keepLogs(LOGS);
-                String logged = cluster.lastLogLines();
+                cluster.logs().keep(LOGS);
+                String logged = cluster.logs().lastLines();
                 cluster.close();
                 throw new AssertionError(e.getMessage() + logged, e);
             }
@@ -101,6 +122,9 @@ final class ChaosCluster implements AutoCloseable {
 
     private void prepare() throws IOException {
         NativeProgram.compile("fault_shim", directory, "-shared", "-fPIC");
+        if (canStick) {
+            StuckMethod.compile(directory);
+        }
         List<String> init = new ArrayList<>(List.of(CRATON, "init"));
         all().forEach(node -> init.add(network.address(node)));
         Shell.run(Map.of("CRATON_HOME", home.toString()), init.toArray(String[]::new));
@@ -116,22 +140,19 @@ final class ChaosCluster implements AutoCloseable {
         all().forEach(this::startNode);
         awaitServing();
         clients.prepare();
-        administer(
-                1,
-                1,
-                "security-officer",
-                List.of("token", "stateful-signing", "on", "--yes", "--token", ChaosClients.Token.SHARED.name()));
+        operators()
+                .securityOfficer()
+                .doneWhenAvailable("token stateful-signing on --yes --token " + ChaosClients.Token.SHARED);
     }
 
-    private String lastLogLines() {
-        StringBuilder text = new StringBuilder();
-        for (int node : processes.keySet()) {
-            List<String> lines = log(node);
-            lines.subList(Math.max(0, lines.size() - SHOWN_LOG_LINES), lines.size())
-                    .forEach(
-                            line -> text.append("\nn").append(node).append(": ").append(line));
-        }
-        return text.toString();
+    Operators operators() {
+        return new Operators(home, network);
+    }
+
+    NodeLogs logs() {
+        Map<Integer, Path> files = new TreeMap<>();
+        processes.keySet().forEach(node -> files.put(node, home(node).resolve("log/node.log")));
+        return new NodeLogs(files, directory);
     }
 
     ChaosClients clients() {
@@ -153,6 +174,10 @@ final class ChaosCluster implements AutoCloseable {
 
     FaultDescriptions words(int node) {
         return words.computeIfAbsent(node, _ -> new FaultDescriptions(directory.resolve("words" + node)));
+    }
+
+    StuckMethod stuck(int node) {
+        return stuck.computeIfAbsent(node, _ -> new StuckMethod(directory.resolve("stuck" + node)));
     }
 
     private Path home(int node) {
@@ -181,7 +206,7 @@ final class ChaosCluster implements AutoCloseable {
             builder.environment()
                     .putAll(Map.of(
                             "CRATON_NODE_JAVA_OPTS",
-                            flags,
+                            canStick ? flags + " " + stuck(node).flag() : flags,
                             "LD_PRELOAD",
                             directory.resolve("fault_shim").toString(),
                             "FAULT_SHIM",
@@ -226,31 +251,6 @@ final class ChaosCluster implements AutoCloseable {
         return disks;
     }
 
-    /** The lines in which nodes report that they ran out of memory. */
-    List<String> outOfMemory() {
-        return logged("OutOfMemoryError");
-    }
-
-    /** Whether a node has stopped a group, because it found that the replicas differ. */
-    boolean hasForked() {
-        return !logged("its nodes have acknowledged different changes").isEmpty();
-    }
-
-    private List<String> logged(String words) {
-        return processes.keySet().stream()
-                .flatMap(node -> log(node).stream())
-                .filter(line -> line.contains(words))
-                .toList();
-    }
-
-    private List<String> log(int node) {
-        try {
-            return Files.readAllLines(home(node).resolve("log/node.log"), StandardCharsets.ISO_8859_1);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     /** The audit files of all nodes; empty if a disk was wiped and records may be missing. */
     Optional<List<Path>> auditLogs() {
         List<Path> files = new ArrayList<>();
@@ -286,6 +286,20 @@ final class ChaosCluster implements AutoCloseable {
         return leader;
     }
 
+    /** Waits until a node leads the group. */
+    int leader(String group) {
+        return Awaitility.await("a leader of " + group)
+                .atMost(SERVING)
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .until(() -> all().stream().filter(node -> leads(node, group)).toList(), found -> found.size() == 1)
+                .getFirst();
+    }
+
+    private boolean leads(int node, String group) {
+        return report(node).filter(it -> it.groupsLed().contains(group)).isPresent();
+    }
+
     boolean serves(int node) {
         return report(node).filter(NodeReport::serving).isPresent();
     }
@@ -311,10 +325,10 @@ final class ChaosCluster implements AutoCloseable {
     }
 
     /**
-     * Adds {@code joining}, then removes {@code leaving}. The operator reaches only the nodes that {@code joining}
-     * reaches.
+     * Starts a prepared node and adds it, as an operator on its machine. Returns the time from the end of the operator's
+     * command until the node served.
      */
-    void replace(int leaving, int joining, int reached) {
+    Duration join(int joining, int asked) {
         startNode(joining);
         await(
                 SERVING,
@@ -322,45 +336,21 @@ final class ChaosCluster implements AutoCloseable {
                         .filter(it -> !it.state().equals("starting"))
                         .isPresent(),
                 "n" + joining + " does not start");
-        administer(
-                joining,
-                reached,
-                "add",
-                "n" + joining,
-                "--host",
-                network.address(joining),
-                "--raft-port",
-                "7101",
-                "--actor-port",
-                "7102");
+        String add = "add n%d --host %s --raft-port %d --actor-port %d"
+                .formatted(joining, network.address(joining), Namespaces.RAFT_PORT, Namespaces.ACTOR_PORT);
+        operators().changeNodes(joining, asked, add.split(" "));
+        long start = System.nanoTime();
         members = Stream.concat(members.stream(), Stream.of(joining)).toList();
         await(SERVING, () -> serves(joining), "n" + joining + " gets no vote");
-        administer(joining, reached, "remove", "--yes", "n" + leaving, "--force");
+        return Duration.ofNanos(System.nanoTime() - start);
+    }
+
+    /** Adds {@code joining}, then removes {@code leaving}. */
+    void replace(int leaving, int joining, int reached) {
+        join(joining, reached);
+        operators().changeNodes(joining, reached, "remove", "--yes", "n" + leaving, "--force");
         await(LEAVING, () -> !runs(leaving), "n" + leaving + " is not removed");
         members = allExcept(leaving);
-    }
-
-    private void administer(int from, int asked, String... command) {
-        List<String> words = new ArrayList<>(List.of("node"));
-        words.addAll(List.of(command));
-        words.add("--no-wait");
-        administer(from, asked, "cluster-admin", words);
-    }
-
-    private void administer(int from, int asked, String role, List<String> command) {
-        Path operator = home.resolve("operators/" + role);
-        List<String> words = new ArrayList<>(List.of(
-                Repository.resolve("bin/craton-admin").toString(),
-                "--endpoint",
-                "https://" + network.address(asked) + ":7103",
-                "--ca",
-                home.resolve("ca/ca.pem").toString(),
-                "--certificate",
-                operator + ".pem",
-                "--private-key",
-                operator + ".key"));
-        words.addAll(command);
-        Shell.run(network.command(from, words.toArray(String[]::new)).toArray(String[]::new));
     }
 
     static void await(Duration longest, BooleanSupplier condition, String otherwise) {
@@ -379,26 +369,6 @@ final class ChaosCluster implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new AssertionError("interrupted", e);
-        }
-    }
-
-    /** Saves the node logs and client output of a failed run. */
-    void keepLogs(Path where) {
-        try {
-            Files.createDirectories(where);
-            for (int node : processes.keySet()) {
-                Files.copy(
-                        home(node).resolve("log/node.log"),
-                        where.resolve("n" + node + ".log"),
-                        StandardCopyOption.REPLACE_EXISTING);
-            }
-            try (var files = Files.newDirectoryStream(directory, "*.{history,log}")) {
-                for (Path file : files) {
-                    Files.copy(file, where.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-                }
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 

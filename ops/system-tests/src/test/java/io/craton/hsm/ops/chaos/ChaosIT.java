@@ -7,13 +7,20 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.craton.hsm.formats.log.Search;
 import io.craton.hsm.ops.chaos.BrokenBuild.Mistake;
 import io.craton.hsm.ops.chaos.ChaosClients.Token;
+import io.craton.hsm.ops.chaos.ChaosClients.Work;
+import io.craton.hsm.ops.chaos.ChaosCluster.Setup;
 import io.craton.hsm.ops.chaos.ChaosRun.Findings;
+import io.craton.hsm.ops.chaos.ChaosRun.Plan;
+import io.craton.hsm.ops.chaos.Injection.Target;
 import io.craton.hsm.ops.chaos.Observation.Act;
 import io.craton.hsm.ops.chaos.Observation.Result;
+import io.craton.hsm.ops.chaos.SteadyRun.Condition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -28,21 +35,31 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Runs a cluster under faults; see {@code bin/chaos}. Settings: {@code craton.chaos.seed}, {@code .seconds}, {@code
- * .nodes}, {@code .faults} (comma-separated {@link Fault} names; by default all except EXCHANGE) and {@code .broken}.
- */
+/** Runs a cluster under faults. Each option of {@code bin/chaos} is the property {@code craton.chaos.OPTION}. */
 @Tag("own-cluster")
 class ChaosIT {
     private static final long SEED = Long.getLong("craton.chaos.seed", System.nanoTime() & 0xffff);
     private static final Duration TIME =
             Duration.ofSeconds(Integer.getInteger("craton.chaos.seconds", Boolean.getBoolean("craton.long") ? 60 : 20));
+    private static final @Nullable Integer COUNT = Integer.getInteger("craton.chaos.count");
+    private static final Duration DELAY = Duration.ofMillis(Integer.getInteger("craton.chaos.delay", 0));
+    private static final List<Condition> STEADY = chosen("steady", Condition.class, List.of());
+
+    /** In {@code bin/test}, other tests take the processors, so that only safety can be checked. */
+    private static final boolean IS_REQUESTED = COUNT != null || System.getProperty("craton.chaos.seconds") != null;
+
+    /** Times can be checked only if the applications leave the nodes enough processor time to recover. */
+    private static final Duration PAUSE =
+            IS_REQUESTED ? Duration.ofMillis(Integer.getInteger("craton.chaos.pause", 1_000)) : Work.BUSY;
+
+    private static final boolean IS_STEADY = DELAY.isPositive() || !STEADY.isEmpty();
+
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final Duration GUESSING = Duration.ofSeconds(90);
-    private static final Duration UNTIL_STOPPED = Duration.ofHours(1);
     /** How long to wait for an application to leave a failed node before the next node is tried. */
     private static final Duration MOVING = Duration.ofSeconds(15);
     /** About 400 lines of a history. */
@@ -59,33 +76,66 @@ class ChaosIT {
             System.getProperty("craton.chaos.broken", Boolean.getBoolean("craton.long") ? "all" : "");
 
     @Test
-    void historiesAreLinearizableUnderFaults() {
-        assumeTrue(System.getProperty("craton.chaos.broken") == null, "only mistakes are to be noticed");
+    void staysLinearizableAndAvailableUnderFaults() {
+        assumeTrue(System.getProperty("craton.chaos.broken") == null && !IS_STEADY, "another kind of run was chosen");
         assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces take root");
-        ChaosCluster cluster = ChaosCluster.start(NODES);
-        try {
-            System.out.printf("seed %d, %d nodes, %d s%n", SEED, NODES, TIME.toSeconds());
-            Findings findings = new ChaosRun(cluster, SEED, TIME, kinds()).run();
+        Plan plan = plan();
+        boolean canStick = plan.kinds().stream().anyMatch(Fault::needsStuckMethod);
+        ChaosCluster cluster = ChaosCluster.start(new Setup(NODES, null, canStick, false, Duration.ZERO));
+        try (Probes probes = IS_REQUESTED ? new Probes(cluster) : null) {
+            System.out.printf("seed %d, %d nodes%n", SEED, NODES);
+            if (probes != null) {
+                probes.start();
+            }
+            Findings findings = new ChaosRun(cluster, plan, probes).run();
             print(findings);
             System.out.println(cluster.disks());
-            assertThat(findings.violations()).as("seed %d", SEED).isEmpty();
-            assertThat(findings.observations().size() - findings.unanswered()).isGreaterThan(TIME.toSeconds() * 10);
-            // In a short run, a single outage can take all the time after the key was generated.
-            if (TIME.toSeconds() >= 60) {
-                assertThat(findings.observations())
-                        .as("signatures of the HSS key")
-                        .anyMatch(each -> each.act() == Act.LEAF && each.result() == Result.OK);
-            }
-            if (cluster.clients().receipts().restored() == 0) {
-                receiptsRestoreChanges(cluster, node -> cluster.network().isolate(node));
-            }
-            System.out.println(cluster.clients().receipts());
-            assertThat(destroyedKeySigns(cluster)).isFalse();
-            replicasHoldTheSame(cluster);
-            everyKeyMadeIsOnRecord(cluster, findings.observations());
-            wrongPinsAreCountedTogether(cluster);
+            requireSafety(cluster, findings);
+            assertThat(findings.recoveries().misses()).as("seed %d", SEED).isEmpty();
         } finally {
-            cluster.keepLogs(ChaosCluster.LOGS);
+            cluster.logs().keep(ChaosCluster.LOGS);
+            cluster.close();
+        }
+    }
+
+    private static void requireSafety(ChaosCluster cluster, Findings findings) {
+        assertThat(findings.violations()).as("seed %d", SEED).isEmpty();
+        assertThat(findings.observations().size() - findings.unanswered())
+                .isGreaterThan(COUNT == null ? TIME.toSeconds() * 10 : COUNT * 100);
+        // In a short run, a single outage can take all the time after the key was generated.
+        if (COUNT == null ? TIME.toSeconds() >= 60 : COUNT >= 3) {
+            assertThat(findings.observations())
+                    .as("signatures of the HSS key")
+                    .anyMatch(each -> each.act() == Act.LEAF && each.result() == Result.OK);
+        }
+        if (cluster.clients().receipts().restored() == 0) {
+            receiptsRestoreChanges(cluster, node -> cluster.network().isolate(node));
+        }
+        System.out.println(cluster.clients().receipts());
+        assertThat(destroyedKeySigns(cluster)).isFalse();
+        replicasHoldTheSame(cluster);
+        everyKeyMadeIsOnRecord(cluster, findings.observations());
+        wrongPinsAreCountedTogether(cluster);
+    }
+
+    @Test
+    void aSlowClusterHasNoElection() {
+        assumeTrue(IS_STEADY, "takes minutes: bin/chaos --steady, or --delay");
+        ChaosCluster cluster = ChaosCluster.start(new Setup(NODES, null, false, true, DELAY));
+        try (Probes probes = new Probes(cluster)) {
+            probes.start();
+            List<String> misses = new ArrayList<>();
+            SteadyRun run = new SteadyRun(cluster, probes);
+            for (Condition condition : STEADY.isEmpty() ? List.of(Condition.NONE) : STEADY) {
+                misses.addAll(run.run(condition, TIME));
+            }
+            if (DELAY.isPositive()) {
+                misses.addAll(run.measureSites(DELAY, SEED));
+            }
+            assertThat(ChaosRun.violations(probes.finish())).isEmpty();
+            assertThat(misses).isEmpty();
+        } finally {
+            cluster.logs().keep(ChaosCluster.LOGS);
             cluster.close();
         }
     }
@@ -93,14 +143,14 @@ class ChaosIT {
     @Test
     @Tag("long")
     void sessionObjectsSurviveANodeThatDiesBetweenReplyAndCommit() {
-        assumeTrue(System.getProperty("craton.chaos.seconds") == null, "bin/chaos only causes the faults it is given");
+        assumeTrue(!IS_REQUESTED, "bin/chaos only causes the faults it is given");
         assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces take root");
-        ChaosCluster cluster = ChaosCluster.start(NODES);
+        ChaosCluster cluster = ChaosCluster.start(Setup.of(NODES));
         try {
             receiptsRestoreChanges(cluster, node -> Fault.killBeforeCommit(cluster, node));
             System.out.println(cluster.clients().receipts());
         } finally {
-            cluster.keepLogs(ChaosCluster.LOGS.resolve("before-commit"));
+            cluster.logs().keep(ChaosCluster.LOGS.resolve("before-commit"));
             cluster.close();
         }
     }
@@ -118,7 +168,7 @@ class ChaosIT {
                 Token.SHARED,
                 client,
                 nodes.getFirst(),
-                new ChaosClients.Work(client + 1, SEED, UNTIL_STOPPED));
+                new Work(client + 1, SEED, ChaosClients.UNTIL_STOPPED));
         for (int round = 0; round < 2 * nodes.size() && clients.receipts().restored() == 0; round++) {
             awaitProgress(history);
             fail.accept(nodes.get(round % nodes.size()));
@@ -148,7 +198,7 @@ class ChaosIT {
      */
     private static boolean destroyedKeySigns(ChaosCluster cluster) {
         ChaosClients clients = cluster.clients();
-        ChaosClients.Work work = new ChaosClients.Work(2, SEED, UNTIL_STOPPED);
+        Work work = new Work(2, SEED, ChaosClients.UNTIL_STOPPED);
         int leader = cluster.leader();
         Path signer = clients.start("lease", Token.SHARED, 0, List.of(leader), work);
         awaitCall(signer, call -> call.act() == Act.SIGN && call.result() == Result.OK);
@@ -192,28 +242,29 @@ class ChaosIT {
     }
 
     private static boolean isNoticed(Mistake mistake, long seed) {
-        ChaosCluster cluster = ChaosCluster.start(NODES, mistake);
+        ChaosCluster cluster = ChaosCluster.start(new Setup(NODES, mistake, false, false, Duration.ZERO));
         try {
             System.out.printf("%s: seed %d, %d nodes%n", mistake, seed, NODES);
             return switch (mistake) {
                 case NO_MAJORITY -> faultsExposeABug(cluster, seed, Fault.ISOLATE_LEADER, Fault.MUTE_LEADER);
-                case FENCE_OFF -> faultsExposeABug(cluster, seed, Fault.LOSS, Fault.BRIDGE);
+                case FENCE_OFF -> faultsExposeABug(cluster, seed, Fault.LOSS, Fault.BROKEN_LINK);
                 case LEASE_IGNORED -> destroyedKeySigns(cluster);
             };
         } catch (AssertionError e) {
             // Nodes also fail to serve on an overloaded machine, which says nothing about the checker.
-            boolean hasForked = cluster.hasForked();
+            boolean hasForked = cluster.logs().showAFork();
             System.out.printf(
                     "%s: the run did not finish: %s%n", mistake, hasForked ? "the replicas differ" : e.getMessage());
             return hasForked;
         } finally {
-            cluster.keepLogs(ChaosCluster.LOGS.resolve(mistake.name()));
+            cluster.logs().keep(ChaosCluster.LOGS.resolve(mistake.name()));
             cluster.close();
         }
     }
 
     private static boolean faultsExposeABug(ChaosCluster cluster, long seed, Fault... faults) {
-        Findings findings = new ChaosRun(cluster, seed, TIME, List.of(faults)).run();
+        Plan plan = new Plan(seed, TIME, Integer.MAX_VALUE, List.of(faults), List.of(Target.TOKEN_LEADER), Work.BUSY);
+        Findings findings = new ChaosRun(cluster, plan, null).run();
         print(findings);
         return !findings.violations().isEmpty() || replicasDiffer(cluster);
     }
@@ -271,12 +322,12 @@ class ChaosIT {
      * Tries wrong PINs on all nodes while the leader is killed. Each attempt counts once, and then the PIN is locked.
      */
     private static void wrongPinsAreCountedTogether(ChaosCluster cluster) {
-        ChaosClients.Work work = new ChaosClients.Work(cluster.all().getLast(), SEED, GUESSING);
+        Work work = new Work(cluster.all().getLast(), SEED, GUESSING);
         List<Path> histories = cluster.all().stream()
                 .map(node -> cluster.clients().start("guess", Token.GUESSED, node - 1, node, work))
                 .toList();
         ChaosCluster.sleep(Duration.ofSeconds(3));
-        Fault.KILL_LEADER.inject(cluster, new Random(SEED));
+        Fault.killAndStart(cluster, cluster.leader(), Duration.ofMillis(new Random(SEED).nextInt(1_000, 9_000)));
         cluster.clients().finish(GUESSING.plusMinutes(1));
         List<List<Observation>> seen = histories.stream().map(ChaosRun::read).toList();
         List<Observation> all = seen.stream().flatMap(List::stream).toList();
@@ -292,13 +343,20 @@ class ChaosIT {
                 .allSatisfy(each -> assertThat(each.getLast().act()).isEqualTo(Act.STANDING));
     }
 
-    private static List<Fault> kinds() {
-        String chosen = System.getProperty("craton.chaos.faults", "");
-        return chosen.isEmpty()
-                ? Stream.of(Fault.values())
-                        .filter(fault -> fault != Fault.EXCHANGE)
-                        .toList()
-                : named(chosen, Fault.class);
+    private static Plan plan() {
+        List<Fault> usual = List.copyOf(EnumSet.complementOf(EnumSet.of(Fault.EXCHANGE)));
+        return new Plan(
+                SEED,
+                COUNT == null ? TIME : ChaosClients.UNTIL_STOPPED,
+                COUNT == null ? Integer.MAX_VALUE : COUNT,
+                chosen("faults", Fault.class, usual),
+                chosen("target", Target.class, List.of(Target.values())),
+                PAUSE);
+    }
+
+    private static <E extends Enum<E>> List<E> chosen(String option, Class<E> type, List<E> otherwise) {
+        String names = System.getProperty("craton.chaos." + option, "");
+        return names.isEmpty() ? otherwise : named(names, type);
     }
 
     private static <E extends Enum<E>> List<E> named(String chosen, Class<E> type) {
@@ -320,14 +378,6 @@ class ChaosIT {
         findings.violations().stream().limit(SHOWN).forEach(label -> {
             System.out.println("what was seen of " + label + ", in ms:");
             findings.of(label).forEach(System.out::println);
-        });
-        System.out.println(
-                "| fault | times | unavailable (longest pause of a client), p50 ms | max ms |\n|---|---|---|---|");
-        findings.pauses().forEach((fault, pauses) -> {
-            List<Long> sorted = pauses.stream().sorted().toList();
-            System.out.printf(
-                    "| %s | %d | %d | %d |%n",
-                    fault.words(), sorted.size(), sorted.get(sorted.size() / 2), sorted.getLast());
         });
     }
 }

@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Runs clients while injecting faults chosen from a seed, then checks what the clients observed. */
 final class ChaosRun {
@@ -28,11 +29,10 @@ final class ChaosRun {
 
     /**
      * @param observations everything that clients observed, including the final reads
-     * @param pauses for each injected fault, the longest time in milliseconds that any client went without a successful
-     *     reply, measured until six seconds after all nodes served again
+     * @param recoveries empty for a run without probes
      * @param violations the labels whose observations are not linearizable
      */
-    record Findings(List<Observation> observations, Map<Fault, List<Long>> pauses, List<String> violations) {
+    record Findings(List<Observation> observations, Recoveries recoveries, List<String> violations) {
         /** Calls that ended with an error. */
         long unanswered() {
             return observations.stream()
@@ -60,48 +60,51 @@ final class ChaosRun {
 
     private record InjectedFault(Fault fault, long start, long end) {}
 
-    private final ChaosCluster cluster;
-    private final long seed;
-    private final Duration time;
-    private final List<Fault> kinds;
+    /**
+     * The run ends after {@code time} or after {@code count} faults, whichever comes first.
+     *
+     * @param targets each kind of fault is aimed at these in turn
+     * @param pause between the calls of the applications
+     */
+    record Plan(
+            long seed, Duration time, int count, List<Fault> kinds, List<Injection.Target> targets, Duration pause) {}
 
-    ChaosRun(ChaosCluster cluster, long seed, Duration time, List<Fault> kinds) {
+    private final ChaosCluster cluster;
+    private final Plan plan;
+    private final @Nullable Probes probes;
+    private final Recoveries recoveries = new Recoveries();
+    private final List<InjectedFault> injected = new ArrayList<>();
+
+    /** @param probes running probes, or null to check only safety */
+    ChaosRun(ChaosCluster cluster, Plan plan, @Nullable Probes probes) {
         this.cluster = cluster;
-        this.seed = seed;
-        this.time = time;
-        this.kinds = kinds;
+        this.plan = plan;
+        this.probes = probes;
     }
 
     Findings run() {
-        ChaosClients.Work work = new ChaosClients.Work(CLIENTS, seed, time);
-        List<Path> ofWorkers = new ArrayList<>();
-        for (int client = 0; client < CLIENTS; client++) {
-            int first = 1 + client % cluster.all().size();
-            ofWorkers.add(cluster.clients().start("work", Token.SHARED, client, first, work));
-        }
-        List<Path> ofOthers = new ArrayList<>();
-        cluster.all()
-                .forEach(node -> ofOthers.add(cluster.clients().start("sign", Token.SHARED, node - 1, node, work)));
-        cluster.all()
-                .forEach(node -> ofOthers.add(cluster.clients().start("session", Token.SHARED, node - 1, node, work)));
-        cluster.all()
-                .forEach(node -> ofOthers.add(cluster.clients().start("leaves", Token.SHARED, node - 1, node, work)));
-        ofOthers.add(cluster.clients().start("login", Token.LOGINS, 0, 1, work));
+        long start = System.nanoTime();
+        List<Path> histories = startApplications();
         List<Observation> all = new ArrayList<>();
-        List<InjectedFault> injected = new ArrayList<>();
         AssertionError stuck = null;
-        try (RoamingClient roaming = RoamingClient.start(cluster, seed)) {
+        try (RoamingClient roaming =
+                RoamingClient.start(cluster, plan.seed(), plan.pause().multipliedBy(3))) {
             try {
-                inject(injected);
+                ChaosCluster.sleep(CALM);
+                injectFaults();
             } catch (AssertionError e) {
                 stuck = e;
             }
             all.addAll(roaming.finish());
         }
-        cluster.clients().finish(time.plusMinutes(2));
-        List<List<Observation>> workers = ofWorkers.stream().map(ChaosRun::read).toList();
-        workers.forEach(all::addAll);
-        ofOthers.forEach(each -> all.addAll(read(each)));
+        if (probes != null) {
+            recoveries.print();
+            all.addAll(probes.finish());
+        }
+        cluster.clients().stop();
+        cluster.clients().finish(Duration.ofMinutes(2));
+        int rounds = (int) ((System.nanoTime() - start) / ROUND.toNanos()) + 1;
+        histories.forEach(each -> all.addAll(read(each)));
         cluster.clients().hoardings().forEach(each -> all.addAll(read(each)));
         List<String> violations = violations(all);
         // A violation is more informative than a node that fails to recover or respond.
@@ -109,12 +112,27 @@ final class ChaosRun {
             if (stuck != null) {
                 throw stuck;
             }
-            assertThat(cluster.outOfMemory()).isEmpty();
+            assertThat(cluster.logs().outOfMemory()).isEmpty();
             requireSignatures(injected, all);
-            lookAtEveryNode(all);
+            cluster.all().forEach(node -> all.addAll(read(cluster.clients().look(node, CLIENTS, rounds))));
             violations = violations(all);
         }
-        return new Findings(all, pauses(injected, workers), violations);
+        return new Findings(all, recoveries, violations);
+    }
+
+    private List<Path> startApplications() {
+        ChaosClients clients = cluster.clients();
+        ChaosClients.Work work = new ChaosClients.Work(CLIENTS, plan.seed(), ChaosClients.UNTIL_STOPPED, plan.pause());
+        List<Path> histories = new ArrayList<>();
+        for (int client = 0; client < CLIENTS; client++) {
+            int first = 1 + client % cluster.all().size();
+            histories.add(clients.start("work", Token.SHARED, client, first, work));
+        }
+        for (String task : List.of("sign", "session", "leaves")) {
+            cluster.all().forEach(node -> histories.add(clients.start(task, Token.SHARED, node - 1, node, work)));
+        }
+        histories.add(clients.start("login", Token.LOGINS, 0, 1, work));
+        return histories;
     }
 
     /** Faults before the first signature or after the last call are left out, because nobody tried to sign. */
@@ -133,39 +151,52 @@ final class ChaosRun {
                 .isEmpty();
     }
 
-    private void lookAtEveryNode(List<Observation> all) {
-        int rounds = (int) (time.toMillis() / ROUND.toMillis()) + 1;
-        for (int node : cluster.all()) {
-            all.addAll(read(cluster.clients().look(node, CLIENTS, rounds)));
-        }
-    }
-
-    /** Injects every kind of fault once before repeating any. */
-    private void inject(List<InjectedFault> injected) {
+    /** Injects every kind of fault once before repeating any, and returns the recoveries. */
+    Recoveries injectFaults() {
         // Unmixed, neighbouring seeds would all begin with the same fault.
-        Random random = new Random(new SplittableRandom(seed).nextLong());
+        Random random = new Random(new SplittableRandom(plan.seed()).nextLong());
         List<Fault> left = new ArrayList<>();
-        long end = System.nanoTime() + time.toNanos();
-        ChaosCluster.sleep(CALM);
-        while (System.nanoTime() < end) {
+        Map<Fault, Integer> turns = new EnumMap<>(Fault.class);
+        long end = System.nanoTime() + plan.time().toNanos();
+        while (System.nanoTime() < end && injected.size() < plan.count()) {
             if (left.isEmpty()) {
-                left.addAll(kinds);
+                left.addAll(plan.kinds());
             }
             Fault fault = left.remove(random.nextInt(left.size()));
-            System.out.printf("%d. %s ...%n", injected.size() + 1, fault.words());
-            long start = System.nanoTime();
-            fault.inject(cluster, random);
-            cluster.awaitServing();
-            ChaosCluster.sleep(CALM);
-            // The first scrub of a node may have found damage meanwhile.
-            cluster.awaitServing();
-            injected.add(new InjectedFault(fault, start, System.nanoTime()));
+            int turn = turns.merge(fault, random.nextInt(plan.targets().size()), (last, _) -> last + 1);
+            inject(fault, plan.targets().get(turn % plan.targets().size()), random);
+        }
+        return recoveries;
+    }
+
+    private void inject(Fault fault, Injection.Target target, Random random) {
+        if (probes != null) {
+            Symptoms.awaitNone(probes, cluster.all());
+        }
+        String name = (injected.size() + 1) + ". " + fault.option();
+        System.out.printf("%s (%s), aimed at %s%n", name, fault.words(), target);
+        Injection injection = new Injection(cluster, random, target, probes);
+        long start = System.nanoTime();
+        fault.inject(injection);
+        cluster.awaitServing();
+        ChaosCluster.sleep(CALM);
+        // The first scrub of a node may have found damage meanwhile.
+        cluster.awaitServing();
+        injected.add(new InjectedFault(fault, start, System.nanoTime()));
+        if (probes != null) {
+            recoveries.add(name, fault, injection, probes);
+            probes.endMovingClients();
         }
     }
 
+    /** Leaves out a last line that a running client has not finished. */
     static List<Observation> read(Path history) {
         try {
-            return Files.readAllLines(history).stream().map(Observation::parse).toList();
+            String text = Files.readString(history);
+            return text.substring(0, text.lastIndexOf('\n') + 1)
+                    .lines()
+                    .map(Observation::parse)
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -179,31 +210,5 @@ final class ChaosRun {
                 .filter(entry -> !Linearizability.holds(entry.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();
-    }
-
-    /** System.nanoTime and the clients' CLOCK_MONOTONIC are the same clock. */
-    private static Map<Fault, List<Long>> pauses(List<InjectedFault> injected, List<List<Observation>> ofClients) {
-        Map<Fault, List<Long>> pauses = new EnumMap<>(Fault.class);
-        for (InjectedFault each : injected) {
-            long longest = ofClients.stream()
-                    .mapToLong(client -> longestPause(client, each))
-                    .max()
-                    .orElse(0);
-            pauses.computeIfAbsent(each.fault(), _ -> new ArrayList<>())
-                    .add(Duration.ofNanos(longest).toMillis());
-        }
-        return pauses;
-    }
-
-    private static long longestPause(List<Observation> client, InjectedFault during) {
-        long longest = 0;
-        long last = during.start();
-        for (Observation each : client) {
-            if (each.result() != Result.UNKNOWN && each.end() > during.start() && last < during.end()) {
-                longest = Math.max(longest, Math.min(each.end(), during.end()) - last);
-                last = each.end();
-            }
-        }
-        return longest;
     }
 }

@@ -11,12 +11,12 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 
 /** The control file of {@code fault_shim.c}, which selects the system calls of one node that fail. */
-final class FaultDescriptions {
-    private static final int WORDS = 3;
+public final class FaultDescriptions {
+    private static final int WORDS = 6;
 
     private final MappedByteBuffer words;
 
-    FaultDescriptions(Path file) {
+    public FaultDescriptions(Path file) {
         try (FileChannel channel =
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             words = channel.map(MapMode.READ_WRITE, 0, WORDS * Long.BYTES);
@@ -32,6 +32,14 @@ final class FaultDescriptions {
 
     void diskIsFull(boolean full) {
         words.putLong(Long.BYTES, full ? 1 : 0);
+    }
+
+    void syncTakes(Duration time) {
+        words.putLong(4 * Long.BYTES, time.toMillis());
+    }
+
+    public void diskHangs(boolean hangs) {
+        words.putLong(5 * Long.BYTES, hangs ? 1 : 0);
     }
 
     void clockIsOff(Duration by) {

@@ -3,7 +3,7 @@ package io.craton.hsm.ops.chaos;
 import java.util.Locale;
 
 /**
- * One client call on a label, as the client observed it. Times are nanoseconds on a common clock.
+ * One client call on a label, as the client observed it. Times are nanoseconds on a common clock: {@link System#nanoTime} is CLOCK_MONOTONIC.
  *
  * @param value the value written or read; for FIND, the number of keys found
  */

@@ -33,7 +33,6 @@ import java.util.function.ToLongFunction;
  * late request still finds it stale, and only the journal's fencing prevents it from writing. Runs on its own thread.
  */
 final class RoamingClient implements AutoCloseable {
-    private static final long PAUSE_NANOS = Duration.ofMillis(50).toNanos();
     private static final Duration END = Duration.ofSeconds(60);
     private static final String OBJECTS = "roaming-made";
     private static final String LOGIN = "roaming-login";
@@ -45,6 +44,7 @@ final class RoamingClient implements AutoCloseable {
     private final ChaosCluster cluster;
     private final byte[] pin;
     private final Random random;
+    private final Duration pause;
     private final List<Observation> seen = new ArrayList<>();
     private final Map<Integer, GatewayConnection> connections = new HashMap<>();
     private final AtomicLong requests = new AtomicLong();
@@ -55,16 +55,17 @@ final class RoamingClient implements AutoCloseable {
     private long moves;
     private volatile boolean over;
 
-    private RoamingClient(ChaosCluster cluster, byte[] pin, long seed) {
+    private RoamingClient(ChaosCluster cluster, byte[] pin, long seed, Duration pause) {
         this.cluster = cluster;
         this.pin = pin;
         this.random = new Random(seed);
+        this.pause = pause;
     }
 
-    static RoamingClient start(ChaosCluster cluster, long seed) {
+    static RoamingClient start(ChaosCluster cluster, long seed, Duration pause) {
         try {
             byte[] pin = Files.readAllBytes(cluster.clients().pinFile());
-            RoamingClient client = new RoamingClient(cluster, pin, seed);
+            RoamingClient client = new RoamingClient(cluster, pin, seed, pause);
             client.thread.start();
             return client;
         } catch (IOException e) {
@@ -95,7 +96,7 @@ final class RoamingClient implements AutoCloseable {
 
     private void work() {
         while (!over) {
-            LockSupport.parkNanos(PAUSE_NANOS);
+            LockSupport.parkNanos(pause.toNanos());
             List<Integer> nodes = cluster.all();
             int node = nodes.get(random.nextInt(nodes.size()));
             try {

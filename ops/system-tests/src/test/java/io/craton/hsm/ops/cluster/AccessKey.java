@@ -21,18 +21,18 @@ import java.util.TreeMap;
 import org.awaitility.Awaitility;
 
 /** Signs POST requests with AWS Signature Version 4. */
-record AccessKey(String id, String secret) {
+public record AccessKey(String id, String secret) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
     /** @param created the response of {@code access-key.create} */
-    static AccessKey of(JsonNode created) {
+    public static AccessKey of(JsonNode created) {
         return new AccessKey(
                 created.required("id").asText(), created.required("secret").asText());
     }
 
     /** @param headers with names in lower case */
-    HttpRequest.Builder post(URI uri, String service, Map<String, String> headers, String body) {
+    public HttpRequest.Builder post(URI uri, String service, Map<String, String> headers, String body) {
         String time = TIME.format(Instant.now());
         String scope = time.substring(0, 8) + "/eu-west-1/" + service + "/aws4_request";
         HttpRequest.Builder request =

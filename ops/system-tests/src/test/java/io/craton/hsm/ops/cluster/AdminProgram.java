@@ -26,7 +26,7 @@ import picocli.CommandLine;
  *
  * @param settings its settings file
  */
-record AdminProgram(Path settings) {
+public record AdminProgram(Path settings) {
     private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|(\\S+)");
 
     private static final Pattern REQUEST = Pattern.compile("Request (\\p{XDigit}+):");
@@ -67,14 +67,14 @@ record AdminProgram(Path settings) {
     }
 
     /** Runs a command that must succeed. */
-    String done(String command) {
+    public String done(String command) {
         Ended ended = run(command);
         assertThat(ended.exitCode()).as("%s: %s", command, ended.err()).isZero();
         return ended.out();
     }
 
     /** For commands that are safe to repeat. A busy machine can take longer to check a password than they wait. */
-    void doneWhenAvailable(String command) {
+    public void doneWhenAvailable(String command) {
         doneWhenAvailable(command, () -> run(command));
     }
 
@@ -119,7 +119,7 @@ record AdminProgram(Path settings) {
         return " --certificate %1$s.pem --private-key %1$s.key".formatted(files);
     }
 
-    JsonNode json(String command) {
+    public JsonNode json(String command) {
         try {
             return new ObjectMapper().readTree(done(command + " -o json"));
         } catch (IOException e) {

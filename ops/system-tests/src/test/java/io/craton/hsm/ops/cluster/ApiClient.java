@@ -26,7 +26,7 @@ import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /** A TLS client for the administration API of one node, with or without a client certificate. */
-final class ApiClient implements AutoCloseable {
+public final class ApiClient implements AutoCloseable {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
     /** @param json the parsed body; null if it is not JSON */
@@ -89,7 +89,7 @@ final class ApiClient implements AutoCloseable {
     }
 
     /** @param files the path of a certificate and its key, without {@code .pem} and {@code .key} */
-    static HttpClient.Builder presenting(Path home, @Nullable Path files) {
+    public static HttpClient.Builder presenting(Path home, @Nullable Path files) {
         try {
             TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
             KeyStore authorities = KeyStore.getInstance("PKCS12");
