@@ -66,8 +66,7 @@ enum ch_transfer ch_attempt_wait(struct ch_attempt *attempt) {
         uint64_t left = attempt->deadline > now ? attempt->deadline - now : 1;
         uint32_t limit = left < transport->config.attempt_timeout_ms ? (uint32_t)left : transport->config.attempt_timeout_ms;
         size_t before = call->reply.size;
-        enum ch_transfer result = first ? ch_receive_unless_silent(transport, attempt->connection, &call->reply, limit)
-                                        : ch_connection_receive(attempt->connection, &call->reply, limit);
+        enum ch_transfer result = ch_receive_unless_silent(transport, attempt->connection, &call->reply, limit, !first);
         if (result != CH_TIMEOUT || ch_now() >= attempt->deadline || ch_closing(transport)) {
             return result;
         }

@@ -4,8 +4,6 @@
 
 /* A node is silent after three steps: the wait for its reply, and one for each of two probes. */
 #define STEPS 3
-/* A node needs almost three steps to notice that it is cut off. It is asked until this many have passed. */
-#define CUT_OFF_STEPS 5
 #define STEPS_PER_ATTEMPT 10
 #define MIN_STEP_MS 250
 /* The interval at which a waiting thread looks at the probes. */
@@ -131,10 +129,10 @@ static void leave_if_silent(struct wait *wait) {
 }
 
 /* All waiting threads together send one probe per step. */
-static void leave_if_cut_off(struct wait *wait, uint64_t end) {
+static void leave_if_cut_off(struct wait *wait) {
     atomic_ullong *next_probe = &wait->transport->silence.next_probe;
     struct ch_socket probe = CH_SOCKET_CLOSED;
-    while (wait->result == CH_TIMEOUT && !has_moved(wait) && ch_now() < end && stays_unanswered(wait)) {
+    while (wait->result == CH_TIMEOUT && !has_moved(wait) && stays_unanswered(wait)) {
         unsigned long long due = atomic_load(next_probe);
         if (reports_cut_off(&probe)) {
             ch_socket_close(&probe);
@@ -147,7 +145,8 @@ static void leave_if_cut_off(struct wait *wait, uint64_t end) {
     ch_socket_close(&probe);
 }
 
-enum ch_transfer ch_receive_unless_silent(struct ch_transport *transport, struct ch_connection *connection, struct ch_reply *reply, uint32_t timeout_ms) {
+enum ch_transfer ch_receive_unless_silent(struct ch_transport *transport, struct ch_connection *connection, struct ch_reply *reply, uint32_t timeout_ms,
+                                          bool was_alive) {
     uint32_t step_ms = transport->config.attempt_timeout_ms / STEPS_PER_ATTEMPT;
     step_ms = step_ms < MIN_STEP_MS ? MIN_STEP_MS : step_ms;
     if (timeout_ms <= STEPS * step_ms) {
@@ -156,11 +155,12 @@ enum ch_transfer ch_receive_unless_silent(struct ch_transport *transport, struct
     struct wait wait = {.transport = transport, .connection = connection, .reply = reply, .step_ms = step_ms, .mark = connection->route + 1};
     wait.result = ch_connection_receive(connection, reply, step_ms);
     if (wait.result == CH_TIMEOUT) {
-        uint64_t start = ch_now() - step_ms;
-        wait.deadline = start + timeout_ms;
+        wait.deadline = ch_now() - step_ms + timeout_ms;
         if (ch_gateways_count(transport) > 1) {
-            leave_if_silent(&wait);
-            leave_if_cut_off(&wait, start + (uint64_t)CUT_OFF_STEPS * step_ms);
+            if (!was_alive) {
+                leave_if_silent(&wait);
+            }
+            leave_if_cut_off(&wait);
         }
         if (wait.result == CH_TIMEOUT && has_moved(&wait)) {
             return CH_SILENT;

@@ -19,7 +19,11 @@ struct ch_silence {
     atomic_uint pinned;
 };
 
-/* Like ch_connection_receive, but returns CH_SILENT early if the node is silent or cut off while another one is not. */
-enum ch_transfer ch_receive_unless_silent(struct ch_transport *transport, struct ch_connection *connection, struct ch_reply *reply, uint32_t timeout_ms);
+/*
+ * Like ch_connection_receive, but returns CH_SILENT early if the node is silent or cut off while another one is not. A
+ * node that was_alive earlier in this call is left only if it reports that it is cut off.
+ */
+enum ch_transfer ch_receive_unless_silent(struct ch_transport *transport, struct ch_connection *connection, struct ch_reply *reply, uint32_t timeout_ms,
+                                          bool was_alive);
 
 #endif
