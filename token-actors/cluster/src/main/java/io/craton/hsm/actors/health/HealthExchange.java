@@ -75,7 +75,7 @@ public final class HealthExchange {
                 .toList();
     }
 
-    /** The actors of this node for which messages are waiting. */
+    /** The actors of this node that have work to do. */
     public List<Backlog> backlogs() {
         return WatchedMailbox.backlogs(system.system());
     }

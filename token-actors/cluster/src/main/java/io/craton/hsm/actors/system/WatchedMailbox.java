@@ -34,7 +34,7 @@ public final class WatchedMailbox implements MailboxType, ProducesMessageQueue<W
     /** Pekko requires these parameters. */
     public WatchedMailbox(ActorSystem.Settings settings, Config config) {}
 
-    /** The mailboxes of {@code system} that are not empty. Does not block. */
+    /** The actors of {@code system} that are handling a message, or have one waiting. Does not block. */
     public static List<Backlog> backlogs(org.apache.pekko.actor.typed.ActorSystem<?> system) {
         WatchedMailbox type =
                 (WatchedMailbox) system.classicSystem().mailboxes().lookup(SETTINGS);
@@ -56,6 +56,9 @@ public final class WatchedMailbox implements MailboxType, ProducesMessageQueue<W
         private final Queue<Envelope> queue = new ConcurrentLinkedQueue<>();
         private final AtomicLong taken = new AtomicLong();
 
+        /** Whether the actor may still be handling the message that it took last. */
+        private volatile boolean isHandling;
+
         @Override
         public void enqueue(ActorRef receiver, Envelope message) {
             queue.add(message);
@@ -63,8 +66,10 @@ public final class WatchedMailbox implements MailboxType, ProducesMessageQueue<W
 
         @Override
         public @Nullable Envelope dequeue() {
+            Envelope next = queue.poll();
             taken.incrementAndGet();
-            return queue.poll();
+            isHandling = next != null;
+            return next;
         }
 
         @Override
@@ -72,9 +77,10 @@ public final class WatchedMailbox implements MailboxType, ProducesMessageQueue<W
             return queue.size();
         }
 
+        /** Also true until the actor has asked for another message, which makes Pekko let it ask. */
         @Override
         public boolean hasMessages() {
-            return !queue.isEmpty();
+            return isHandling || !queue.isEmpty();
         }
 
         @Override

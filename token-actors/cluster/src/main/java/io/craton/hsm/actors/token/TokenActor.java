@@ -7,6 +7,7 @@ import io.craton.hsm.actors.message.Consensus;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.shard.Busy;
 import io.craton.hsm.actors.shard.Tenure;
+import io.craton.hsm.actors.system.WatchedMailbox;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.SlotId;
@@ -109,7 +110,8 @@ public final class TokenActor extends AbstractBehavior<TokenMessage> {
                 context.getSystem().ignoreRef());
         this.writer = context.spawn(
                 new TokenWriter(environment, slot, tenure, records, state -> mailbox.execute(() -> recovered(state))),
-                "writer");
+                "writer",
+                WatchedMailbox.PROPS);
         context.watch(writer);
     }
 
