@@ -19,12 +19,17 @@ final class ProcessEnvironment {
 
     private ProcessEnvironment() {}
 
-    /** Call before anything resolves a name, because these settings are read only once. */
+    /** Call before anything resolves a name or starts a virtual thread, because these settings are read only once. */
     static void prepare() {
         Security.setProperty("networkaddress.cache.ttl", KNOWN_NAME_SECONDS);
         Security.setProperty("networkaddress.cache.negative.ttl", UNKNOWN_NAME_SECONDS);
         // gRPC has its own cache, and reads a system property of the same name.
         System.setProperty("networkaddress.cache.ttl", KNOWN_NAME_SECONDS);
+        // Virtual threads are not preempted. Slow cryptography on them must leave carriers for all other requests.
+        int cores = Runtime.getRuntime().availableProcessors();
+        System.getProperties()
+                .putIfAbsent(
+                        "jdk.virtualThreadScheduler.parallelism", String.valueOf(cores + Math.max(1, cores / 2) + 1));
     }
 
     /** The directories that the node's systemd unit may write to, as the package's launcher has found them; or none. */

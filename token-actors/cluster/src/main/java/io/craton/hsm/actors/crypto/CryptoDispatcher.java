@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 /**
  * Limits a node's concurrent cryptography. Application requests run on the caller's thread, which avoids a hand-over,
  * and need one of a fixed number of permits, one per core that the node may use. Slow work ({@link Pace}) has its own
- * permits, half as many, so that quick work never waits for it. A thread waits for a permit until its call's deadline,
+ * permits, so that quick work never waits for it; one owner gets half as many, and never all.  A thread waits for a permit until its call's deadline,
  * and applications are served round-robin. PIN work, which actors request, runs on dedicated threads, also round-robin
  * ({@link PinScheduler}). Thread-safe.
  */
@@ -34,14 +34,14 @@ public final class CryptoDispatcher implements AutoCloseable {
     private static final int PIN_THREADS = 2;
 
     private final CryptoPermits quick;
-    private final CryptoPermits slow;
+    private final SlowPermits slow;
     private final PinScheduler pinTurns = new PinScheduler(PIN_THREADS);
     private final ThreadPoolExecutor pins;
     private final LongAdder refused = new LongAdder();
 
     private CryptoDispatcher(int threads) {
         this.quick = new CryptoPermits(threads, MAX_WAITING);
-        this.slow = new CryptoPermits(Math.max(1, threads / 2), MAX_WAITING_SLOW);
+        this.slow = new SlowPermits(Math.max(1, threads / 2), MAX_WAITING_SLOW);
         this.pins = new ThreadPoolExecutor(
                 PIN_THREADS,
                 PIN_THREADS,
@@ -66,8 +66,10 @@ public final class CryptoDispatcher implements AutoCloseable {
      */
     public <T> Outcome<T> onCallerThread(Call call, Pace pace, Supplier<Outcome<T>> work) {
         StageClock.pass(StageClock.Stage.KEY_FOUND);
-        CryptoPermits permits = pace == Pace.SLOW ? slow : quick;
-        CryptoPermits.Admission admission = permits.enter(call.application(), call.deadlineNanos());
+        boolean isSlow = pace == Pace.SLOW;
+        CryptoPermits.Admission admission = isSlow
+                ? slow.enter(call.application(), call.deadlineNanos())
+                : quick.enter(call.application(), call.deadlineNanos());
         if (admission != CryptoPermits.Admission.ADMITTED) {
             refused.increment();
             return admission == CryptoPermits.Admission.QUEUE_FULL
@@ -80,7 +82,11 @@ public final class CryptoDispatcher implements AutoCloseable {
             StageClock.pass(StageClock.Stage.COMPUTED);
             return result;
         } finally {
-            permits.leave();
+            if (isSlow) {
+                slow.leave(call.application());
+            } else {
+                quick.leave();
+            }
         }
     }
 

@@ -12,7 +12,7 @@ public interface Devices {
     /** Always the same custodian for a device. Empty if the device is unknown, or has another arrangement. */
     Optional<DeviceCustodian> of(DeviceBinding device);
 
-    /** How many quick calls of this node may use the device at once. Slow calls get half as many permits of their own. */
+    /** How many quick calls of this node may use the device at once. Slow calls have permits of their own. */
     default int permits(DeviceBinding device) {
         return 8;
     }

@@ -16,6 +16,7 @@ import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.Pace;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -85,6 +86,31 @@ class CryptoDispatcherTest {
             assertThat(four.onCallerThread(atOnce, Pace.SLOW, () -> Outcome.done("generated")))
                     .isEqualTo(Outcome.refused(Fault.DEVICE_ERROR));
         }
+    }
+
+    @Test
+    void oneOwnerCannotHoldAllSlowWorkEvenWithTwoCores() {
+        List<CompletableFuture<?>> held = List.of(occupy(Pace.SLOW), occupy(Pace.SLOW), occupy(Pace.SLOW));
+        await().until(() ->
+                dispatcher.load().slowRunning() == 1 && dispatcher.load().slowWaiting() == 2);
+
+        assertThat(slowlyAtOnce(0, 1, () -> Outcome.done("another process")))
+                .isEqualTo(Outcome.refused(Fault.DEVICE_ERROR));
+        assertThat(slowlyAtOnce(1, 0, () -> Outcome.done("another owner"))).isEqualTo(Outcome.done("another owner"));
+        assertThat(slowlyAtOnce(1, 0, () -> slowlyAtOnce(2, 0, () -> Outcome.done("a third owner"))))
+                .isEqualTo(Outcome.refused(Fault.DEVICE_ERROR));
+        assertThat(slowlyAtOnce(2, 0, () -> Outcome.done("later"))).isEqualTo(Outcome.done("later"));
+
+        mayEnd.countDown();
+        held.forEach(CompletableFuture::join);
+        assertThat(dispatcher.load().slowRunning()).isZero();
+    }
+
+    private Outcome<String> slowlyAtOnce(int owner, int process, Supplier<Outcome<String>> work) {
+        byte[] id = new byte[ApplicationId.BYTES];
+        id[0] = (byte) owner;
+        id[ApplicationId.BYTES - 1] = (byte) process;
+        return dispatcher.onCallerThread(call(new ApplicationId(Octets.wrap(id)), Duration.ZERO), Pace.SLOW, work);
     }
 
     @Test
@@ -191,9 +217,13 @@ class CryptoDispatcherTest {
     }
 
     private static Call call(Duration timeout) {
+        return call(APPLICATION, timeout);
+    }
+
+    private static Call call(ApplicationId application, Duration timeout) {
         return new Call(
                 Principal.application("test", AccessPolicy.UNRESTRICTED),
-                APPLICATION,
+                application,
                 1,
                 1,
                 System.nanoTime() + timeout.toNanos(),
