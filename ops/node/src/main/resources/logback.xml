@@ -12,6 +12,8 @@
   <logger name="io.craton" level="INFO"/>
   <!-- It warns at every attempt to reach a peer that is down; the status of the groups tells what matters of it. -->
   <logger name="org.apache.ratis.grpc.server" level="ERROR"/>
+  <!-- Anyone could fill the log by disconnecting during a response. HttpsServer reports the failures of handlers. -->
+  <logger name="io.javalin" level="OFF"/>
   <root level="WARN">
     <appender-ref ref="OUT"/>
     <appender-ref ref="RECENT"/>

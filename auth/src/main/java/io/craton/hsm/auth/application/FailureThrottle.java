@@ -23,6 +23,9 @@ final class FailureThrottle {
     /** The address that has not failed for the longest time is forgotten. */
     static final int MAX_ADDRESSES = 4_096;
 
+    /** Requests that wait for their turn. They stay in memory even if their connections are closed. */
+    private static final int MAX_WAITING = 512;
+
     private static final Duration MAX_WAIT = Duration.ofSeconds(5);
 
     private record Window(Instant start, int failures) {}
@@ -60,7 +63,7 @@ final class FailureThrottle {
             return check.getAsBoolean();
         }
         try {
-            if (turn.tryAcquire(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (turn.getQueueLength() < MAX_WAITING && turn.tryAcquire(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
                 try {
                     return check.getAsBoolean();
                 } finally {

@@ -1,5 +1,6 @@
 package io.craton.hsm.kms;
 
+import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.memory.MemoryBudget;
 import java.io.IOException;
@@ -23,12 +24,21 @@ import org.jspecify.annotations.Nullable;
 final class HttpExchange extends KmsExchange {
     private static final byte[] NOTHING = {};
 
+    /** An anonymous connection may send a body of this length. The signature of AWS cannot be checked without it. */
+    static final int MAX_ANONYMOUS_BODY_BYTES = 128 << 10;
+
+    /** The credential of a shorter body is left to the adapter. This is less than the window of an anonymous connection. */
+    private static final int SHORT_BODY_BYTES = 16 << 10;
+
     private final Request request;
     private final Response response;
     private final HttpFields.Mutable trailers = HttpFields.build(0);
     private byte[] body = NOTHING;
     private int receivedBytes;
     private boolean isComplete;
+
+    /** Null once it has run. */
+    private @Nullable Runnable identification;
 
     HttpExchange(Request request, Response response, MemoryBudget memory) {
         super(KmsConnection.of(request.getConnectionMetaData()), memory);
@@ -55,10 +65,40 @@ final class HttpExchange extends KmsExchange {
                 NOTHING);
     }
 
+    /** Sets the check of the credential in the headers, which throws a {@link Refusal} if there is no valid one. */
+    void identifyWith(Runnable check) {
+        identification = check;
+    }
+
+    /**
+     * Identifies an anonymous connection before the adapter does, if its limits would hold up this or another request.
+     *
+     * @throws Refusal if the body is too long for a connection that stays anonymous
+     */
+    private void requireCredentialIfLong() {
+        long length = Math.max(request.getLength(), receivedBytes);
+        Runnable check = identification;
+        if (check != null && connection().client().isAnonymous() && (length > SHORT_BODY_BYTES || !isOnlyRequest())) {
+            identification = null;
+            try {
+                check.run();
+            } catch (Refusal _) {
+                // The path may need no credential, or one in the body.
+            }
+        }
+        if (length > MAX_ANONYMOUS_BODY_BYTES && connection().client().isAnonymous()) {
+            throw refusal()
+                    .orElseGet(() -> new Refusal(
+                            ProblemKind.NOT_SIGNED_IN,
+                            "A body of more than " + (MAX_ANONYMOUS_BODY_BYTES >> 10)
+                                    + " KiB needs a token in the headers, or a client certificate."));
+        }
+    }
+
     /**
      * The whole body. It is wiped by {@link #close}.
      *
-     * @throws Refusal if it is too long, or if there is no memory for it
+     * @throws Refusal if it is too long, if it needs a credential, or if there is no memory for it
      */
     byte[] body() throws IOException {
         requireAtMostLimit(request.getLength());
@@ -95,11 +135,13 @@ final class HttpExchange extends KmsExchange {
         if (isComplete) {
             return null;
         }
+        requireCredentialIfLong();
         reserve(receivedBytes);
         Content.Chunk chunk = read();
         try {
             receivedBytes += chunk.remaining();
             requireAtMostLimit(receivedBytes);
+            requireCredentialIfLong();
             reserve(receivedBytes);
             byte[] part = new byte[chunk.remaining()];
             chunk.get(part, 0, part.length);
@@ -134,7 +176,9 @@ final class HttpExchange extends KmsExchange {
             return;
         }
         while (!isComplete && hasTimeToRead()) {
-            read().release();
+            Content.Chunk chunk = read();
+            connection().client().discarded(chunk.remaining());
+            chunk.release();
         }
     }
 

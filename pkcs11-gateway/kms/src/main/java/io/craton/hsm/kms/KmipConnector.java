@@ -85,7 +85,7 @@ final class KmipConnector extends TlsConnector {
 
         private boolean answer(ByteBuffer header) throws IOException {
             if (client == null) {
-                client = new KmsConnection(KmipConnector.this, this);
+                client = new KmsConnection(this);
             }
             try (KmipExchange exchange = new KmipExchange(getEndPoint(), header, client, memory)) {
                 return exchange.answerWith(handler);

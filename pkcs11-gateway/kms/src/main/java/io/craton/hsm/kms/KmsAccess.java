@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The only way from an adapter to the keys: a request's credential gives an application, and the application gets a
@@ -56,19 +57,20 @@ public final class KmsAccess {
 
     /** @throws Refusal as {@link ApplicationAuthenticator#authenticate} */
     public Authenticated authenticate(KmsRequest request, Proof proof) {
-        Authenticated application = authenticator.authenticate(proof, request.address());
-        if (KmsExchange.CURRENT.isBound()) {
-            KmsExchange.CURRENT
-                    .get()
-                    .connection()
-                    .authenticatedAs(application.peer().name());
-        }
-        return application;
+        Supplier<Authenticated> check = () -> authenticator.authenticate(proof, request.address());
+        return KmsExchange.CURRENT.isBound() ? KmsExchange.CURRENT.get().authenticate(proof, check) : check.get();
     }
 
     /** @throws Refusal as {@link ApplicationAuthenticator#signIn} */
     public SignInToken signIn(KmsRequest request, Proof proof) {
-        return authenticator.signIn(proof, request.address());
+        SignInToken issued = authenticator.signIn(proof, request.address());
+        if (KmsExchange.CURRENT.isBound()) {
+            KmsExchange.CURRENT
+                    .get()
+                    .connection()
+                    .authenticatedAs(issued.application().peer().name());
+        }
+        return issued;
     }
 
     /**

@@ -14,6 +14,15 @@ public interface KmsAdapter {
     /** Whether the request belongs to this protocol. Its body has not been read yet. */
     boolean serves(KmsRequest request);
 
+    /**
+     * The token in the headers. The listener checks it before it reads a long body from an anonymous connection.
+     *
+     * @throws Refusal if the headers are malformed
+     */
+    default Optional<String> token(KmsRequest head) {
+        return head.bearerToken();
+    }
+
     /** @throws Refusal if the request is not carried out; {@link #refused} then makes the response */
     KmsResponse handle(KmsRequest request);
 

@@ -1,5 +1,6 @@
 package io.craton.hsm.kms;
 
+import io.craton.hsm.ops.listener.ClientEndPoint;
 import io.craton.hsm.ops.listener.TlsConnector;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
@@ -12,21 +13,19 @@ import org.eclipse.jetty.server.ConnectionMetaData;
 final class KmsConnection {
     private static final String ATTRIBUTE = KmsConnection.class.getName();
 
-    /** All anonymous clients share one account, so that many addresses get no more memory than one. */
-    private static final Account ANONYMOUS = new Account("");
+    /** For clients with a certificate that has not authenticated a request yet. They all share it. */
+    private static final Account UNNAMED = new Account("");
 
     private record Account(String application) {}
 
-    private final TlsConnector connector;
-    private final Connection connection;
+    private final ClientEndPoint client;
     private final String address;
     private final List<X509Certificate> certificates;
     private final AtomicInteger requests = new AtomicInteger();
-    private volatile Account account = ANONYMOUS;
+    private volatile Account account = UNNAMED;
 
-    KmsConnection(TlsConnector connector, Connection connection) {
-        this.connector = connector;
-        this.connection = connection;
+    KmsConnection(Connection connection) {
+        this.client = ClientEndPoint.of(connection);
         this.address = connection.getEndPoint().getRemoteSocketAddress() instanceof InetSocketAddress peer
                 ? peer.getAddress().getHostAddress()
                 : "";
@@ -38,8 +37,7 @@ final class KmsConnection {
             if (connection.getAttribute(ATTRIBUTE) instanceof KmsConnection known) {
                 return known;
             }
-            KmsConnection opened =
-                    new KmsConnection((TlsConnector) connection.getConnector(), connection.getConnection());
+            KmsConnection opened = new KmsConnection(connection.getConnection());
             connection.setAttribute(ATTRIBUTE, opened);
             return opened;
         }
@@ -49,8 +47,12 @@ final class KmsConnection {
     void authenticatedAs(String application) {
         if (!account.application().equals(application)) {
             account = new Account(application);
-            connector.identified(connection);
+            client.identified();
         }
+    }
+
+    ClientEndPoint client() {
+        return client;
     }
 
     String address() {

@@ -1,5 +1,7 @@
 package io.craton.hsm.kms;
 
+import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
+import io.craton.hsm.auth.application.ApplicationAuthenticator.Proof;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.memory.MemoryBudget;
@@ -9,12 +11,16 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.eclipse.jetty.util.Callback;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads one request and writes its response, within limits of time and memory. The methods block. An {@link
@@ -43,15 +49,28 @@ abstract class KmsExchange implements AutoCloseable {
     private static final int SHORT_RESPONSE_BYTES = 64 << 10;
 
     private final KmsConnection connection;
-    private final MemoryBudget.Charge charge;
+    private final MemoryBudget memory;
     private final int unchargedBytes;
     private final long startNanos = System.nanoTime();
     private int reportedStatus;
 
+    /** Opened when it is first needed, because the request itself may name the application. */
+    private MemoryBudget.@Nullable Charge charge;
+
+    /** What this request has charged to its connection while that was anonymous. */
+    private long anonymousBytes;
+
+    /** Set by the first write, for the whole response. */
+    private OptionalLong writeDeadlineNanos = OptionalLong.empty();
+
+    private @Nullable Refused refused;
+
+    private record Refused(Proof proof, Refusal refusal) {}
+
     KmsExchange(KmsConnection connection, MemoryBudget memory) {
 
         this.connection = connection;
-        this.charge = memory.open(connection.account(), null);
+        this.memory = memory;
         this.unchargedBytes = connection.began() ? UNCHARGED_BYTES : 0;
     }
 
@@ -69,6 +88,26 @@ abstract class KmsExchange implements AutoCloseable {
                 connection.address(),
                 connection.certificates(),
                 startNanos + ANSWER.toNanos());
+    }
+
+    /** Checks a proof and identifies the connection. A proof that was refused is not counted and audited again. */
+    Authenticated authenticate(Proof proof, Supplier<Authenticated> check) {
+        if (refused != null && refused.proof().equals(proof)) {
+            throw refused.refusal();
+        }
+        try {
+            Authenticated application = check.get();
+            connection.authenticatedAs(application.peer().name());
+            return application;
+        } catch (Refusal e) {
+            refused = new Refused(proof, e);
+            throw e;
+        }
+    }
+
+    /** Why this request's credential was refused; empty if none was. */
+    Optional<Refusal> refusal() {
+        return Optional.ofNullable(refused).map(Refused::refusal);
     }
 
     boolean isOnlyRequest() {
@@ -100,8 +139,7 @@ abstract class KmsExchange implements AutoCloseable {
 
     /** @throws Refusal if there is no memory for a body or a result of this length */
     void reserve(long length) {
-        long bytes = BASE_BYTES + HEAP_BYTES_PER_BYTE * length - unchargedBytes;
-        if (bytes > 0 && bytes > charge.bytes() && !charge.tryResize(bytes)) {
+        if (!tryHold(HEAP_BYTES_PER_BYTE * length, MemoryBudget.Share.USUAL)) {
             throw new Refusal(
                     ProblemKind.TOO_MANY_REQUESTS,
                     "This node has no memory for the request at the moment. Send fewer requests at a time.");
@@ -114,10 +152,7 @@ abstract class KmsExchange implements AutoCloseable {
      * @throws Refusal if there is none; the response is then wiped
      */
     byte[] admitted(byte[] answer) {
-        long bytes = BASE_BYTES + answer.length - unchargedBytes;
-        if (answer.length > SHORT_RESPONSE_BYTES
-                && bytes > charge.bytes()
-                && !charge.tryResize(bytes, MemoryBudget.Share.EXTENDED)) {
+        if (answer.length > SHORT_RESPONSE_BYTES && !tryHold(answer.length, MemoryBudget.Share.EXTENDED)) {
             Arrays.fill(answer, (byte) 0);
             throw new Refusal(
                     ProblemKind.OUTCOME_UNKNOWN,
@@ -127,16 +162,50 @@ abstract class KmsExchange implements AutoCloseable {
         return answer;
     }
 
+    /** Raises the charge of this request. An anonymous connection takes nothing from the budget of the applications. */
+    private boolean tryHold(long bytes, MemoryBudget.Share share) {
+        if (connection.client().isAnonymous()) {
+            long more = Math.max(0, bytes - anonymousBytes);
+            anonymousBytes += more;
+            return more == 0 || connection.client().charge(more);
+        }
+        long charged = BASE_BYTES + bytes - unchargedBytes;
+        if (charged <= 0) {
+            return true;
+        }
+        if (charge == null) {
+            charge = memory.open(connection.account(), null);
+        }
+        return charged <= charge.bytes() || charge.tryResize(charged, share);
+    }
+
+    /**
+     * The short response to a request that has got memory is never refused, because it may report a change. Nor is the only one of a connection.
+     */
+    private boolean tryHoldResponse(int bytes) {
+        if (tryHold(bytes, MemoryBudget.Share.EXTENDED)) {
+            return true;
+        }
+        if (charge == null || (charge.bytes() == 0 && !isOnlyRequest())) {
+            return false;
+        }
+        charge.resize(BASE_BYTES + bytes - unchargedBytes);
+        return true;
+    }
+
     /** Sends and wipes the bytes. */
     void write(byte[] bytes, BiConsumer<Callback, ByteBuffer> output) throws IOException {
-        if (BASE_BYTES + bytes.length - unchargedBytes > charge.bytes()) {
-            // A short response is never refused. Later requests of the client are.
-            charge.resize(BASE_BYTES + bytes.length - unchargedBytes);
+        if (!tryHoldResponse(bytes.length)) {
+            Arrays.fill(bytes, (byte) 0);
+            throw new IOException("there is no memory for the response");
+        }
+        if (writeDeadlineNanos.isEmpty()) {
+            writeDeadlineNanos = OptionalLong.of(System.nanoTime() + TRANSFER.toNanos());
         }
         Callback.Completable written = new Callback.Completable();
         output.accept(written, ByteBuffer.wrap(bytes));
         try {
-            await(written, System.nanoTime() + TRANSFER.toNanos());
+            await(written, writeDeadlineNanos.orElseThrow());
         } finally {
             // Not earlier: after a timeout, a slow client could still receive the zeros as its result.
             var _ = written.whenComplete((_, _) -> Arrays.fill(bytes, (byte) 0));
@@ -157,7 +226,9 @@ abstract class KmsExchange implements AutoCloseable {
     @Override
     public void close() {
 
-        charge.close();
+        if (charge != null) {
+            charge.close();
+        }
         connection.ended();
     }
 }

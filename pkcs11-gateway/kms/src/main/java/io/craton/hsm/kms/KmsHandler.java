@@ -35,11 +35,13 @@ final class KmsHandler extends Handler.Abstract {
     }
 
     private final KmsNode node;
+    private final KmsAccess access;
     private final List<Protocol> protocols;
     private final MemoryBudget memory;
 
-    KmsHandler(KmsNode node, List<KmsAdapter> adapters, MemoryBudget memory) {
+    KmsHandler(KmsNode node, KmsAccess access, List<KmsAdapter> adapters, MemoryBudget memory) {
         this.node = node;
+        this.access = access;
         this.protocols = adapters.stream()
                 .map(adapter -> new Protocol(
                         adapter,
@@ -54,6 +56,7 @@ final class KmsHandler extends Handler.Abstract {
         try (HttpExchange exchange = new HttpExchange(request, response, memory)) {
             KmsRequest head = exchange.head();
             KmsResponse answer = answer(exchange, head, adapter -> {
+                exchange.identifyWith(() -> access.authenticate(head, adapter.token(head)));
                 Optional<Conversation> conversation = adapter.conversation(head);
                 return conversation.isPresent()
                         ? converse(exchange, conversation.get())

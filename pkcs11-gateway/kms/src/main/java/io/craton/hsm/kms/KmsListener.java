@@ -2,6 +2,7 @@ package io.craton.hsm.kms;
 
 import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.core.tls.OpenConnections;
+import io.craton.hsm.ops.listener.AnonymousRequestHandler;
 import io.craton.hsm.ops.listener.HttpsConnector;
 import io.craton.hsm.ops.listener.ListenerSettings;
 import java.io.IOException;
@@ -26,8 +27,11 @@ import org.slf4j.LoggerFactory;
 public final class KmsListener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KmsListener.class);
 
-    /** Further connections work, but count as anonymous. */
+    /** Further connections work, but can be displaced. */
     private static final int MAX_IDENTIFIED_CONNECTIONS = 1_024;
+
+    /** Twice the usual budget, because these clients stay anonymous until their first request is checked. */
+    static final int MAX_ANONYMOUS_CONNECTIONS = 2 * OpenConnections.MAX;
 
     /** These accept connections and wait for bytes. */
     private static final int MAX_PLATFORM_THREADS = 10;
@@ -67,11 +71,12 @@ public final class KmsListener implements AutoCloseable {
         http.addCustomizer(new SecureRequestCustomizer(false));
 
         this.server = new Server(threads);
-        this.connector = new HttpsConnector(server, http, settings, connectionsOfOnePort());
+        this.connector = new HttpsConnector(
+                server, http, settings, OpenConnections.of(MAX_ANONYMOUS_CONNECTIONS, MAX_IDENTIFIED_CONNECTIONS));
         this.handler = handler;
         this.memory = memory;
         server.addConnector(connector);
-        server.setHandler(handler);
+        server.setHandler(new AnonymousRequestHandler(handler));
         server.setErrorHandler(KmsHandler::malformed);
         server.setStopTimeout(STOP.toMillis());
     }
@@ -80,13 +85,13 @@ public final class KmsListener implements AutoCloseable {
      * Starts listening.
      *
      * @param adapters a request goes to the first that serves it
-     * @param memory bounds the requests in progress
+     * @param memory bounds the requests of clients that have shown a credential
      * @throws IOException with a one-line message if the address cannot be bound
      */
     public static KmsListener start(
             ListenerSettings settings, KmsNode node, KmsAccess access, List<KmsAdapter> adapters, MemoryBudget memory)
             throws IOException {
-        KmsListener listener = new KmsListener(settings, new KmsHandler(node, adapters, memory), memory);
+        KmsListener listener = new KmsListener(settings, new KmsHandler(node, access, adapters, memory), memory);
         try {
             listener.server.start();
         } catch (Exception e) { // Jetty declares nothing narrower.
@@ -104,7 +109,8 @@ public final class KmsListener implements AutoCloseable {
      * @throws IOException as {@link #start}; the whole listener is then closed
      */
     public int listenForKmip(KmipPort port) throws IOException {
-        KmipConnector kmip = new KmipConnector(server, port, connectionsOfOnePort(), handler, memory);
+        KmipConnector kmip = new KmipConnector(
+                server, port, OpenConnections.of(OpenConnections.MAX, MAX_IDENTIFIED_CONNECTIONS), handler, memory);
         try {
             server.addConnector(kmip);
             kmip.start();
@@ -114,11 +120,6 @@ public final class KmsListener implements AutoCloseable {
             throw HttpsConnector.notStarted("KMIP", port.settings(), e);
         }
         return kmip.getLocalPort();
-    }
-
-    /** All clients can come from one address, that of a load balancer. */
-    private static OpenConnections connectionsOfOnePort() {
-        return new OpenConnections(OpenConnections.MAX, OpenConnections.MAX, MAX_IDENTIFIED_CONNECTIONS);
     }
 
     private static void closeIdle(KmsAccess access) {

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.memory.MemoryBudget;
-import io.craton.hsm.core.tls.OpenConnections;
+import io.craton.hsm.core.tls.RawHttp2;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.kms.vault.VaultClient;
@@ -104,7 +104,7 @@ class KmsListenerTest {
         withoutCertificate = SSLContext.getInstance("TLS");
         withoutCertificate.init(null, new TrustManager[] {tls.trustManager()}, null);
         listener = listen(0);
-        client = HttpClient.newBuilder().sslContext(withoutCertificate).build();
+        client = HttpClient.newBuilder().sslContext(tls.context()).build();
     }
 
     private static KmsListener listen(int port) throws IOException {
@@ -161,8 +161,8 @@ class KmsListenerTest {
     @Test
     void aLongerBodyIsRefusedWhetherOrNotItsLengthIsAnnounced() throws Exception {
         int length = KmsRequest.MAX_BODY_BYTES + 1;
-        try (Socket announced = connect();
-                Socket chunked = connect()) {
+        try (Socket announced = connect(withoutCertificate);
+                Socket chunked = connect(tls.context())) {
             write(announced, "POST /echo HTTP/1.1\r\nhost: x\r\ncontent-length: " + length + "\r\n\r\n");
             write(announced, "a".repeat(length));
             write(chunked, "POST /echo HTTP/1.1\r\nhost: x\r\ntransfer-encoding: chunked\r\n\r\n");
@@ -173,10 +173,92 @@ class KmsListenerTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
+    void theFirstRequestOfAConnectionMayBeLongOnlyWithAValidTokenInItsHeaders(HttpClient.Version version)
+            throws Exception {
+        int limit = HttpExchange.MAX_ANONYMOUS_BODY_BYTES;
+        try (HttpClient own = HttpClient.newBuilder()
+                .sslContext(withoutCertificate)
+                .version(version)
+                .build()) {
+            assertThat(post(own, to("/echo"), limit).statusCode()).isEqualTo(200);
+            assertThat(post(own, to("/echo"), limit + 1).body()).contains("needs a token in the headers");
+            assertThat(post(own, to("/echo").header("authorization", "Bearer wrong"), KmsRequest.MAX_BODY_BYTES)
+                            .statusCode())
+                    .isEqualTo(401);
+            assertThat(post(
+                                    own,
+                                    to("/echo").header("authorization", "Bearer " + KmsFixture.OWNER),
+                                    KmsRequest.MAX_BODY_BYTES)
+                            .body())
+                    .hasSize(KmsRequest.MAX_BODY_BYTES);
+        }
+    }
+
+    private static HttpResponse<String> post(HttpClient own, HttpRequest.Builder request, int bytes) throws Exception {
+        return own.send(request.POST(streamed(new byte[bytes])).build(), BodyHandlers.ofString());
+    }
+
+    @Test
+    void aNewConnectionMayStartAllItsStreamsBeforeItSendsABody() throws Exception {
+        int streams = 128;
+        try (RawHttp2 own = RawHttp2.to(withoutCertificate, listener.port(), 1_000)) {
+            for (int i = 0; i < streams; i++) {
+                own.send(
+                        RawHttp2.request(1 + 2 * i, 0, "POST", "/echo", "authorization", "Bearer " + KmsFixture.OWNER),
+                        1);
+            }
+
+            for (int i = streams - 1; i >= 0; i--) {
+                own.send(new RawHttp2.Frame(RawHttp2.DATA, RawHttp2.END_STREAM, 1 + 2 * i, new byte[] {(byte) i}), 1);
+                assertThat(own.receive(RawHttp2.DATA).payload()).containsExactly(i);
+            }
+        }
+    }
+
+    @Test
+    void anonymousConnectionsTakeNothingFromTheBudgetOfApplications() throws Exception {
+        try (RawHttp2 stranger = RawHttp2.to(withoutCertificate, listener.port(), 0)) {
+            leaveResponsesUnread(stranger);
+            for (int i = 0; i < 4; i++) {
+                var _ = stranger.receive(RawHttp2.HEADERS);
+            }
+
+            assertThat(MEMORY.use().usedBytes()).isZero();
+        }
+    }
+
+    @Test
+    void unreadResponsesDoNotOverdrawTheBudget() throws Exception {
+        MEMORY_BYTES.set(1 << 20);
+        try (RawHttp2 greedy = RawHttp2.to(tls.context(), listener.port(), 0)) {
+            leaveResponsesUnread(greedy);
+            var _ = greedy.receive(RawHttp2.RESET);
+
+            assertThat(MEMORY.use().usedBytes()).isLessThan(1 << 20);
+        }
+    }
+
+    private static void leaveResponsesUnread(RawHttp2 own) throws IOException {
+        for (int i = 0; i < 127; i++) {
+            own.send(RawHttp2.request(1 + 2 * i, RawHttp2.END_STREAM, "GET", "/healthz"), 1);
+        }
+    }
+
+    @Test
+    void tinyFramesBehindAnUnreadAnswerCostAStrangerItsConnection() throws Exception {
+        try (RawHttp2 stranger = RawHttp2.to(withoutCertificate, listener.port(), 0)) {
+            stranger.askForServices(1, 10);
+
+            assertThat(stranger.isClosedForTinyFrames(1, 50_000)).isTrue();
+        }
+    }
+
     @Test
     void withoutMemoryOnlyOneShortRequestOfEachConnectionIsServed() throws Exception {
         MEMORY_BYTES.set(0);
-        try (Socket longer = connect()) {
+        try (Socket longer = connect(tls.context())) {
             write(longer, "POST /echo HTTP/1.1\r\nhost: x\r\ncontent-length: 10000\r\n\r\n" + "a".repeat(10_000));
 
             assertThat(statusLine(longer)).contains("429");
@@ -247,12 +329,12 @@ class KmsListenerTest {
     @Test
     void silentConnectionsDoNotDisplaceAnAuthenticatedOne() throws Exception {
         List<Socket> silent = new ArrayList<>();
-        try (Socket known = connect();
-                Socket anonymous = connect()) {
+        try (Socket known = connect(withoutCertificate);
+                Socket anonymous = connect(withoutCertificate)) {
             write(known, "GET /echo HTTP/1.1\r\nhost: x\r\ntoken: " + KmsFixture.OWNER + "\r\n\r\n");
             write(anonymous, "GET /echo HTTP/1.1\r\nhost: x\r\n\r\n");
             assertThat(List.of(statusLine(known), statusLine(anonymous))).allMatch(line -> line.contains("200"));
-            for (int i = 0; i <= OpenConnections.MAX; i++) {
+            for (int i = 0; i < KmsListener.MAX_ANONYMOUS_CONNECTIONS; i++) {
                 silent.add(new Socket("127.0.0.1", listener.port()));
             }
 
@@ -269,7 +351,7 @@ class KmsListenerTest {
     @Test
     @Tag("full")
     void aBodyThatNeverEndsLosesItsConnection() throws Exception {
-        try (Socket slow = connect()) {
+        try (Socket slow = connect(tls.context())) {
             write(slow, "POST /echo HTTP/1.1\r\nhost: x\r\ncontent-length: 90000\r\n\r\n" + "a".repeat(50_000));
             await().until(() -> MEMORY.use().usedBytes() > 0);
 
@@ -298,8 +380,8 @@ class KmsListenerTest {
     }
 
     /** Reads wait for less than the listener's idle timeout. */
-    private static Socket connect() throws IOException {
-        Socket socket = withoutCertificate.getSocketFactory().createSocket("127.0.0.1", listener.port());
+    private static Socket connect(SSLContext context) throws IOException {
+        Socket socket = context.getSocketFactory().createSocket("127.0.0.1", listener.port());
         socket.setSoTimeout(25_000);
         return socket;
     }

@@ -80,7 +80,7 @@ public final class GatewayServer implements AutoCloseable {
         settings.network().ifPresent(network -> {
             // The processes of one machine open many connections at once after a failover.
             int handshakes = Math.max(OpenConnections.MAX, network.maxConnections());
-            OpenConnections open = new OpenConnections(handshakes, handshakes, network.maxConnections());
+            OpenConnections open = OpenConnections.of(handshakes, network.maxConnections());
             port.ifPresent(it -> acceptors.add(
                     new Acceptor("gateway-accept-tls", it, client -> acceptRemote(client, network, open))));
         });

@@ -38,9 +38,9 @@ final class TlsChannel implements ByteChannel {
     private final SSLEngine engine;
 
     /** Holds the bytes received and not yet decrypted between position and limit. */
-    private final ByteBuffer incoming;
+    private ByteBuffer incoming;
 
-    private final ByteBuffer outgoing;
+    private ByteBuffer outgoing;
     private boolean handshakeDone;
 
     TlsChannel(SocketChannel socket, SSLContext context) throws IOException {
@@ -54,8 +54,9 @@ final class TlsChannel implements ByteChannel {
         parameters.setNeedClientAuth(true);
         engine.setSSLParameters(parameters);
         int packet = engine.getSession().getPacketBufferSize();
-        this.incoming = ByteBuffer.allocateDirect(packet).limit(0);
-        this.outgoing = ByteBuffer.allocateDirect(packet);
+        // On the heap until the peer is known. Closed connections would keep direct memory until the next collection.
+        this.incoming = ByteBuffer.allocate(packet).limit(0);
+        this.outgoing = ByteBuffer.allocate(packet);
     }
 
     SocketChannel socket() {
@@ -111,6 +112,9 @@ final class TlsChannel implements ByteChannel {
                 }
                 runPendingSteps();
             }
+            incoming =
+                    ByteBuffer.allocateDirect(incoming.capacity()).put(incoming).flip();
+            outgoing = ByteBuffer.allocateDirect(outgoing.capacity());
             handshakeDone = true;
         } catch (SSLException e) {
             sendAlert(e);

@@ -49,10 +49,10 @@ public final class PeerAdmission extends ServerTransportFilter implements Protoc
     private void opened(Channel connection) {
         // The address is missing if the connection is already closed.
         if (connection.remoteAddress() instanceof InetSocketAddress peer) {
-            open.opened(peer, peer.getAddress(), () -> {
+            Runnable ended = open.opened(peer, peer.getAddress(), () -> {
                 var _ = connection.close();
             });
-            var _ = connection.closeFuture().addListener(_ -> open.closed(peer));
+            var _ = connection.closeFuture().addListener(_ -> ended.run());
         }
     }
 

@@ -1,6 +1,9 @@
 package io.craton.hsm.ops.grpc;
 
+import io.craton.hsm.core.tls.OpenConnections;
+import io.craton.hsm.ops.http.CallerGate;
 import io.craton.hsm.ops.http.RouteCaller.UnauthenticatedCaller;
+import io.craton.hsm.ops.http.SessionGate;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Contexts;
@@ -17,11 +20,19 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
-/** Stores the address and credentials of each caller in the call's context. Thread-safe. */
+/** Stores the address and credentials of each caller in the call's context, and identifies a connection that shows a valid sign-in token. Thread-safe. */
 final class Callers implements ServerInterceptor {
     private static final Context.Key<UnauthenticatedCaller> CALLER = Context.key("caller");
     private static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
+    private final SessionGate gate;
+    private final OpenConnections open;
+
+    Callers(SessionGate gate, OpenConnections open) {
+        this.gate = gate;
+        this.open = open;
+    }
 
     /** The caller of the call that this thread serves. */
     static UnauthenticatedCaller current() {
@@ -33,6 +44,12 @@ final class Callers implements ServerInterceptor {
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         UnauthenticatedCaller caller = new UnauthenticatedCaller(
                 source(call), chain(call.getAttributes()), Optional.ofNullable(headers.get(AUTHORIZATION)));
+        if (caller.chain().isEmpty()
+                && caller.authorization().isPresent()
+                && call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress peer
+                && gate.look(caller.chain(), caller.authorization()) instanceof CallerGate.Decision.Known) {
+            var _ = open.identified(peer);
+        }
         return Contexts.interceptCall(Context.current().withValue(CALLER, caller), call, headers, next);
     }
 

@@ -39,7 +39,7 @@ public final class GrpcListener implements AutoCloseable {
 
     private static final int MAX_CALLS_PER_CONNECTION = 16;
     private static final int MAX_METADATA_BYTES = 16 * 1024;
-    private static final Duration HANDSHAKE = Duration.ofSeconds(10);
+
     private static final Duration IDLE = Duration.ofMinutes(5);
 
     /** After this time, a client must reconnect for its next call. */
@@ -74,6 +74,7 @@ public final class GrpcListener implements AutoCloseable {
             NodeAccess node,
             List<Route<?, ?>> routes,
             Duration maxFollowDuration) {
+
         List<Route<?, ?>> all = new ArrayList<>(routes);
         all.add(AuditSubscription.route(node));
         RouteForwarder forwarder = new RouteForwarder(new RouteCaller(all, trail, gate));
@@ -94,7 +95,7 @@ public final class GrpcListener implements AutoCloseable {
                         return connection;
                     }
                 })
-                .intercept(new Callers())
+                .intercept(new Callers(gate, open))
                 .addService(new AuditService(forwarder, node, gate, streams, maxFollowDuration))
                 .addService(new ClusterService(forwarder))
                 .addService(health.service())
@@ -138,7 +139,7 @@ public final class GrpcListener implements AutoCloseable {
                 .maxInboundMetadataSize(MAX_METADATA_BYTES)
                 .maxConcurrentCallsPerConnection(MAX_CALLS_PER_CONNECTION)
                 .maxRstFramesPerWindow(MAX_RESETS, RESETS_SECONDS)
-                .handshakeTimeout(HANDSHAKE.toSeconds(), TimeUnit.SECONDS)
+                .flowControlWindow(MAX_MESSAGE_BYTES)
                 .maxConnectionIdle(IDLE.toSeconds(), TimeUnit.SECONDS)
                 .maxConnectionAge(MAX_AGE.toSeconds(), TimeUnit.SECONDS)
                 .maxConnectionAgeGrace(MAX_FOLLOW_DURATION.plusMinutes(1).toSeconds(), TimeUnit.SECONDS)

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.grpc;
 
 import io.craton.hsm.core.tls.OpenConnections;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -27,21 +28,21 @@ final class LimitedServerChannel extends NioServerSocketChannel {
             // The connection is already closed.
             return count;
         }
-        open.opened(peer, address.getAddress(), () -> close(connection));
-        var _ = connection.closeFuture().addListener(_ -> open.closed(peer));
-        if (!connection.isOpen()) {
-            accepted.removeLast();
-            return 0;
-        }
+        Runnable ended = open.opened(peer, address.getAddress(), () -> close(connection));
+        var _ = connection.closeFuture().addListener(_ -> ended.run());
+        connection.pipeline().addFirst(new ConnectionCharges(open, peer));
+
         return count;
     }
 
-    /** A newly accepted channel has no event loop yet, so its socket is closed directly. */
-    private static void close(Channel connection) {
-        if (connection.isRegistered()) {
-            var _ = connection.close();
-        } else {
-            connection.unsafe().closeForcibly();
-        }
+    /**
+     * Waits until the event loop, which all connections share, has registered the connection. Closing begins below TLS,
+     * which would wait for a client that does not read.
+     */
+    private void close(Channel connection) {
+        eventLoop().execute(() -> {
+            ChannelHandlerContext first = connection.pipeline().firstContext();
+            var _ = first == null ? connection.close() : first.close();
+        });
     }
 }

@@ -2,8 +2,10 @@ package io.craton.hsm.ops.http;
 
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.tls.OpenConnections;
 import io.craton.hsm.ops.api.token.TokenBackupApi;
 import io.craton.hsm.ops.audit.OperatorTrail;
+import io.craton.hsm.ops.listener.ClientEndPoint;
 import io.craton.hsm.ops.listener.HttpsServer;
 import io.craton.hsm.ops.listener.ListenerSettings;
 import io.craton.hsm.ops.listener.SecurityHeaders;
@@ -25,6 +27,9 @@ public final class ApiListener implements AutoCloseable {
     private static final String ANSWERED = "craton.answered";
     private static final String SEE_ROUTES = "See /api/v1/openapi.json for all routes.";
 
+    /** The connection whose request this thread serves. */
+    private static final ScopedValue<ClientEndPoint> CLIENT = ScopedValue.newInstance();
+
     private final HttpsServer server;
 
     private ApiListener(HttpsServer server) {
@@ -40,7 +45,7 @@ public final class ApiListener implements AutoCloseable {
     public static ApiListener start(
             String name, ListenerSettings settings, CallerGate gate, OperatorTrail trail, List<Route<?, ?>> routes)
             throws IOException {
-        Dispatcher dispatcher = new Dispatcher(gate, trail);
+        Dispatcher dispatcher = new Dispatcher(identifying(gate), trail);
         return new ApiListener(HttpsServer.start(name, settings, config -> {
             add(config, dispatcher, routes);
             config.routes.error(404, context -> unrouted(context, dispatcher, ProblemKind.NOT_FOUND, SEE_ROUTES));
@@ -65,6 +70,17 @@ public final class ApiListener implements AutoCloseable {
         }));
     }
 
+    /** Lifts the limits of an anonymous connection when the gate knows its operator. */
+    private static CallerGate identifying(CallerGate gate) {
+        return (chain, authorization) -> {
+            CallerGate.Decision decision = gate.identify(chain, authorization);
+            if (decision instanceof CallerGate.Decision.Known) {
+                CLIENT.get().identified();
+            }
+            return decision;
+        };
+    }
+
     /** The port that this listener is bound to. */
     public int port() {
         return server.port();
@@ -74,7 +90,11 @@ public final class ApiListener implements AutoCloseable {
         routes.forEach(route -> config.routes.addHttpHandler(
                 HandlerType.findOrCreate(route.method().name()),
                 route.path(),
-                context -> serve(dispatcher, route, context)));
+                context -> ScopedValue.where(CLIENT, HttpsServer.client(context))
+                        .call(() -> {
+                            serve(dispatcher, route, context);
+                            return true;
+                        })));
     }
 
     private static void serve(Dispatcher dispatcher, Route<?, ?> route, Context context) throws IOException {
@@ -138,6 +158,9 @@ public final class ApiListener implements AutoCloseable {
         context.contentType(response.contentType());
         SecurityHeaders.ALL.forEach(context::header);
         response.headers().forEach(context::header);
+        // Open metrics may be of any length, and must not cost their reader its connection.
+        var _ = HttpsServer.client(context)
+                .charge(Math.min(response.body().length, OpenConnections.MAX_BYTES_EACH / 2));
         context.result(response.body());
     }
 

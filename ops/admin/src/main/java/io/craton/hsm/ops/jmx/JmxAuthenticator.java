@@ -53,7 +53,9 @@ final class JmxAuthenticator implements JMXAuthenticator {
         Subject subject = Subject.current();
         if (subject != null) {
             for (JmxSignIn each : subject.getPrivateCredentials(JmxSignIn.class)) {
-                return each.operator().orElseThrow(() -> new SecurityException("the sign-in has ended"));
+                Operator operator = each.operator().orElseThrow(() -> new SecurityException("the sign-in has ended"));
+                Peer.current().ifPresent(peer -> peer.identified().run());
+                return operator;
             }
         }
         return byCertificate();

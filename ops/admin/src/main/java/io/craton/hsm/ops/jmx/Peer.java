@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  * {@link PeerSocket} stores the client in a thread-local. A thread without one does not serve a remote call.
  *
  * @param chain the certificates from the TLS handshake, the client's own first; empty if it presented none
+ * @param identified lifts the limits of an anonymous connection
  */
-record Peer(List<X509Certificate> chain, InetAddress address) {
+record Peer(List<X509Certificate> chain, InetAddress address, Runnable identified) {
     private static final ThreadLocal<@Nullable Peer> CURRENT = new ThreadLocal<>();
 
     Peer {

@@ -34,7 +34,7 @@ final class PeerSocket extends Socket {
     private @Nullable Peer peer;
 
     /**
-     * @param identified runs after a handshake with a client certificate
+     * @param identified runs when the client has shown a certificate or a sign-in
      * @param closed runs on every call of {@link #close}
      */
     PeerSocket(SSLSocket tls, Runnable identified, Runnable closed) {
@@ -66,7 +66,7 @@ final class PeerSocket extends Socket {
         Peer known = peer;
         if (known == null) {
             tls.startHandshake();
-            known = new Peer(chain(), tls.getInetAddress());
+            known = new Peer(chain(), tls.getInetAddress(), identified);
             peer = known;
             if (!known.chain().isEmpty()) {
                 identified.run();

@@ -15,14 +15,14 @@ import org.slf4j.LoggerFactory;
 
 /** Accepts a limited number of TLS 1.3 connections on one address. Thread-safe. */
 final class PeerSockets implements RMIServerSocketFactory {
-    /** Each connection has a thread. The limit applies to those with a client certificate, and again to the others. */
+    /** Each connection has a thread. The limit applies to those with a credential, and again to the others. */
     static final int MAX_CONNECTIONS = 64;
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerSockets.class);
 
     private final InetAddress address;
     private final boolean passwords;
-    private final OpenConnections open = new OpenConnections(MAX_CONNECTIONS, MAX_CONNECTIONS, MAX_CONNECTIONS);
+    private final OpenConnections open = OpenConnections.of(MAX_CONNECTIONS, MAX_CONNECTIONS);
     private volatile int port;
     private volatile @Nullable RenewableTls tls;
 

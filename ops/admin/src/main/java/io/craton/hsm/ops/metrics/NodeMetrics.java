@@ -41,7 +41,10 @@ public final class NodeMetrics {
             .with(flag("sealed", "Whether this node waits for a passphrase, shares or its device.", _ -> false))
             .with(flag("draining", "Whether this node is drained.", NodeDescription::draining))
             .with(longGauge(
-                    "uptime_seconds", Unit.SECONDS, "Time since the process started.", NodeDescription::uptimeSeconds));
+                    "uptime_seconds", Unit.SECONDS, "Time since the process started.", NodeDescription::uptimeSeconds))
+            .with(gatewayCounter(
+                    "anonymous_connections_closed",
+                    "Connections without a credential that were closed for a limit or their deadline, on all ports."));
 
     static final MetricGroup<?> CRYPTO = group(
                     "crypto",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.core.tls.OpenConnections;
+import io.craton.hsm.core.tls.RawHttp2;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.tls.TlsFiles;
 import io.craton.hsm.ops.grpc.v1.AuditGrpc;
@@ -37,6 +38,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -229,6 +232,36 @@ class GrpcListenerTest {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.listener.port());
         socket.setSoTimeout((int) PATIENCE.toMillis());
         return socket;
+    }
+
+    @Test
+    void tinyFramesBehindAnUnreadAnswerCostOnlyAStrangerItsConnection() throws Exception {
+        SSLContext withoutCertificate = SSLContext.getInstance("TLS");
+        withoutCertificate.init(null, new TrustManager[] {node.nodeTrust()}, null);
+        try (RawHttp2 stranger = RawHttp2.to(withoutCertificate, node.listener.port(), 0);
+                RawHttp2 operator = RawHttp2.to(withoutCertificate, node.listener.port(), 0)) {
+            operator.send(
+                    RawHttp2.request(
+                            1,
+                            0,
+                            "POST",
+                            "/grpc.health.v1.Health/Watch",
+                            "content-type",
+                            "application/grpc",
+                            "te",
+                            "trailers",
+                            "authorization",
+                            "Bearer " + node.signIn("vera").text()),
+                    1);
+            operator.send(new RawHttp2.Frame(RawHttp2.DATA, RawHttp2.END_STREAM, 1, new byte[5]), 1);
+            var _ = operator.receive(RawHttp2.HEADERS);
+            stranger.askForServices(1, 2_000);
+            operator.askForServices(3, 2_000);
+
+            assertThat(stranger.isClosedForTinyFrames(1, 20_000)).isTrue();
+
+            assertThat(operator.isClosedForTinyFrames(3, 20_000)).isFalse();
+        }
     }
 
     @Test

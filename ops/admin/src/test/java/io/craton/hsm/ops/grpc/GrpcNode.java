@@ -51,6 +51,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import javax.net.ssl.TrustManager;
 import org.awaitility.Awaitility;
 
 /**
@@ -134,6 +135,12 @@ final class GrpcNode implements AutoCloseable {
         TlsFiles node = TestAuthority.files(directory, "nodes", "n1");
         return TestAuthority.foreign(
                 new TlsFiles(directory.resolve("operators.pem"), node.certificate(), node.privateKey()));
+    }
+
+    /** Trusts the CA of the nodes. */
+    TrustManager nodeTrust() {
+        return TestAuthority.foreign(TestAuthority.files(directory, "nodes", "n1"))
+                .trustManager();
     }
 
     /** Writes one record per number, one second apart. Every tenth is a refusal. */

@@ -41,7 +41,7 @@ class CallGuardTest {
         TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
         trust.init((KeyStore) null);
         X509Certificate some = ((X509TrustManager) trust.getTrustManagers()[0]).getAcceptedIssuers()[0];
-        Peer.serve(new Peer(List.of(some), InetAddress.getLoopbackAddress()));
+        Peer.serve(new Peer(List.of(some), InetAddress.getLoopbackAddress(), () -> {}));
         Operator operator =
                 new Operator(new OperatorId("certificate", "anne"), Set.of(roles), SecondFactorUse.NOT_REQUIRED);
         return CallGuard.before(

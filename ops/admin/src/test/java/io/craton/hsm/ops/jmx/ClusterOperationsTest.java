@@ -70,7 +70,7 @@ class ClusterOperationsTest {
     @BeforeEach
     void connect() throws Exception {
         routes = routes(new NodeFiles(directory));
-        Peer.serve(new Peer(List.of(), InetAddress.getLoopbackAddress()));
+        Peer.serve(new Peer(List.of(), InetAddress.getLoopbackAddress(), () -> {}));
     }
 
     @AfterEach

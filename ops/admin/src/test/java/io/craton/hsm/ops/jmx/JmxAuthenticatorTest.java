@@ -95,7 +95,7 @@ class JmxAuthenticatorTest {
 
     @BeforeEach
     void come() {
-        Peer.serve(new Peer(List.of(), InetAddress.getLoopbackAddress()));
+        Peer.serve(new Peer(List.of(), InetAddress.getLoopbackAddress(), () -> {}));
     }
 
     @AfterEach

@@ -12,6 +12,7 @@ import io.craton.hsm.ops.console.page.Times;
 import io.craton.hsm.ops.http.CallerGate.Decision;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.http.SessionGate;
+import io.craton.hsm.ops.listener.HttpsServer;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.javalin.http.Context;
 import jakarta.servlet.http.HttpServletRequest;
@@ -56,9 +57,10 @@ final class ConsoleAuthenticator implements AutoCloseable {
             return Optional.empty();
         }
         try (SessionToken token = presented.get()) {
-            return authenticate(token, chain(context.req()), context.ip(), keepsAlive)
-                    .map(request -> request.with(
-                            Cookies.ZONE.text(context).map(Times::in).orElse(Times.UTC)));
+            Optional<SignedInRequest> known = authenticate(token, chain(context.req()), context.ip(), keepsAlive);
+            known.ifPresent(_ -> HttpsServer.client(context).identified());
+            return known.map(request ->
+                    request.with(Cookies.ZONE.text(context).map(Times::in).orElse(Times.UTC)));
         }
     }
 

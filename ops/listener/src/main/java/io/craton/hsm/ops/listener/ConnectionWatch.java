@@ -1,51 +1,30 @@
 package io.craton.hsm.ops.listener;
 
-import io.craton.hsm.core.tls.OpenConnections;
-import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import org.eclipse.jetty.http2.HTTP2Connection;
 import org.eclipse.jetty.io.Connection;
-import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.ssl.SslConnection;
 import org.eclipse.jetty.io.ssl.SslHandshakeListener;
-import org.eclipse.jetty.util.thread.Scheduler;
 
-/**
- * Reports the connections of a Jetty connector to {@link OpenConnections}, and closes those whose handshake times out.
- * Thread-safe.
- */
+/** Identifies the clients of a Jetty connector that present a certificate, and watches HTTP/2. Thread-safe. */
 final class ConnectionWatch implements Connection.Listener {
-    private static final Duration HANDSHAKE = Duration.ofSeconds(5);
-
-    private final OpenConnections open;
-    private final Scheduler scheduler;
-
-    ConnectionWatch(OpenConnections open, Scheduler scheduler) {
-        this.open = open;
-        this.scheduler = scheduler;
-    }
-
     @Override
     public void onOpened(Connection connection) {
-        if (connection instanceof SslConnection tls
-                && tls.getEndPoint().getRemoteSocketAddress() instanceof InetSocketAddress peer) {
-            EndPoint socket = tls.getEndPoint();
-            Scheduler.Task deadline = scheduler.schedule(socket::close, HANDSHAKE.toMillis(), TimeUnit.MILLISECONDS);
+        if (connection instanceof SslConnection tls && tls.getEndPoint() instanceof ClientEndPoint client) {
             tls.addHandshakeListener(new SslHandshakeListener() {
                 @Override
                 public void handshakeSucceeded(Event event) {
-                    deadline.cancel();
                     if (!certificates(event.getSSLEngine().getSession()).isEmpty()) {
-                        open.identified(tls);
+                        client.identified();
                     }
                 }
             });
-            open.opened(tls, peer.getAddress(), socket::close);
+        } else if (connection instanceof HTTP2Connection http) {
+            http.getSession().addEventListener(new Http2Watch(ClientEndPoint.of(http), http.getSession()));
         }
     }
 
@@ -58,10 +37,5 @@ final class ConnectionWatch implements Connection.Listener {
             // The client presented no certificate.
             return List.of();
         }
-    }
-
-    @Override
-    public void onClosed(Connection connection) {
-        open.closed(connection);
     }
 }

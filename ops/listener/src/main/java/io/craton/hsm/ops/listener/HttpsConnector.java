@@ -8,11 +8,10 @@ import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;
 import org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
-import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.SslConnectionFactory;
 
-/** The port of an HTTPS listener: TLS, HTTP/1.1 and HTTP/2, and limits on connections and headers. Thread-safe. */
+/** The port of an HTTPS listener: TLS, HTTP/1.1 and HTTP/2, and limits on connections and headers. The server's first handler must be an {@link AnonymousRequestHandler}. Thread-safe. */
 public final class HttpsConnector extends TlsConnector {
     private static final int MAX_HEADER_BYTES = 16 * 1024;
     private static final Duration IDLE = Duration.ofSeconds(30);
@@ -28,11 +27,13 @@ public final class HttpsConnector extends TlsConnector {
         http.setHeaderCacheSize(0);
         ALPNServerConnectionFactory alpn = new ALPNServerConnectionFactory();
         alpn.setDefaultProtocol("http/1.1");
+        HTTP2ServerConnectionFactory http2 = new HTTP2ServerConnectionFactory(http);
+        http2.setInitialSessionRecvWindow(Http2Watch.ANONYMOUS_WINDOW_BYTES);
         return new ConnectionFactory[] {
             new SslConnectionFactory(new ListenerTls(settings.tls()), alpn.getProtocol()),
             alpn,
-            new HTTP2ServerConnectionFactory(http),
-            new HttpConnectionFactory(http)
+            http2,
+            new Http1Factory(http)
         };
     }
 

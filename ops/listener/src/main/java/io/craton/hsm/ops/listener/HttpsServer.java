@@ -3,10 +3,13 @@ package io.craton.hsm.ops.listener;
 import io.craton.hsm.core.tls.OpenConnections;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
 import io.javalin.util.JavalinException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;
+import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.eclipse.jetty.util.thread.VirtualThreadPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,7 +22,9 @@ public final class HttpsServer implements AutoCloseable {
     /** The largest API request is a template that contains a certificate. */
     public static final int MAX_BODY_BYTES = 64 * 1024;
 
-    private static final int MAX_CONCURRENT_TASKS = 96;
+    /** The budget of anonymous connections has room for fewer than half of them. */
+    private static final int MAX_CONCURRENT_TASKS = 256;
+
     private static final Duration STOP = Duration.ofSeconds(2);
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpsServer.class);
@@ -51,6 +56,13 @@ public final class HttpsServer implements AutoCloseable {
         }
     }
 
+    /** The connection on which a request has arrived. */
+    public static ClientEndPoint client(Context context) {
+        return ClientEndPoint.of(ServletContextRequest.getServletContextRequest(context.req())
+                .getConnectionMetaData()
+                .getConnection());
+    }
+
     /** The port that this listener is bound to. */
     public int port() {
         return server.port();
@@ -62,6 +74,11 @@ public final class HttpsServer implements AutoCloseable {
         config.startup.startupWatcherEnabled = false;
         config.http.maxRequestSize = MAX_BODY_BYTES;
         config.http.prefer405over404 = true;
+        // Javalin's own log is off, because it reports each client that disconnects.
+        config.routes.exception(RuntimeException.class, (e, context) -> {
+            LOG.error("an HTTPS request failed", e);
+            context.status(HttpStatus.INTERNAL_SERVER_ERROR);
+        });
         config.jetty.threadPool = new VirtualThreadPool(MAX_CONCURRENT_TASKS);
         config.jetty.addConnector((server, http) -> {
             http.addCustomizer(new HostCheck());
@@ -69,7 +86,7 @@ public final class HttpsServer implements AutoCloseable {
         });
         config.jetty.modifyServer(server -> {
             server.setStopTimeout(STOP.toMillis());
-            server.setHandler(RequestBufferHandler.create());
+            server.setHandler(new AnonymousRequestHandler(RequestBufferHandler.create()));
         });
     }
 

@@ -26,8 +26,13 @@ final class RequestBufferHandler extends Handler.Wrapper {
     /** Creates the handler chain that the application's handlers are appended to. */
     static Handler.Wrapper create() {
         // An oversized request is passed on and refused by the next handler.
-        return new RequestBufferHandler(new EagerContentHandler(
-                new Arrived(), new RetainedContentLoaderFactory(2L * HttpsServer.MAX_BODY_BYTES, -1, false)));
+        EagerContentHandler buffer = new EagerContentHandler(
+                new Arrived(), new RetainedContentLoaderFactory(2L * HttpsServer.MAX_BODY_BYTES, -1, false));
+        // An anonymous connection is charged for a thread instead, because each part of a body can hold a whole buffer.
+        buffer.exclude(
+                request -> ClientEndPoint.of(request.getConnectionMetaData().getConnection())
+                        .isAnonymous());
+        return new RequestBufferHandler(buffer);
     }
 
     @Override

@@ -28,6 +28,7 @@ import io.craton.hsm.core.audit.AuditTreeEvent;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.MemberKeys;
+import io.craton.hsm.core.tls.OpenConnections;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.seal.ClusterKey;
@@ -479,6 +480,7 @@ final class ServingParts implements AutoCloseable {
     /** The counters of the gateway and of the KMS listener. Empty while they are closed. */
     List<Counter> gatewayCounts() {
         List<Counter> counts = new ArrayList<>();
+        counts.add(new Counter("anonymousConnectionsClosed", OpenConnections.evicted()));
         Optional.ofNullable(gateway)
                 .ifPresent(open -> counts.addAll(
                         GatewayCounts.of(open.metrics(), node.dispatcher().load())));

@@ -52,6 +52,12 @@ record KmipApplication(SSLContext tls, int port) {
         return call(Operation.LOCATE, Tag.ATTRIBUTES.of(KmipClient.name(name))).all(Tag.UNIQUE_IDENTIFIER);
     }
 
+    /** On a connection that the caller keeps. */
+    static List<Ttlv> locate(KmipClient client, String name) {
+        return client.call(Operation.LOCATE, Tag.ATTRIBUTES.of(KmipClient.name(name)))
+                .all(Tag.UNIQUE_IDENTIFIER);
+    }
+
     byte[] sign(Ttlv id, String message) throws IOException, RefusedException {
         Ttlv pss = Tag.CRYPTOGRAPHIC_PARAMETERS.of(PaddingMethod.PSS.item(), HashingAlgorithm.SHA_256.item());
         return call(Operation.SIGN, id, pss, Tag.DATA.of(message.getBytes(StandardCharsets.UTF_8)))

@@ -97,9 +97,13 @@ sealed interface Signer extends AutoCloseable {
         private static final String SIGNATURE_INVALID = "c0";
 
         static Pkcs11 start(KmsApplication application) throws IOException {
-            TestCluster cluster = application.cluster();
             Path configuration = certificate(application).resolve("client.conf");
             Files.writeString(configuration, LimitClient.patient(configuration));
+            return start(application, configuration);
+        }
+
+        static Pkcs11 start(KmsApplication application, Path configuration) throws IOException {
+            TestCluster cluster = application.cluster();
             ProcessBuilder program = new ProcessBuilder(
                     cluster.compile("p11_signer").toString(),
                     cluster.module().toString(),

@@ -270,9 +270,18 @@ final class TestCluster implements AutoCloseable {
         return up(nodes, null, before(classes));
     }
 
+    /** Starts a cluster whose nodes have these further options of the JVM. */
+    static TestCluster upWithOptions(int nodes, Preparation preparation, String options) {
+        return up(nodes, preparation, withOptions(options));
+    }
+
     private static Map<String, String> before(Path classes) {
+        return withOptions("-Xbootclasspath/a:" + classes);
+    }
+
+    private static Map<String, String> withOptions(String options) {
         String flags = System.getenv().getOrDefault("CRATON_NODE_JAVA_OPTS", "");
-        return Map.of("CRATON_NODE_JAVA_OPTS", flags + " -Xbootclasspath/a:" + classes);
+        return Map.of("CRATON_NODE_JAVA_OPTS", flags + " " + options);
     }
 
     /** Starts a stopped node with additional environment variables. */

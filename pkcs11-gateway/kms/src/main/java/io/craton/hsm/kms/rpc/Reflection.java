@@ -6,6 +6,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.kms.KmsAdapter;
+import io.craton.hsm.kms.KmsRequest;
 import io.craton.hsm.kms.KmsResponse;
 import io.grpc.Status;
 import io.grpc.health.v1.HealthProto;
@@ -71,6 +72,7 @@ final class Reflection implements KmsAdapter.Conversation {
                 if (sentBytes > MAX_RESPONSE_BYTES) {
                     throw new Refusal(ProblemKind.TOO_LARGE, "This stream has asked for too much. Open another one.");
                 }
+                KmsRequest.reserveResult(replies.size() + reply.length);
                 replies.writeBytes(reply);
             }
         }

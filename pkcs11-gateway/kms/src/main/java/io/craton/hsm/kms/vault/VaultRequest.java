@@ -68,6 +68,10 @@ public record VaultRequest(KmsRequest http, Operation operation, List<String> pa
 
     /** The value of X-Vault-Token, or else the bearer token. */
     public Optional<String> token() {
+        return token(http);
+    }
+
+    public static Optional<String> token(KmsRequest http) {
         return http.header("x-vault-token").filter(token -> !token.isEmpty()).or(http::bearerToken);
     }
 

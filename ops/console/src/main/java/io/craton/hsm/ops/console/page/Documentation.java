@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 public final class Documentation {
     public static final String PREFIX = "/help/";
 
-    /** A third of the listener's threads, so that slow readers of large files leave the others to operators. */
+    /** Few of the listener's threads, so that slow readers of large files leave the others to operators. */
     private static final int MAX_TRANSFERS = 32;
 
     /** No segment is empty or starts with a dot, and nothing is escaped, so the path cannot leave the site. */

@@ -75,7 +75,8 @@ public final class Response {
             return;
         }
         headers(context);
-        context.redirect(path, HttpStatus.SEE_OTHER);
+        // Javalin's own method fails for a path that has no route.
+        context.header("Location", path).status(HttpStatus.SEE_OTHER);
     }
 
     /** htmx navigates to another page only on an {@code HX-Redirect} header. */

@@ -34,8 +34,8 @@ final class JoinListener implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Thread acceptor;
 
-    /** A machine shows its join token only with its request, so all connections stay anonymous. */
-    private final OpenConnections open = new OpenConnections(MAX_CONNECTIONS, MAX_CONNECTIONS, 0);
+    /** A machine shows its join token only with its request, so every connection can be displaced. */
+    private final OpenConnections open = OpenConnections.of(MAX_CONNECTIONS, 0);
 
     JoinListener(
             InetSocketAddress address,
@@ -95,6 +95,8 @@ final class JoinListener implements AutoCloseable {
         } catch (ProtocolException e) {
             return new JoinReply.Refused(String.valueOf(e.getMessage()));
         }
+        // The service may take longer than the deadline of a connection. The reply has its own.
+        var _ = open.identified(socket);
         return service.apply(request, socket.getInetAddress());
     }
 

@@ -74,6 +74,11 @@ public final class VaultAdapter implements KmsAdapter {
     }
 
     @Override
+    public Optional<String> token(KmsRequest head) {
+        return VaultRequest.token(head);
+    }
+
+    @Override
     public KmsResponse handle(KmsRequest http) {
         VaultRequest request = VaultRequest.of(http);
         String first = request.path().getFirst();

@@ -1,0 +1,53 @@
+package io.craton.hsm.ops.listener;
+
+import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.Connector;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.internal.HttpConnection;
+
+/**
+ * HTTP/1.1 that charges each header to an anonymous connection as it is parsed. Thousands of short headers hold thirty
+ * times their length, and no handler sees a request whose headers never end.
+ */
+final class Http1Factory extends HttpConnectionFactory {
+    Http1Factory(HttpConfiguration http) {
+        super(http);
+    }
+
+    @Override
+    public Connection newConnection(Connector connector, EndPoint endPoint) {
+        HttpConnection connection = new Charged(getHttpConfiguration(), connector, endPoint);
+        connection.setTransferEncodingChunkMaxLength(getTransferEncodingChunkMaxLength());
+        return configure(connection, connector, endPoint);
+    }
+
+    private static final class Charged extends HttpConnection {
+        Charged(HttpConfiguration http, Connector connector, EndPoint endPoint) {
+            super(http, connector, endPoint);
+        }
+
+        @Override
+        protected RequestHandler newRequestHandler() {
+            return new RequestHandler() {
+                @Override
+                public void parsedHeader(HttpField field) {
+                    chargeField();
+                    super.parsedHeader(field);
+                }
+
+                @Override
+                public void parsedTrailer(HttpField field) {
+                    chargeField();
+                    super.parsedTrailer(field);
+                }
+            };
+        }
+
+        private void chargeField() {
+            var _ = ClientEndPoint.of(this).charge(ClientEndPoint.FIELD_BYTES);
+        }
+    }
+}
