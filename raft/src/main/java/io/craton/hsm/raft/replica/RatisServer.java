@@ -22,7 +22,6 @@ import io.craton.hsm.raft.storage.ReplicaHost;
 import io.craton.hsm.raft.transport.TermService;
 import io.craton.hsm.raft.workaround.LatchedSignal;
 import io.craton.hsm.raft.workaround.LearnerTimers;
-import io.craton.hsm.raft.workaround.MetadataRace;
 import io.craton.hsm.raft.workaround.PrivateMember;
 import io.craton.hsm.raft.workaround.RatisChannels;
 import io.craton.hsm.raft.workaround.RatisLog;
@@ -62,8 +61,6 @@ import org.slf4j.LoggerFactory;
 final class RatisServer implements AutoCloseable {
     /** Opening one group's log and database takes well under a second per 10 000 entries. */
     private static final long GROUP_START_SECONDS = 120;
-
-    private static final int START_ATTEMPTS = 3;
 
     /** The wait for a replica that another thread is closing. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
@@ -128,8 +125,7 @@ final class RatisServer implements AutoCloseable {
                 return startOnce(settings, settling);
             } catch (RaftStartException e) {
                 // Each group may turn out to be damaged once.
-                boolean isRepeatable = e.getCause() instanceof ReplicaStart.Marked || MetadataRace.isCauseOf(e);
-                if (attempt > START_ATTEMPTS + settings.tokenGroups() || !isRepeatable) {
+                if (attempt > settings.tokenGroups() + 1 || !(e.getCause() instanceof ReplicaStart.Marked)) {
                     throw e;
                 }
                 LOG.warn("retrying the start of the Raft server: {}", e.getMessage());

@@ -116,6 +116,18 @@ final class KeyUseTest {
     }
 
     @Test
+    void aCopyOfAnAesKeyOfApprovedModeWrapsOnlyWithKeyWrap() {
+        Attributes key = allUsages(Kind.AES).toBuilder()
+                .put(AttributeType.VENDOR_FIPS_APPROVED, true)
+                .build();
+
+        assertThat(ObjectRules.usableThroughCopy(key, Operation.WRAP, Mechanism.AES_KEY_WRAP))
+                .isEqualTo(Outcome.OK);
+        assertThat(ObjectRules.usableThroughCopy(key, Operation.WRAP, Mechanism.AES_GCM))
+                .isEqualTo(Outcome.refused(Fault.MECHANISM_INVALID, ModeRefusal.KEY_WRAP_ONLY));
+    }
+
+    @Test
     void aKeyOutsideTheSizesOfTheMechanismIsRefused() {
         Attributes short1024 = allUsages(Kind.RSA_PRIVATE).toBuilder()
                 .put(AttributeType.MODULUS, Samples.modulus(1024))
