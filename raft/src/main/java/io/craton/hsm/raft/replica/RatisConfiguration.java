@@ -26,6 +26,9 @@ final class RatisConfiguration {
     /** Maximum size of a log segment. */
     static final long SEGMENT_BYTES = 8L << 20;
 
+    /** The longest average pause before a leader tries a follower again after an error. */
+    private static final long LONGEST_RETRY_PAUSE_MILLIS = 200;
+
     private RatisConfiguration() {}
 
     static Parameters parameters(NodeTransport.Node node, PeerCertificates peers, TermService terms) {
@@ -55,7 +58,7 @@ final class RatisConfiguration {
         // Well above the largest batch of entries.
         GrpcConfigKeys.setMessageSizeMax(p, SizeInBytes.valueOf("32MB"));
         elections(p, settings);
-        log(p);
+        log(p, settings);
         snapshots(p, settings);
         // Nothing reads through Ratis (see GroupReplica.barrier). Any such read must at least check with the majority.
         RaftServerConfigKeys.Read.setOption(p, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
@@ -92,9 +95,14 @@ final class RatisConfiguration {
         RaftServerConfigKeys.setStagingTimeout(p, TimeDuration.valueOf(7, TimeUnit.SECONDS));
     }
 
-    private static void log(RaftProperties p) {
+    private static void log(RaftProperties p, RaftSettings settings) {
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(p, TimeDuration.ZERO);
-        RaftServerConfigKeys.Log.Appender.setRetryPolicy(p, "ExponentialBackoffRetry,10ms,200ms,1000000");
+        // After a pause that is longer than the heartbeat interval, Ratis sends a heartbeat in place of the entries. A
+        // follower that rejects heartbeats because its log is empty would never get any. Each pause varies by half.
+        long pauseMillis = Math.min(
+                LONGEST_RETRY_PAUSE_MILLIS, ElectionTimeouts.of(settings).heartbeatMillis());
+        RaftServerConfigKeys.Log.Appender.setRetryPolicy(
+                p, "ExponentialBackoffRetry,10ms," + pauseMillis + "ms,1000000");
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(p, SizeInBytes.valueOf("4MB"));
         RaftServerConfigKeys.Log.setCorruptionPolicy(p, RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
         RaftServerConfigKeys.Log.setForceSyncNum(p, LogCheck.SYNC_WINDOW);

@@ -70,8 +70,7 @@ final class PlainRatis implements AutoCloseable {
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(600_000));
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, millis(700_000));
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
-        // By default, the pause after errors grows to a minute.
-        RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "ExponentialBackoffRetry,10ms,200ms,1000000");
+
         settings.accept(properties);
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(self.getId())

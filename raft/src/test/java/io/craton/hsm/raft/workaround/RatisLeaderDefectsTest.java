@@ -29,7 +29,6 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.FileUtils;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class RatisLeaderDefectsTest {
     private static final Duration STAGING_TIMEOUT = Duration.ofMillis(100);
+
+    private static final String SHORT_PAUSE = "20ms";
 
     private final List<RaftPeer> peers = List.of(peer("n1"), peer("n2"), peer("n3"));
     private final ClientId client = ClientId.randomId();
@@ -51,13 +52,18 @@ class RatisLeaderDefectsTest {
         this.ratis = new PlainRatis(directory);
     }
 
-    /** Only the first node begins an election, and it does not step down during a test. */
-    @BeforeEach
-    void start() throws IOException {
+    /**
+     * Only the first node begins an election, and it does not step down during a test. Its heartbeat interval is 100 ms.
+     *
+     * @param retryPause after each error of a follower; it varies by half
+     */
+    private void start(String retryPause) throws IOException {
         second = follower(peers.get(1));
         third = follower(peers.get(2));
         leader = ratis.start(peers.getFirst(), peers, new BaseStateMachine(), properties -> {
             RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(200));
+            RaftServerConfigKeys.Log.Appender.setRetryPolicy(
+                    properties, "ExponentialBackoffRetry," + retryPause + "," + retryPause + ",1000000");
             RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(500));
             RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(1_000));
             RaftServerConfigKeys.setStagingTimeout(properties, millis(STAGING_TIMEOUT.toMillis()));
@@ -75,6 +81,7 @@ class RatisLeaderDefectsTest {
 
     @Test
     void ignoresTheTimeoutOfAnAdditionWhileWritesContinue() throws IOException {
+        start(SHORT_PAUSE);
         CompletableFuture<RaftClientReply> addition = addUnreachableNode();
 
         await(remove("RatisStaging"))
@@ -91,6 +98,7 @@ class RatisLeaderDefectsTest {
 
     @Test
     void dropsAMemberWhenAnotherNodeCannotBeAdded() throws Exception {
+        start(SHORT_PAUSE);
         failAnAdditionAfterAReconnection();
 
         assertThat(leader.getInfo().getFollowerNextIndices())
@@ -100,6 +108,7 @@ class RatisLeaderDefectsTest {
 
     @Test
     void refusesWritesAfterATransferThatCannotStart() throws Exception {
+        start(SHORT_PAUSE);
         failAnAdditionAfterAReconnection();
         RatisLeaders.appenders(leader).removeIf(this::isOfSecond); // in case Ratis no longer drops it
 
@@ -119,11 +128,8 @@ class RatisLeaderDefectsTest {
 
     @Test
     void fillsAnEmptyFollowerOnlyAfterANewEntry() throws IOException {
-        second.getRaftServer().close();
-        FileUtils.deleteFully(ratis.directoryOf(peers.get(1)));
-        RaftServer.Division empty = follower(peers.get(1));
-        await().atMost(PATIENCE)
-                .until(() -> leader.getId().equals(empty.getInfo().getLeaderId()));
+        start(SHORT_PAUSE);
+        RaftServer.Division empty = wipeSecond();
 
         await(remove("GroupReplica.writeIfIdle"))
                 .atMost(PATIENCE)
@@ -137,7 +143,22 @@ class RatisLeaderDefectsTest {
     }
 
     @Test
+    void sendsOnlyHeartbeatsAfterALongPause() throws IOException {
+        start("400ms");
+        RaftServer.Division empty = wipeSecond();
+
+        await(remove("RatisConfiguration.log, where it limits the pause"))
+                .atMost(PATIENCE)
+                .during(Duration.ofSeconds(4))
+                .until(() -> {
+                    write();
+                    return empty.getRaftLog().getNextIndex() == 0;
+                });
+    }
+
+    @Test
     void answersALinearizableReadWithoutAMajority() throws IOException {
+        start(SHORT_PAUSE);
         assertThat(submit(RaftClientRequest.readRequestType()).isSuccess()).isTrue();
         second.getRaftServer().close();
         third.getRaftServer().close();
@@ -161,6 +182,15 @@ class RatisLeaderDefectsTest {
             return addition.isDone();
         });
         assertThat(addition).failsWithin(PATIENCE).withThrowableThat().withMessageContaining("NOPROGRESS");
+    }
+
+    private RaftServer.Division wipeSecond() throws IOException {
+        second.getRaftServer().close();
+        FileUtils.deleteFully(ratis.directoryOf(peers.get(1)));
+        RaftServer.Division empty = follower(peers.get(1));
+        await().atMost(PATIENCE)
+                .until(() -> leader.getId().equals(empty.getInfo().getLeaderId()));
+        return empty;
     }
 
     private boolean isOfSecond(LogAppender appender) {
