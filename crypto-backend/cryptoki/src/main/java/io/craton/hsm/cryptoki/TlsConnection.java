@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Messages, each with its length, over mutual TLS 1.3. Use it from one thread at a time. */
 final class TlsConnection implements AutoCloseable {
-
     private final Socket socket;
     private final SSLSocket tls;
 

@@ -39,7 +39,6 @@ import org.jspecify.annotations.Nullable;
  * a time limit and a bounded response. Messages contain neither credentials nor free text from the server.
  */
 final class S3Connection implements AutoCloseable {
-
     private static final int MAX_RESPONSE_BYTES = 2 * BackupStore.MAX_READ_BYTES;
     private static final int ATTEMPTS = 3;
     private static final long RETRY_MILLIS = 500;

@@ -32,7 +32,6 @@ import java.util.stream.Collectors;
  * of the copy: the copy may be the only evidence of records that the node has lost.
  */
 public final class AuditCopy {
-
     private static final int MAX_LISTINGS = 5;
 
     private static final Predicate<String> TREE =

@@ -215,7 +215,6 @@ final class ApiTransport {
                 URI.create(endpoint + request.path()).toURL().openConnection(Proxy.NO_PROXY);
         connection.setSSLSocketFactory(sockets);
         connection.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
-
         connection.setInstanceFollowRedirects(false);
         connection.setUseCaches(false);
         connection.setRequestProperty("Accept", "application/json, application/problem+json");

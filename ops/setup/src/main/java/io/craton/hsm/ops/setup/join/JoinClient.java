@@ -16,7 +16,6 @@ import javax.net.ssl.TrustManager;
 
 /** Connects to a join listener. Every connection has a full handshake, before which nothing is sent. */
 public final class JoinClient {
-
     /** The listener may wait for other joins, and makes several requests to the cluster. */
     private static final Duration REPLY_TIMEOUT = Duration.ofMinutes(3);
 
