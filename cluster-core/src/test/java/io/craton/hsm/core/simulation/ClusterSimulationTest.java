@@ -37,6 +37,9 @@ final class ClusterSimulationTest {
         assertThat(total.wrongPins).isPositive();
         assertThat(total.encryptions).isGreaterThan(200 * SEEDS);
         assertThat(total.exhausted).isPositive();
+        assertThat(total.turnedAway).isGreaterThan(SEEDS);
+        assertThat(total.lostReplies).isGreaterThan(SEEDS);
+        assertThat(total.batches).isGreaterThan(SEEDS);
     }
 
     @Test
@@ -47,6 +50,7 @@ final class ClusterSimulationTest {
             world.calmDown();
             world.runUntil(DURATION + 60 * World.SECOND);
             assertThat(world.pending()).as("seed %d", seed).isZero();
+            world.requireQueuesToEmpty();
         }
     }
 

@@ -77,19 +77,17 @@ sealed interface Message {
 
     sealed interface ForSearchHolder extends ForEdge {}
 
-    sealed interface ForSearchGrantor extends ForToken {}
-
     /** @param label see {@link SearchModel#template} */
     record Search(ApplicationId application, int label) implements ForSearchHolder {}
 
     record LeaseSearch(int node, long ask, Search search, boolean needsLease, boolean wantsToCache)
-            implements ForSearchGrantor {}
+            implements ForToken {}
 
     record Searched(long ask, List<ObjectHandle> objects, Optional<SearchGrant> grant) implements ForSearchHolder {}
 
     record Invalidate(int leader, Invalidation invalidation) implements ForSearchHolder {}
 
-    record ConfirmInvalidation(int node, long term, long version) implements ForSearchGrantor {}
+    record ConfirmInvalidation(int node, long term, long version) implements ForToken {}
 
     record Sign(ApplicationId application, ObjectHandle key) implements ForEdge {}
 

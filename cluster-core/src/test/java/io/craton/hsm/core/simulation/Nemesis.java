@@ -21,7 +21,7 @@ final class Nemesis {
             case 0, 1 -> victim.pause(world.between(0, 20 * World.SECOND));
             case 2 -> victim.pause(world.between(0, 2 * World.SECOND));
             case 3 -> crash(victim);
-            case 4, 5 -> victim.copies().restart();
+            case 4, 5 -> victim.tokens().restart();
             default -> isolate(victim);
         }
         world.after(world.between(500 * World.MILLI, 5 * World.SECOND), this::strike);

@@ -19,7 +19,7 @@ final class Node {
     private long heedsUntil;
 
     private Edge edge;
-    private TokenCopies copies;
+    private TokenHosts tokens;
     private RaftPeer raft;
     private ApplicationHost host;
 
@@ -28,8 +28,8 @@ final class Node {
         this.index = index;
         this.clock = new MonotonicClock(world);
         this.edge = new Edge(world, this);
-        this.copies = new TokenCopies(world, this);
-        this.raft = new RaftPeer(world, this, disk, copies);
+        this.tokens = new TokenHosts(world, this);
+        this.raft = new RaftPeer(world, this, disk, tokens);
         this.host = new ApplicationHost(world, this);
     }
 
@@ -50,8 +50,8 @@ final class Node {
 
     void restart() {
         edge = new Edge(world, this);
-        copies = new TokenCopies(world, this);
-        raft = new RaftPeer(world, this, disk, copies);
+        tokens = new TokenHosts(world, this);
+        raft = new RaftPeer(world, this, disk, tokens);
         host = new ApplicationHost(world, this);
         start();
     }
@@ -97,7 +97,7 @@ final class Node {
             case Message.ForRaft it -> raft.receive(it);
             case Message.ForEdge it -> edge.receive(it);
             case Message.Request request -> route(request);
-            case Message.ForToken it -> copies.receive(it);
+            case Message.ForToken it -> tokens.receive(it);
             case Message.ForHost it -> host.receive(it);
             case Message.Forwarded it -> propose(it);
             case Message.Answer _, Message.CallAnswer _ -> throw new IllegalStateException("an answer is for a client");
@@ -106,8 +106,8 @@ final class Node {
 
     /** Routes a client's request to the leader. */
     private void route(Message.Request request) {
-        if (raft.isLeader() || copies.isServing()) {
-            copies.receive(request);
+        if (raft.isLeader() || tokens.isServing()) {
+            tokens.receive(request);
         } else if (request.hops() > 0 && raft.leaderHint().isPresent()) {
             send(
                     raft.leaderHint().getAsInt(),
@@ -142,8 +142,8 @@ final class Node {
         return clock;
     }
 
-    TokenCopies copies() {
-        return copies;
+    TokenHosts tokens() {
+        return tokens;
     }
 
     ApplicationHost host() {

@@ -33,7 +33,7 @@ final class RaftPeer {
     private final World world;
     private final Node node;
     private final RaftDisk disk;
-    private final TokenCopies copies;
+    private final TokenHosts tokens;
     private final Journal journal;
     private Role role = Role.FOLLOWER;
     private OptionalInt leader = OptionalInt.empty();
@@ -48,11 +48,11 @@ final class RaftPeer {
     private Optional<LogEntry> opening = Optional.empty();
     private long round;
 
-    RaftPeer(World world, Node node, RaftDisk disk, TokenCopies copies) {
+    RaftPeer(World world, Node node, RaftDisk disk, TokenHosts tokens) {
         this.world = world;
         this.node = node;
         this.disk = disk;
-        this.copies = copies;
+        this.tokens = tokens;
         this.journal = new Journal(world);
     }
 
@@ -124,7 +124,7 @@ final class RaftPeer {
         if (wasLeader) {
             confirmations.clear();
             listeners.clear();
-            copies.deposed();
+            tokens.deposed();
         }
     }
 
@@ -325,7 +325,7 @@ final class RaftPeer {
                 listener.done(accepted);
             }
             if (role == Role.LEADER && opening.filter(it -> it == entry).isPresent()) {
-                copies.ready(disk.term());
+                tokens.ready(disk.term());
             }
         }
     }

@@ -1,66 +1,54 @@
 package io.craton.hsm.core.simulation;
 
+import io.craton.hsm.core.leader.AppliedEvent;
 import io.craton.hsm.core.lease.LeaseTerms;
 import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.lease.SearchLedger;
 import io.craton.hsm.core.lease.SearchTopics;
 import io.craton.hsm.core.token.TokenEvent;
-import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 
 /** The leader's side of search leases, using the real ledger and topics. */
 final class SearchGrantor {
     private final World world;
     private final Node node;
-    private final long term;
-    private final BooleanSupplier isAlive;
+    private final TokenHost host;
     private final SearchLedger ledger;
-    private TokenState state;
 
-    SearchGrantor(World world, Node node, long term, boolean isRestart, TokenState state, BooleanSupplier isAlive) {
+    SearchGrantor(World world, Node node, TokenHost host, boolean isRestart) {
         this.world = world;
         this.node = node;
-        this.term = term;
-        this.state = state;
-        this.isAlive = isAlive;
+        this.host = host;
         long early =
                 world.deviates(Deviation.EARLIER_SEARCH_LEASES_IGNORED) ? 2 * LeaseTerms.SEARCH_DURATION.toNanos() : 0;
         this.ledger = new SearchLedger(
-                term,
+                host.term(),
                 node.clock().nanos() - early,
                 isRestart && !world.deviates(Deviation.SEARCH_LEASE_AFTER_A_FAILED_WRITE),
                 (to, it) -> node.send(Integer.parseInt(to), new Message.Invalidate(node.index(), it)));
     }
 
-    void receive(Message.ForSearchGrantor message) {
-        switch (message) {
-            case Message.LeaseSearch it -> search(it);
-            case Message.ConfirmInvalidation it -> {
-                ledger.confirmed(Integer.toString(it.node()), it.term(), it.version());
-                ledger.release(node.clock().nanos());
-            }
-        }
+    void confirmed(Message.ConfirmInvalidation it) {
+        ledger.confirmed(Integer.toString(it.node()), it.term(), it.version());
+        ledger.release(node.clock().nanos());
     }
 
-    private void search(Message.LeaseSearch it) {
+    void search(TokenState state, Message.LeaseSearch it) {
         if (!it.needsLease() && ledger.mayGrant()) {
-            answer(it, false);
+            answer(state, it, false);
         } else if (world.deviates(Deviation.SEARCH_LEASE_WITHOUT_CONFIRMATION)) {
-            answer(it, true);
+            answer(state, it, true);
         } else {
-            node.raft().confirmLeadership(term, () -> answer(it, true));
+            host.leader().whileLeading(now -> answer(now, it, true));
         }
     }
 
-    private void answer(Message.LeaseSearch it, boolean isConfirmed) {
-        if (!isAlive.getAsBoolean()) {
-            return;
-        }
+    private void answer(TokenState state, Message.LeaseSearch it, boolean isConfirmed) {
         Message.Search search = it.search();
         List<Long> topics = it.wantsToCache()
                 ? SearchTopics.ofSearch(search.application(), SearchModel.template(search.label()))
@@ -72,13 +60,13 @@ final class SearchGrantor {
                         topics,
                         node.clock().nanos()))
                 : Optional.empty();
-        node.send(
+        host.reply(
                 it.node(),
                 new Message.Searched(it.ask(), SearchModel.result(state, search.application(), search.label()), grant));
     }
 
     /** Whether the events may be written now. Other workloads do not search, and do not wait. */
-    boolean admits(List<TokenEvent> events, Runnable again) {
+    boolean admits(List<AppliedEvent> events, Runnable again) {
         if (events.isEmpty() || world.workload() != World.Workload.SEARCHES) {
             return true;
         }
@@ -96,7 +84,7 @@ final class SearchGrantor {
     }
 
     private void releaseLater() {
-        node.after(10 * World.MILLI, _ -> {
+        host.schedule(Duration.ofMillis(10), () -> {
             ledger.release(node.clock().nanos());
             if (ledger.holdsChanges()) {
                 releaseLater();
@@ -104,16 +92,13 @@ final class SearchGrantor {
         });
     }
 
-    private Set<Long> topics(List<TokenEvent> events) {
+    private Set<Long> topics(List<AppliedEvent> events) {
         Set<Long> topics = new HashSet<>();
-        TokenState before = state;
-        for (TokenEvent event : events) {
-            TokenState after = TokenMachine.evolve(before, event);
-            if (!isOverlooked(event)) {
+        for (AppliedEvent it : events) {
+            if (!isOverlooked(it.event())) {
                 topics.addAll(SearchTopics.ofChange(
-                        before, event, after, object -> Optional.of(SearchModel.attributes(object))));
+                        it.before(), it.event(), it.after(), object -> Optional.of(SearchModel.attributes(object))));
             }
-            before = after;
         }
         return topics;
     }
@@ -123,9 +108,7 @@ final class SearchGrantor {
                 || event instanceof TokenEvent.LoggedIn && world.deviates(Deviation.LOGIN_INVALIDATES_NOTHING);
     }
 
-    /** The copy's write is committed, and has led to {@code now}. */
-    void written(TokenState now) {
-        state = now;
+    void written() {
         ledger.written();
     }
 }

@@ -25,6 +25,9 @@ final class Tally {
     long lateRotations;
     long limitedUses;
     long limitsReached;
+    long turnedAway;
+    long lostReplies;
+    long batches;
 
     void add(Tally other) {
         steps += other.steps;
@@ -50,6 +53,9 @@ final class Tally {
         lateRotations += other.lateRotations;
         limitedUses += other.limitedUses;
         limitsReached += other.limitsReached;
+        turnedAway += other.turnedAway;
+        lostReplies += other.lostReplies;
+        batches += other.batches;
     }
 
     @Override
@@ -62,6 +68,8 @@ final class Tally {
                 + ", parked sessions resumed " + resumed + ", expired " + expired
                 + ", applications gone from a node " + departures + ", acknowledged suspensions " + suspensions
                 + ", rotations " + rotations + ", rotations that came second " + lateRotations
-                + ", uses of limited keys " + limitedUses + ", uses that reached a limit " + limitsReached;
+                + ", uses of limited keys " + limitedUses + ", uses that reached a limit " + limitsReached
+                + ", requests turned away " + turnedAway + ", lost replies " + lostReplies
+                + ", writes of several events " + batches;
     }
 }

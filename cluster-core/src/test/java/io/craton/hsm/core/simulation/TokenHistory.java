@@ -26,7 +26,11 @@ record TokenHistory(TokenState state, PMap<Object, Long> epochs) {
     }
 
     TokenHistory after(TokenEvent event) {
-        TokenState next = TokenMachine.evolve(state, event);
+        return after(event, TokenMachine.evolve(state, event));
+    }
+
+    /** @param next the state after the event */
+    TokenHistory after(TokenEvent event, TokenState next) {
         PMap<Object, Long> raised = epochs;
         for (Object taken : taken(event, next)) {
             raised = raised.plus(taken, epoch(taken) + 1);

@@ -69,6 +69,7 @@ final class World {
     private long incarnations;
     private long quietUntil;
     private boolean calm;
+    private boolean areTokensLeftAlone;
 
     /** What applications do. */
     enum Workload {
@@ -191,6 +192,18 @@ final class World {
     void calmDown() {
         calm = true;
         quietUntil = Long.MAX_VALUE;
+    }
+
+    /** Lets no further request reach a token, and checks that every admitted request then leaves its queue. */
+    void requireQueuesToEmpty() {
+        areTokensLeftAlone = true;
+        runUntil(now + 20 * SECOND);
+        Invariants.require(
+                nodes.stream().allMatch(node -> node.tokens().areIdle()), "a request stays in the queue of a token");
+    }
+
+    boolean areTokensLeftAlone() {
+        return areTokensLeftAlone;
     }
 
     boolean isCalm() {

@@ -46,7 +46,7 @@ public final class SealedEventSerializer extends SerializerWithStringManifest {
         PersistedType<?> agreed = new PersistedType<>(
                 "agreed.snapshot",
                 AgreedSnapshot.class,
-                it -> it.encode(typeOf(it.state())),
+                it -> ((AgreedSnapshot<?>) it).encode(typeOf(it.state())),
                 it -> AgreedSnapshot.decode(it, this::typeNamed));
         this.types = Stream.of(
                         STANDARD,

@@ -47,6 +47,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.Test;
@@ -107,6 +108,18 @@ class PinServiceTest {
             assertThat(each.getAllReceived()).containsExactly(new TokenReply.Refusal(Fault.PIN_INCORRECT));
         }
         assertThat(tries()).isEqualTo(1);
+    }
+
+    @Test
+    void keepsOnlyTheLatestAttemptsOfARequest() {
+        Cause cause = next();
+        List<TestInbox<TokenReply>> attempts = Stream.generate(() -> logIn(cause, "wrong pin"))
+                .limit(PinRequests.MAX_ATTEMPTS + 1)
+                .toList();
+
+        host.failLongWorkAsWrongPin();
+
+        assertThat(attempts).filteredOn(TestInbox::hasMessages).isEqualTo(attempts.subList(1, attempts.size()));
     }
 
     /** A gateway notices this only for requests that it has received itself. */
