@@ -23,6 +23,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Tag;
@@ -70,13 +71,18 @@ class AnonymousFloodIT {
             int loggedBefore = cluster.log(NODE).length();
 
             try (AnonymousFlood flood = new AnonymousFlood(withoutCertificate(cluster), ports)) {
-                repeat(application.calls(), duration);
+                long endNanos = System.nanoTime() + duration.toNanos();
+                // On a busy machine, the flood needs longer to make every attack at every port.
+                repeat(
+                        application.calls(),
+                        () -> System.nanoTime() - endNanos > 0
+                                && flood.handshakes() > 10L * PORTS
+                                && flood.connections() > (long) PORTS * OpenConnections.MAX);
                 flood.stop();
 
                 LOG.info(
                         "the flood has made {} connections and {} handshakes", flood.connections(), flood.handshakes());
-                assertThat(flood.handshakes()).isGreaterThan(5L * PORTS);
-                assertThat(flood.connections()).isGreaterThan((long) PORTS * OpenConnections.MAX);
+
                 await().atMost(OpenConnections.DEADLINE.multipliedBy(3))
                         .untilAsserted(() -> assertThat(flood.stillOpen()).isEmpty());
             }
@@ -128,21 +134,22 @@ class AnonymousFloodIT {
     }
 
     /** Repeats each call on a thread of its own, and fails with the first that has failed. */
-    private static void repeat(Map<String, Call> calls, Duration duration) throws Exception {
-        long endNanos = System.nanoTime() + duration.toNanos();
+    private static void repeat(Map<String, Call> calls, BooleanSupplier isOver) throws Exception {
         List<Future<Integer>> loops = new ArrayList<>();
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            calls.forEach((name, call) -> loops.add(threads.submit(() -> repeat(name, call, endNanos))));
+            calls.forEach((name, call) -> loops.add(threads.submit(() -> repeat(name, call, isOver))));
         }
         for (Future<Integer> loop : loops) {
             assertThat(loop.get()).isGreaterThan(1);
         }
     }
 
-    private static int repeat(String name, Call call, long endNanos) {
+    private static int repeat(String name, Call call, BooleanSupplier isOver) {
         int count = 0;
         long longestNanos = 0;
-        for (long start = System.nanoTime(); start - endNanos < 0; start = System.nanoTime()) {
+        for (long start = System.nanoTime();
+                !isOver.getAsBoolean() && !Thread.currentThread().isInterrupted();
+                start = System.nanoTime()) {
             try {
                 call.run();
             } catch (Exception | AssertionError e) {
