@@ -23,6 +23,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import java.time.Duration;
@@ -146,6 +147,25 @@ class SessionTest {
         done(application.at().ask(destroy, new HsmRequest.DestroyObject(session, object)));
         application.moveTo("n1");
         done(application.at().ask(application.again(destroy), new HsmRequest.DestroyObject(session, object)));
+        application.close(session);
+    }
+
+    @Test
+    void answersARepeatedChangeWithTheFirstResultAlthoughItsObjectIsGone() {
+        SessionHandle session = application.openLoggedIn(slot);
+        ObjectHandle object = application.create(session, data());
+        Attributes label = Attributes.builder()
+                .put(AttributeType.LABEL, AttributeValue.of(Octets.ofHex("41")))
+                .build();
+        HsmRequest.SetAttributes rename = new HsmRequest.SetAttributes(session, object, Template.of(label));
+        Call first = application.call();
+        done(application.at().ask(first, rename));
+        done(application.at().ask(application.call(), new HsmRequest.DestroyObject(session, object)));
+        application.moveTo("n3");
+
+        done(application.at().ask(application.again(first), rename));
+
+        assertRefused(application.at().ask(application.call(), rename), Fault.OBJECT_HANDLE_INVALID);
         application.close(session);
     }
 

@@ -57,6 +57,10 @@ public final class ObjectService {
     /** Sessions that one request restores at a time. Each asks the token's leader, even if it does not exist. */
     private static final int MAX_PARALLEL_RESTORES = 64;
 
+    /** An object can cause these since an earlier attempt of the same change has succeeded, whose result then counts. */
+    private static final List<Fault> OBJECT_FAULTS =
+            List.of(Fault.OBJECT_HANDLE_INVALID, Fault.ACTION_PROHIBITED, Fault.ATTRIBUTE_READ_ONLY);
+
     private final SessionRegistry registry;
     private final SessionService sessions;
     private final ObjectResolver access;
@@ -297,7 +301,10 @@ public final class ObjectService {
         Outcome<Attributes> changed = access.open(call, session, handle)
                 .flatMap(resolved -> changed(call, session, resolved.object(), changes));
         if (!(changed instanceof Outcome.Done<Attributes>(Attributes next))) {
-            return changed.asRefusal();
+            return handle.isWellFormed() && OBJECT_FAULTS.stream().anyMatch(changed::isRefused)
+                    ? inOwner(call, session, handle, new SessionCommand.FindResult(sessions.request(call)))
+                            .flatMap(_ -> call.retry().isSet() ? Outcome.OK : changed.asRefusal())
+                    : changed.asRefusal();
         }
         return registry.owner(call, session.slot(), handle)
                 .map(owner -> new SessionCommand.ChangeObject(sessions.request(call), owner.sealed(handle, next)))
