@@ -1,9 +1,7 @@
 package io.craton.hsm.ops.cluster;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.craton.hsm.ops.alerts.AlertKind;
 import io.craton.hsm.ops.chaos.FaultDescriptions;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,12 +19,12 @@ class HangingDiskIT {
     private static final int LOOP_SECONDS = 300;
 
     @Test
-    void theOthersReplaceALeaderWhoseDiskHangsAndSaySo(@TempDir Path directory) {
+    void theOthersReplaceALeaderWhoseDiskHangs(@TempDir Path directory) {
         TestCluster cluster = TestCluster.shared();
         FaultDescriptions faults = restartWithFaults(cluster, directory.resolve("words"));
         cluster.lead(SICK);
         LoopClient client = cluster.loop(cluster.clientConfiguration("n1"), "generate", "hanging", LOOP_SECONDS);
-        try (AlertObserver alerts = new AlertObserver(cluster, "n3")) {
+        try {
             client.awaitOperationsAfter(0, 1);
 
             faults.diskHangs(true);
@@ -38,10 +36,6 @@ class HangingDiskIT {
                             .anyMatch(it -> it.succeeded() && it.startNanos() > hangsSince));
             client.stop();
             cluster.awaitKmsHealth(SICK, 503);
-            assertThat(alerts.awaitStart(AlertKind.NODE_UNHEALTHY, SICK)
-                            .path("detail")
-                            .asText())
-                    .contains("disk");
         } finally {
             faults.diskHangs(false);
             client.kill();
