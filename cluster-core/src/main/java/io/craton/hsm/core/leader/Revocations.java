@@ -61,8 +61,8 @@ public final class Revocations {
     }
 
     /** Records a grant and returns its number. */
-    public long granted(String node, long heldStamp) {
-        return ledger.granted(node, heldStamp, timers.nanoTime());
+    public long granted(String node, long heldStamp, long grantStamp) {
+        return ledger.granted(node, heldStamp, grantStamp, timers.nanoTime());
     }
 
     /** See {@link LeaseLedger#givenBack}. */

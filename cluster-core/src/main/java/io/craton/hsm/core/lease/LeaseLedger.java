@@ -6,6 +6,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 /**
  * Tracks the leases that a token's leader has granted in its term, and the holders that have not confirmed a
@@ -20,11 +22,20 @@ public final class LeaseLedger {
      * A node that may hold a lease.
      *
      * @param grant the number of its latest grant
+     * @param expiresNanos for each stamp that was sent in a grant, when the last such grant ends
      * @param confirmedStamp the holder has applied all revocations up to this stamp
      */
-    private record Holder(long grant, long expiresNanos, long confirmedStamp) {
+    private record Holder(long grant, PSortedMap<Long, Long> expiresNanos, long confirmedStamp) {
         Holder heard(long stamp) {
             return new Holder(grant, expiresNanos, Math.max(confirmedStamp, stamp));
+        }
+
+        Holder granted(long number, long stamp, long nowNanos) {
+            PSortedMap<Long, Long> valid = expiresNanos.minusAll(expiresNanos.entrySet().stream()
+                    .filter(it -> nowNanos - it.getValue() >= 0)
+                    .map(Map.Entry::getKey)
+                    .toList());
+            return new Holder(number, valid.plus(stamp, nowNanos + LeaseTerms.GRANTED.toNanos()), confirmedStamp);
         }
     }
 
@@ -55,12 +66,12 @@ public final class LeaseLedger {
      * here. The current stamp in the grant does not count as confirmed, because the grant may be lost.
      *
      * @param heldStamp the stamp in the holder's request; it has applied all revocations up to it
+     * @param grantStamp the stamp in the grant
      * @return the number of the grant, with which it can be returned
      */
-    public long granted(String node, long heldStamp, long nowNanos) {
+    public long granted(String node, long heldStamp, long grantStamp, long nowNanos) {
         long grant = ++grants;
-        long expires = nowNanos + LeaseTerms.GRANTED.toNanos();
-        holders.merge(node, new Holder(grant, expires, heldStamp), (old, latest) -> latest.heard(old.confirmedStamp()));
+        holders.put(node, heard(node, heldStamp).granted(grant, grantStamp, nowNanos));
         return grant;
     }
 
@@ -68,7 +79,9 @@ public final class LeaseLedger {
     public void givenBack(String node, long grant, long nowNanos) {
         holders.computeIfPresent(
                 node,
-                (_, holder) -> holder.grant() == grant ? new Holder(grant, nowNanos, holder.confirmedStamp()) : holder);
+                (_, holder) -> holder.grant() == grant
+                        ? new Holder(grant, TreePMap.empty(), holder.confirmedStamp())
+                        : holder);
     }
 
     /**
@@ -76,7 +89,13 @@ public final class LeaseLedger {
      * predecessor.
      */
     public void confirmed(String node, long stamp) {
-        holders.merge(node, new Holder(0, quietUntilNanos, stamp), (holder, _) -> holder.heard(stamp));
+        holders.put(node, heard(node, stamp));
+    }
+
+    /** A node that is heard for the first time may hold a lease from a predecessor, with any stamp. */
+    private Holder heard(String node, long stamp) {
+        return holders.getOrDefault(node, new Holder(0, TreePMap.singleton(Long.MIN_VALUE, quietUntilNanos), stamp))
+                .heard(stamp);
     }
 
     /** Records that this or an earlier leader has settled the change to {@code stamp}. */
@@ -118,7 +137,12 @@ public final class LeaseLedger {
         return nowNanos - quietUntilNanos >= 0 || coversEarlierHolders.test(holders.keySet());
     }
 
+    /**
+     * Only grants from before the change count, because a later one makes its holder drop everything. Otherwise a node
+     * that can send but not receive would hold the change back for as long as it asks for leases.
+     */
     private static boolean blocks(Holder holder, long stamp, long nowNanos) {
-        return holder.confirmedStamp() < stamp && nowNanos - holder.expiresNanos() < 0;
+        return holder.confirmedStamp() < stamp
+                && holder.expiresNanos().headMap(stamp).values().stream().anyMatch(expires -> nowNanos - expires < 0);
     }
 }

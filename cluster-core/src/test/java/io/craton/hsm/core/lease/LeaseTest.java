@@ -111,9 +111,9 @@ final class LeaseTest {
     @Test
     void aNewLeaderNeedNotWaitOnceEveryNodeHasReported() {
         LeaseLedger ledger = ledger(0, "a", "b");
-        ledger.granted("a", 5, 10);
+        ledger.granted("a", 5, 5, 10);
         assertThat(ledger.isSettled(5, 20)).isFalse();
-        ledger.granted("b", 4, 10);
+        ledger.granted("b", 4, 4, 10);
         assertThat(ledger.isSettled(4, 20)).isTrue();
         assertThat(ledger.isSettled(5, 20)).isFalse();
         ledger.confirmed("b", 5);
@@ -121,10 +121,31 @@ final class LeaseTest {
     }
 
     @Test
+    void aNodeThatAsksForLeasesButHearsNothingHoldsAChangeBackForOnlyOneLease() {
+        LeaseLedger ledger = quiet("a");
+        ledger.granted("a", 5, 5, 0);
+        ledger.granted("a", 5, 6, 10);
+        ledger.granted("a", 5, 6, GRANTED - 1);
+
+        assertThat(ledger.isSettled(6, GRANTED - 1)).isFalse();
+        assertThat(ledger.isSettled(6, GRANTED)).isTrue();
+        assertThat(ledger.isSettled(7, 2 * GRANTED - 2)).isFalse();
+    }
+
+    @Test
+    void aLaterGrantDoesNotShortenTheWaitForALeaseFromAPredecessor() {
+        LeaseLedger ledger = ledger(0, "a");
+        ledger.granted("a", 5, 6, 10);
+
+        assertThat(ledger.isSettled(6, GRANTED - 1)).isFalse();
+        assertThat(ledger.isSettled(6, GRANTED)).isTrue();
+    }
+
+    @Test
     void aChangeSettlesWhenEveryHolderConfirmedOrItsLeaseRanOut() {
         LeaseLedger ledger = quiet("a", "b", "c");
-        ledger.granted("a", 5, 0);
-        ledger.granted("b", 5, 100);
+        ledger.granted("a", 5, 5, 0);
+        ledger.granted("b", 5, 5, 100);
         assertThat(ledger.unconfirmed(6, NODES, 200)).containsExactlyInAnyOrder("a", "b");
         ledger.confirmed("a", 6);
         assertThat(ledger.unconfirmed(6, NODES, 200)).containsExactly("b");
@@ -136,20 +157,20 @@ final class LeaseTest {
     @Test
     void onlyTheStampReportedByTheHolderConfirms() {
         LeaseLedger ledger = quiet("a");
-        ledger.granted("a", 5, 0);
-        ledger.granted("a", 5, 10);
+        ledger.granted("a", 5, 5, 0);
+        ledger.granted("a", 5, 5, 10);
         assertThat(ledger.isSettled(6, 20)).isFalse();
-        ledger.granted("a", 6, 30);
+        ledger.granted("a", 6, 6, 30);
         assertThat(ledger.isSettled(6, 40)).isTrue();
     }
 
     @Test
     void aLateMessageDoesNotUndoAConfirmation() {
         LeaseLedger ledger = quiet("a");
-        ledger.granted("a", 5, 0);
+        ledger.granted("a", 5, 5, 0);
         ledger.confirmed("a", 7);
         ledger.confirmed("a", 6);
-        ledger.granted("a", 5, 10);
+        ledger.granted("a", 5, 5, 10);
         assertThat(ledger.isSettled(7, 20)).isTrue();
         assertThat(ledger.isSettled(8, 20)).isFalse();
     }
@@ -171,7 +192,7 @@ final class LeaseTest {
     @Test
     void aReleasedLeaseDelaysNothing() {
         LeaseLedger ledger = quiet("a");
-        long grant = ledger.granted("a", 5, 0);
+        long grant = ledger.granted("a", 5, 5, 0);
         ledger.givenBack("a", grant, 10);
         assertThat(ledger.isSettled(6, 10)).isTrue();
     }
@@ -179,8 +200,8 @@ final class LeaseTest {
     @Test
     void aLeaseGrantedSinceIsNotGivenBackWithTheOneBefore() {
         LeaseLedger ledger = quiet("a");
-        long earlier = ledger.granted("a", 5, 0);
-        ledger.granted("a", 5, 1);
+        long earlier = ledger.granted("a", 5, 5, 0);
+        ledger.granted("a", 5, 5, 1);
         ledger.givenBack("a", earlier, 10);
         assertThat(ledger.isSettled(6, 10)).isFalse();
     }
@@ -188,7 +209,7 @@ final class LeaseTest {
     @Test
     void aWordFromWhoGaveItsLeaseBackCountsForANewLeader() {
         LeaseLedger ledger = ledger(0, "a");
-        ledger.givenBack("a", ledger.granted("a", 0, 5), 10);
+        ledger.givenBack("a", ledger.granted("a", 0, 0, 5), 10);
         assertThat(ledger.isSettled(6, 10)).isTrue();
     }
 
@@ -196,15 +217,15 @@ final class LeaseTest {
     void settledChangesStaySettledForLaterLeaseHolders() {
         LeaseLedger ledger = ledger(0, "a", "b");
         ledger.settled(5);
-        ledger.granted("b", 3, 10);
+        ledger.granted("b", 3, 3, 10);
         assertThat(ledger.isSettled(5, 10)).isTrue();
         assertThat(ledger.isSettled(6, 10)).isFalse();
     }
 
     @Test
     void noGrantOfAnActorHasTheNumberOfAnother() {
-        long before = ledger(100, "a").granted("a", 5, 100);
-        assertThat(ledger(200, "a").granted("a", 5, 200)).isGreaterThan(before);
+        long before = ledger(100, "a").granted("a", 5, 5, 100);
+        assertThat(ledger(200, "a").granted("a", 5, 5, 200)).isGreaterThan(before);
     }
 
     @Test
@@ -220,7 +241,7 @@ final class LeaseTest {
     @Test
     void aNodeThatCameLaterHoldsALeaseLikeAnyOther() {
         LeaseLedger ledger = quiet("a");
-        ledger.granted("x", 5, 0);
+        ledger.granted("x", 5, 5, 0);
         assertThat(ledger.isSettled(6, 10)).isFalse();
         ledger.confirmed("x", 6);
         assertThat(ledger.isSettled(6, 20)).isTrue();
@@ -229,7 +250,7 @@ final class LeaseTest {
     @Test
     void aNewLeaderWaitsTheWholeTimeIfItDoesNotKnowWhoMayHoldALease() {
         LeaseLedger ledger = new LeaseLedger(_ -> false, 0);
-        ledger.granted("a", 5, 10);
+        ledger.granted("a", 5, 5, 10);
         assertThat(ledger.isSettled(5, GRANTED - 1)).isFalse();
         assertThat(ledger.isSettled(5, GRANTED)).isTrue();
     }

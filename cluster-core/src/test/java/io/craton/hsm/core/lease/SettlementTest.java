@@ -21,7 +21,7 @@ final class SettlementTest {
 
     @Test
     void withholdsWhatShowsTheLossUntilTheHolderHasConfirmed() {
-        ledger.granted("n3", 4, 0);
+        ledger.granted("n3", 4, 4, 0);
         settlement.add(new Revocation(4, 5, List.of(KEY), List.of(), List.of()));
         assertThat(settlement.defers(taken -> taken.isShownTo(ANN, KEY), () -> told.add("gone")))
                 .isTrue();
@@ -36,7 +36,7 @@ final class SettlementTest {
 
     @Test
     void answersUnaffectedRequestsImmediately() {
-        ledger.granted("n3", 4, 0);
+        ledger.granted("n3", 4, 4, 0);
         settlement.add(new Revocation(4, 5, List.of(KEY), List.of(BOB), List.of(BOB)));
         assertThat(settlement.defers(taken -> taken.isShownTo(ANN, OTHER), () -> told.add("never")))
                 .isFalse();
@@ -50,7 +50,7 @@ final class SettlementTest {
 
     @Test
     void aLoginIsNoLoss() {
-        ledger.granted("n3", 4, 0);
+        ledger.granted("n3", 4, 4, 0);
         settlement.add(new Revocation(4, 5, List.of(), List.of(ANN), List.of()));
         assertThat(settlement.defers(Revocation::isLoss, () -> told.add("never")))
                 .isFalse();
@@ -61,7 +61,7 @@ final class SettlementTest {
     /** Only the stamp of a predecessor's revocations is known, so they may include anything. */
     @Test
     void keepsEverythingBackThatAPredecessorMayHaveTakenAway() {
-        ledger.granted("n3", 4, 0);
+        ledger.granted("n3", 4, 4, 0);
         settlement.add(Revocation.everything(5));
         assertThat(settlement.defers(taken -> taken.isShownTo(ANN, OTHER), () -> told.add("there")))
                 .isTrue();

@@ -8,7 +8,7 @@ enum Deviation {
     /** The leader grants a lease without confirming its leadership. */
     GRANT_WITHOUT_CONFIRMATION(27),
     /** The leader confirms that its node leads, but not in which term. */
-    CONFIRMATION_OF_ANOTHER_TERM(1790),
+    CONFIRMATION_OF_ANOTHER_TERM(6184),
     /** A grant counts as confirmation of its stamp, although it may never arrive. */
     GRANT_COUNTS_AS_CONFIRMATION(30),
     /** A new leader ignores the leases of its predecessor. */

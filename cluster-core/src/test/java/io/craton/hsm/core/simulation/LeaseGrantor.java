@@ -60,7 +60,7 @@ final class LeaseGrantor implements Revocations.Holders {
 
     private void grant(Message.Renew it, long stamp) {
         long held = world.deviates(Deviation.GRANT_COUNTS_AS_CONFIRMATION) ? stamp : it.heldStamp();
-        long number = revocations.granted(name(it.node()), held);
+        long number = revocations.granted(name(it.node()), held, stamp);
         latestGrants.put(name(it.node()), number);
         host.reply(it.node(), new Message.Grant(it.ask(), host.term(), stamp, number));
     }

@@ -234,7 +234,7 @@ final class TokenReader {
     }
 
     TokenReply renew(TokenState state, TokenMessage.RenewLease it) {
-        long grant = revocations.granted(it.node(), it.heldStamp());
+        long grant = revocations.granted(it.node(), it.heldStamp(), state.stamp());
         return new TokenReply.Renewed(term, state.stamp(), grant, state.policy());
     }
 
@@ -281,7 +281,7 @@ final class TokenReader {
     }
 
     TokenReply lease(TokenState state, TokenMessage.LeaseKeyState it) {
-        revocations.granted(it.node(), it.heldStamp());
+        revocations.granted(it.node(), it.heldStamp(), state.stamp());
         return new TokenReply.LeasedKeyState(
                 it.key(),
                 state.lifecycles().states().of(it.key()).validity(),
@@ -294,7 +294,7 @@ final class TokenReader {
     TokenReply lease(TokenState state, TokenMessage.LeaseObject it) {
         TokenReply reply = object(state, it, true);
         if (reply instanceof TokenReply.LeasedObject) {
-            revocations.granted(it.node(), it.heldStamp());
+            revocations.granted(it.node(), it.heldStamp(), state.stamp());
         }
         return reply;
     }
