@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.chaos;
 
+import io.craton.hsm.ops.status.NodeReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -85,6 +86,10 @@ final class Injection {
     /** Runs a fault of one node, during which the others must serve until this one does again. */
     void on(int node, Runnable fault) {
         connectClient(node);
+        // A group may have returned to its preferred leader since the node was chosen.
+        System.out.printf(
+                "  n%d leads %s%n",
+                node, cluster.report(node).map(NodeReport::groupsLed).orElse(List.of()));
         during(cluster.allExcept(node), fault);
     }
 
