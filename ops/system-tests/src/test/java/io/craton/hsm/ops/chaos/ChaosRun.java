@@ -172,6 +172,7 @@ final class ChaosRun {
     private void inject(Fault fault, Injection.Target target, Random random) {
         if (probes != null) {
             Symptoms.awaitNone(probes, cluster.all());
+            probes.startMovingClients();
         }
         String name = (injected.size() + 1) + ". " + fault.option();
         System.out.printf("%s (%s), aimed at %s%n", name, fault.words(), target);

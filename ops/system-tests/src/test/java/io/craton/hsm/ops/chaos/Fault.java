@@ -152,7 +152,6 @@ enum Fault {
         ChaosCluster cluster = run.cluster();
         // The number of flaps differs between runs, and must not change the later faults of a seed.
         Random random = new Random(run.random().nextLong());
-        run.connectClient(node);
         run.whileSick(
                 node,
                 () -> run.outage(cluster.allExcept(node), Injection.RECOVERY_AFTER_CUT, () -> {
@@ -166,7 +165,6 @@ enum Fault {
 
     private static void cutTwice(Injection run, int first) {
         ChaosCluster cluster = run.cluster();
-        run.connectClient(first);
         cut(run, first, () -> ChaosCluster.sleep(Duration.ofSeconds(4)));
         cluster.awaitServing();
         ChaosCluster.sleep(Duration.ofMillis(run.random().nextInt(1_000, 3_000)));
@@ -200,7 +198,6 @@ enum Fault {
                 cluster.all().stream().collect(Collectors.partitioningBy(it -> network.site(it) == network.site(node)));
         List<Integer> lost = isLost.getOrDefault(true, List.of());
         List<Integer> rest = isLost.getOrDefault(false, List.of());
-        run.connectClient(node);
         // After an exchange, one site can have the majority.
         run.during(
                 rest.size() > lost.size() ? rest : List.of(),

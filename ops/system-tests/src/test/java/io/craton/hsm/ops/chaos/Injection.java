@@ -76,17 +76,8 @@ final class Injection {
         return target == Target.FOLLOWER ? cluster.leader() : victim();
     }
 
-    /** Starts a client of this node that has to move. Without probes, this does nothing. */
-    void connectClient(int node) {
-        if (probes != null) {
-            probes.startMovingClient(node);
-        }
-    }
-
     /** Runs a fault of one node, during which the others must serve until this one does again. */
     void on(int node, Runnable fault) {
-        connectClient(node);
-        // A group may have returned to its preferred leader since the node was chosen.
         System.out.printf(
                 "  n%d leads %s%n",
                 node, cluster.report(node).map(NodeReport::groupsLed).orElse(List.of()));

@@ -198,9 +198,9 @@ final class Probes implements AutoCloseable {
         }));
     }
 
-    /** Starts an application that uses this node and knows the others. It runs until {@link #endMovingClients}. */
-    void startMovingClient(int node) {
-        running.add(cluster.clients().probe(Client.MOVING_PKCS11, node));
+    /** Starts an application at each node that knows the others too. They run until {@link #endMovingClients}. */
+    void startMovingClients() {
+        cluster.all().forEach(node -> running.add(cluster.clients().probe(Client.MOVING_PKCS11, node)));
         awaitService();
     }
 
