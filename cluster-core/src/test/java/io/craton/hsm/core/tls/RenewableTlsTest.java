@@ -23,7 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Which replaced files are loaded, and when. */
 class RenewableTlsTest {
     private final List<String> said = new ArrayList<>();
-    private Instant now = Instant.now();
+
+    /** This clock stands still, so it starts later than any certificate that the test issues. */
+    private Instant now = Instant.now().plus(Duration.ofHours(1));
+
     private long nanos;
     private Path folder;
     private TestAuthority authority;
@@ -113,7 +116,7 @@ class RenewableTlsTest {
 
     @Test
     void toleratesAtMostOneMinuteOfClockSkew() {
-        Instant made = now;
+        Instant made = in(files.certificate()).getNotBefore().toInstant();
         now = made.minusSeconds(50);
         assertThat(open().current().certificate()).isEqualTo(in(files.certificate()));
         now = made.minusSeconds(70);
@@ -216,7 +219,7 @@ class RenewableTlsTest {
                                 List.of(authority.revoke())))
                 .trustManager();
         X509TrustManager withoutList = open().trustManager();
-        Instant start = Instant.now();
+        Instant start = now;
 
         now = start;
         withList.checkClientTrusted(peer, "EC");

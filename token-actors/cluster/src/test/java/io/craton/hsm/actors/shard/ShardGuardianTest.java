@@ -3,7 +3,10 @@ package io.craton.hsm.actors.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.craton.hsm.actors.system.TestCluster;
+import io.craton.hsm.actors.system.WatchedMailbox;
 import io.craton.hsm.actors.wire.TestMessages.Ping;
 import io.craton.hsm.actors.wire.TestMessages.Pong;
 import java.time.Duration;
@@ -12,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -27,9 +31,14 @@ import org.junit.jupiter.api.Test;
 class ShardGuardianTest {
     private static final String SLOW = "stop slowly";
     private static final String FAIL = "fail";
+    private static final Config MAILBOX = ConfigFactory.parseString(
+                    "craton.watched-mailbox.mailbox-type = " + WatchedMailbox.class.getName())
+            .withFallback(ConfigFactory.load());
 
-    private final ActorTestKit kit = ActorTestKit.create(
-            ActorSystem.create(Behaviors.empty(), "guardians", ActorSystemSetup.create(TestCluster.sealing())));
+    private final ActorTestKit kit = ActorTestKit.create(ActorSystem.create(
+            Behaviors.empty(),
+            "guardians",
+            ActorSystemSetup.create(TestCluster.sealing(), BootstrapSetup.create(MAILBOX))));
     private final MovingConsensus moving = new MovingConsensus();
     private final List<String> made = new CopyOnWriteArrayList<>();
     private final List<String> stopped = new CopyOnWriteArrayList<>();
