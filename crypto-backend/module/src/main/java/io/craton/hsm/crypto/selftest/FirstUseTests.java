@@ -20,6 +20,7 @@ import org.slf4j.LoggerFactory;
  * Runs known-answer tests on the first use of an algorithm, so that startup does not wait for algorithms that may never
  * be used (FIPS 140-3, section 7.10.3: before the first operational use). Every backend that implements the algorithm
  * must pass, or the module enters the error state. Thread-safe; once a mechanism has passed, the check costs one read.
+ * A test can take seconds, so only the callers that need it wait for it.
  */
 public final class FirstUseTests {
     private static final Logger LOG = LoggerFactory.getLogger(FirstUseTests.class);
@@ -29,8 +30,27 @@ public final class FirstUseTests {
         FAILED
     }
 
+    /** A known-answer test that runs once. */
+    private final class FirstUse {
+        private final KnownAnswer answer;
+        private @Nullable Boolean passed; // guarded by this
+
+        FirstUse(KnownAnswer answer) {
+            this.answer = answer;
+        }
+
+        synchronized boolean passes() {
+            if (passed == null) {
+                List<BackendStatus> statuses = run(List.of(answer));
+                record(statuses);
+                passed = statuses.stream().noneMatch(BackendStatus::hasFailed);
+            }
+            return passed;
+        }
+    }
+
     private final List<KnownAnswer> early;
-    private final List<KnownAnswer> answers;
+    private final List<FirstUse> firstUses;
     private final List<Backend> backends;
     private final SecretMemory secrets;
     private final Consumer<String> onFailure;
@@ -39,8 +59,6 @@ public final class FirstUseTests {
     /** The results from startup, or from the latest repetition of all tests. Guarded by this. */
     private List<BackendStatus> latest;
 
-    /** Guarded by this. */
-    private final Map<KnownAnswer, Boolean> passedByAnswer = new HashMap<>();
     /** Keyed by backend name. Guarded by this. */
     private final Map<String, List<SelfTestResult>> results = new HashMap<>();
 
@@ -57,7 +75,7 @@ public final class FirstUseTests {
             SecretMemory secrets,
             Consumer<String> onFailure) {
         this.early = early;
-        this.answers = answers;
+        this.firstUses = answers.stream().map(FirstUse::new).toList();
         this.backends = List.copyOf(backends);
         this.latest = List.copyOf(atStart);
         this.secrets = secrets;
@@ -82,11 +100,11 @@ public final class FirstUseTests {
         return result == Status.PASSED ? null : Fault.DEVICE_ERROR;
     }
 
-    private synchronized Status test(Mechanism mechanism) {
+    private Status test(Mechanism mechanism) {
         boolean passed = true;
-        for (KnownAnswer answer : answers) {
-            if (answer.covers(mechanism)) {
-                passed &= passedByAnswer.computeIfAbsent(answer, this::passes);
+        for (FirstUse test : firstUses) {
+            if (test.answer.covers(mechanism)) {
+                passed &= test.passes();
             }
         }
         Status result = passed ? Status.PASSED : Status.FAILED;
@@ -94,11 +112,9 @@ public final class FirstUseTests {
         return result;
     }
 
-    private boolean passes(KnownAnswer answer) {
-        List<BackendStatus> statuses = run(List.of(answer));
+    private synchronized void record(List<BackendStatus> statuses) {
         statuses.forEach(status ->
                 results.computeIfAbsent(status.name(), _ -> new ArrayList<>()).addAll(status.tests()));
-        return statuses.stream().noneMatch(BackendStatus::hasFailed);
     }
 
     /** Runs the tests sequentially on this thread, so that other threads can keep working. */
@@ -116,7 +132,8 @@ public final class FirstUseTests {
     /** Repeats all known-answer tests, including those of algorithms that have not been used yet. May take seconds. */
     public List<BackendStatus> repeat() {
         List<BackendStatus> statuses =
-                run(Stream.concat(early.stream(), answers.stream()).toList());
+                run(Stream.concat(early.stream(), firstUses.stream().map(test -> test.answer))
+                        .toList());
         synchronized (this) {
             latest = latest.stream()
                     .map(previous -> statuses.stream()

@@ -18,10 +18,13 @@ import io.craton.hsm.crypto.backend.Backend;
 import io.craton.hsm.crypto.engine.Operations;
 import io.craton.hsm.crypto.engine.UsableKey;
 import io.craton.hsm.crypto.memory.SecretMemory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -33,6 +36,10 @@ class FirstUseTestsTest {
     private static final Set<Operation> MAKES_KEYS = Set.of(Operation.GENERATE, Operation.GENERATE_KEY_PAIR);
 
     private static FirstUseTests tests(List<KnownAnswer> answers) {
+        return tests(answers, _ -> {});
+    }
+
+    private static FirstUseTests tests(List<KnownAnswer> answers, Consumer<String> onFailure) {
         List<Backend> backends = Stream.of(BackendLoader.Known.values())
                 .map(known -> ((BackendLoader.Loaded.Ready) BackendLoader.load(known, Modules.SETTINGS)).backend())
                 .toList();
@@ -40,7 +47,7 @@ class FirstUseTestsTest {
                 .map(status -> new BackendStatus(
                         status.name(), status.version(), true, status.detail(), status.tested(), List.of()))
                 .toList();
-        return new FirstUseTests(List.of(), answers, backends, statuses, SecretMemory.ofProcess(), _ -> {});
+        return new FirstUseTests(List.of(), answers, backends, statuses, SecretMemory.ofProcess(), onFailure);
     }
 
     @ParameterizedTest
@@ -71,6 +78,28 @@ class FirstUseTestsTest {
         assertThat(tests.statuses())
                 .anySatisfy(status -> assertThat(status.tests())
                         .anyMatch(test -> test.name().equals(corrupted.name()) && !test.passed()));
+    }
+
+    @Test
+    void keepsNobodyElseWaitingDuringATest() {
+        List<KnownAnswer> answers = KnownAnswers.later().stream()
+                .map(answer -> answer.mechanism() == Mechanism.RSA_X_509 ? answer.corrupted() : answer)
+                .toList();
+        CompletableFuture<String> running = new CompletableFuture<>();
+        CompletableFuture<Void> mayEnd = new CompletableFuture<>();
+        FirstUseTests tests = tests(answers, reason -> {
+            running.complete(reason);
+            mayEnd.join();
+        });
+        Thread.startVirtualThread(() -> tests.refusal(Mechanism.RSA_X_509));
+        try {
+            assertThat(running.thenApplyAsync(_ -> tests.refusal(Mechanism.SHA384) == null
+                            && !tests.statuses().isEmpty()))
+                    .succeedsWithin(Duration.ofSeconds(30))
+                    .isEqualTo(true);
+        } finally {
+            mayEnd.complete(null);
+        }
     }
 
     @Test
