@@ -73,6 +73,19 @@ final class EarlyElection {
      */
     boolean duringSilence(ElectionTimeouts base, Duration delay) {
         return follower.isIdleFor(Duration.ofMillis(base.minMillis()))
-                && !follower.standIfIdleFor(base.silenceLimit(delay).plus(untilTurn()));
+                && (follower.hasJustVoted()
+                        || !follower.standIfIdleFor(base.silenceLimit(delay).plus(untilTurn())));
+    }
+
+    /**
+     * Whether a candidate refuses the pre-vote of a rival. Of two that stand at the same moment, exactly one does, so
+     * that they do not split the vote. It does so only briefly, because it may be unable to win itself.
+     *
+     * @param standing how long the candidate has been one
+     * @param logOrder positive if the candidate's log is longer than the rival's, and negative if it is shorter
+     */
+    static boolean outranks(String candidate, Duration standing, String rival, int logOrder) {
+        return standing.compareTo(TURN.multipliedBy(3)) < 0
+                && (logOrder > 0 || logOrder == 0 && candidate.compareTo(rival) < 0);
     }
 }

@@ -1,5 +1,6 @@
 package io.craton.hsm.raft.election;
 
+import io.craton.hsm.core.lease.LeaderSupport;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
@@ -14,7 +15,7 @@ import org.apache.ratis.util.ProtoUtils;
 
 /**
  * Records how late the heartbeats from the leaders of this node's groups arrive. A gap counts only if it ends in the
- * same term; other gaps were failures.
+ * same term; other gaps were failures. Each message that may be accepted also counts as {@link LeaderSupport}.
  */
 public final class LeaderHeartbeats implements ServerInterceptor {
     private record Heartbeat(long term, long atNanos) {}
@@ -23,6 +24,7 @@ public final class LeaderHeartbeats implements ServerInterceptor {
     private final long heartbeatNanos;
     private final Map<RaftGroupId, Heartbeat> latest = new ConcurrentHashMap<>();
     private final Map<RaftGroupId, LongSupplier> currentTerms = new ConcurrentHashMap<>();
+    private final Map<RaftGroupId, LeaderSupport> support = new ConcurrentHashMap<>();
 
     /** @param heartbeatNanos heartbeat interval of an idle leader */
     LeaderHeartbeats(DelayEstimator delays, long heartbeatNanos) {
@@ -47,6 +49,10 @@ public final class LeaderHeartbeats implements ServerInterceptor {
         };
     }
 
+    public LeaderSupport support(RaftGroupId group) {
+        return support.computeIfAbsent(group, _ -> new LeaderSupport(System.nanoTime()));
+    }
+
     void add(RaftGroupId group, LongSupplier currentTerm) {
         currentTerms.put(group, currentTerm);
     }
@@ -55,6 +61,7 @@ public final class LeaderHeartbeats implements ServerInterceptor {
         if (currentTerms.get(group) instanceof LongSupplier current && term < current.getAsLong()) {
             return; // a deposed leader has resumed
         }
+        support(group).give(term, nowNanos);
         Heartbeat before = latest.put(group, new Heartbeat(term, nowNanos));
         if (before != null && before.term() == term) {
             delays.recordMessageDelay(nowNanos - before.atNanos() - heartbeatNanos, nowNanos);

@@ -18,14 +18,12 @@ import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
@@ -98,6 +96,13 @@ public final class LeaderWatch implements ServerInterceptor {
                 && replica.deposition.refuses(request.getRequestorId().toStringUtf8(), System.nanoTime());
     }
 
+    /** Whether this node refuses a pre-vote because it is {@linkplain EarlyElection#outranks a better candidate}. */
+    public boolean outranks(RequestVoteRequestProto request) {
+        return request.getPreVote()
+                && replica(request.getServerRequest().getRaftGroupId()) instanceof Replica replica
+                && replica.outranks(request);
+    }
+
     /** Whether this node has lost contact with the leader, or as the leader with the majority, in every group. */
     public boolean isCutOff() {
         Duration limit = timeouts.silenceLimit();
@@ -107,7 +112,7 @@ public final class LeaderWatch implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        return new SimpleForwardingServerCallListener<>(next.startCall(notingVotes(call), headers)) {
+        return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
             private @Nullable Replica receiver;
 
             @Override
@@ -131,20 +136,6 @@ public final class LeaderWatch implements ServerInterceptor {
                     replica.suspect(replica.watchesExit, replica::watchExit);
                 }
                 super.onCancel();
-            }
-        };
-    }
-
-    private <Q, R> ServerCall<Q, R> notingVotes(ServerCall<Q, R> call) {
-        return new SimpleForwardingServerCall<>(call) {
-            @Override
-            public void sendMessage(R message) {
-                if (message instanceof RequestVoteReplyProto vote
-                        && vote.getServerReply().getSuccess()
-                        && replica(vote.getServerReply().getRaftGroupId()) instanceof Replica voter) {
-                    voter.vote = new Vote(vote.getServerReply().getRequestorId().toStringUtf8(), System.nanoTime());
-                }
-                super.sendMessage(message);
             }
         };
     }
@@ -221,11 +212,31 @@ public final class LeaderWatch implements ServerInterceptor {
                     && System.nanoTime() - atNanos < shortestTimeout.toNanos();
         }
 
+        boolean outranks(RequestVoteRequestProto request) {
+            return division.getInfo().isCandidate()
+                    && EarlyElection.outranks(
+                            division.getId().toString(),
+                            Duration.ofMillis(
+                                    division.getInfo().getRoleInfoProto().getRoleElapsedTimeMs()),
+                            request.getServerRequest().getRequestorId().toStringUtf8(),
+                            logOrder(request));
+        }
+
+        /** Positive if this replica's log is longer than the candidate's. */
+        private int logOrder(RequestVoteRequestProto request) {
+            return division.getInfo().isAlive()
+                            && division.getRaftLog().getLastEntryTermIndex() instanceof TermIndex own
+                    ? own.compareTo(TermIndex.valueOf(request.getCandidateLastEntry()))
+                    : -1;
+        }
+
+        /** A request that may be granted counts as a vote at once, so that this replica does not stand meanwhile. */
         void compareLogs(RequestVoteRequestProto request) {
-            if (division.getInfo().isAlive()
-                    && division.getRaftLog().getLastEntryTermIndex() instanceof TermIndex own
-                    && own.compareTo(TermIndex.valueOf(request.getCandidateLastEntry())) > 0) {
-                refused = new Vote(request.getServerRequest().getRequestorId().toStringUtf8(), System.nanoTime());
+            Vote asked = new Vote(request.getServerRequest().getRequestorId().toStringUtf8(), System.nanoTime());
+            if (logOrder(request) > 0) {
+                refused = asked;
+            } else {
+                vote = asked;
             }
         }
 

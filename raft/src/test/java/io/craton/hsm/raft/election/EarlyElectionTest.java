@@ -84,8 +84,18 @@ class EarlyElectionTest {
         replica.voted = true;
 
         on("n5").afterExit(EarlyElection.TURN);
+        replica.idle = ofMillis(5_000);
+        assertThat(on("n5").duringSilence(BASE, ZERO)).isTrue();
 
         assertThat(replica.preVotes).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 0, 1})
+    void oneOfTwoCandidatesRefusesTheOtherForAMoment(int logOrder) {
+        assertThat(EarlyElection.outranks("n1", ZERO, "n2", logOrder)).isEqualTo(logOrder >= 0);
+        assertThat(EarlyElection.outranks("n2", ZERO, "n1", -logOrder)).isEqualTo(logOrder < 0);
+        assertThat(EarlyElection.outranks("n1", ofMillis(300), "n2", logOrder)).isFalse();
     }
 
     @Test
