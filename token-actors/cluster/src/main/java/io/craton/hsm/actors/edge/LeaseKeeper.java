@@ -9,9 +9,12 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.lease.LeaseTerms;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,11 +28,15 @@ final class LeaseKeeper {
     /** How long a stopping node tries to release its leases. If that fails, changes wait until the leases expire. */
     private static final Duration RELEASE_TIMEOUT = Duration.ofMillis(500);
 
+    /** For each token. More would only add to the load of a leader that is this slow. */
+    private static final int MAX_PENDING_RENEWALS = 2;
+
     private final TokenClient tokens;
     private final Residencies residencies;
     private final List<EdgeToken> held;
     private final String self;
     private final String incarnation;
+    private final Map<SlotId, Semaphore> renewals = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
     LeaseKeeper(TokenClient tokens, Residencies residencies, List<EdgeToken> held, String self, String incarnation) {
@@ -58,8 +65,13 @@ final class LeaseKeeper {
 
     /** A late reply still extends the lease, so a busy leader does not stop the signers. */
     private void renew(EdgeToken token) {
+        Semaphore pending = renewals.computeIfAbsent(token.slot(), _ -> new Semaphore(MAX_PENDING_RENEWALS));
+        if (!pending.tryAcquire()) {
+            return;
+        }
         long asked = System.nanoTime();
         var _ = ask(token, LeaseTerms.DURATION).whenComplete((reply, failure) -> {
+            pending.release();
             if (reply instanceof TokenReply.Renewed renewed) {
                 token.renewed(renewed, asked);
             } else if (failure != null) {

@@ -61,6 +61,8 @@ final class PendingAsk<T extends ClusterMessage, R> {
 
     private int busyReplies;
 
+    private int unansweredAttempts;
+
     PendingAsk(
             ShardRouter<T> router,
             int group,
@@ -108,6 +110,7 @@ final class PendingAsk<T extends ClusterMessage, R> {
             return resumeNanos - now <= 0 || (leader.isPresent() && !leader.equals(knownLeader));
         }
         if (overdueNanos - now <= 0) {
+            unansweredAttempts++;
             pause(attempts, Optional.empty());
             return false;
         }
@@ -123,12 +126,14 @@ final class PendingAsk<T extends ClusterMessage, R> {
                 knownLeader = leader;
                 pauses = 0;
                 busyReplies = 0;
+                unansweredAttempts = 0;
             }
             node = hint.or(() -> leader);
             hint = Optional.empty();
             asked = node.orElse(null);
             number = ++attempts;
-            overdueNanos = System.nanoTime() + router.limits().attemptTimeout().toNanos();
+            overdueNanos =
+                    System.nanoTime() + (router.limits().attemptTimeout().toNanos() << Math.min(unansweredAttempts, 2));
         }
         if (number > 1) {
             router.countRetry();

@@ -5,7 +5,8 @@ import java.time.Duration;
 /**
  * The router's limits.
  *
- * @param attemptTimeout how long an attempt may go unanswered before the next one
+ * @param attemptTimeout how long an attempt may go unanswered before the next one; it doubles twice for a leader that
+ *     stays silent, which may only be overloaded
  * @param backoffMin the pause before the second attempt; it doubles for each further one
  * @param backoffMax the longest pause
  * @param maxConcurrentAsks maximum pending requests on this node; further ones are refused immediately
