@@ -5,9 +5,11 @@ import io.craton.hsm.ops.alerts.AlertKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,13 @@ import org.jspecify.annotations.Nullable;
 final class AlertTracker {
     /** Nodes start at different times, so a starting node waits this multiple of the delay for the others. */
     static final int START_FACTOR = 6;
+
+    private static final Set<AlertKind> WHILE_NODES_START = EnumSet.of(
+            AlertKind.NO_QUORUM,
+            AlertKind.NO_FAULT_TOLERANCE,
+            AlertKind.NODE_UNREACHABLE,
+            AlertKind.NODE_NOT_SERVING,
+            AlertKind.NODE_SEALED);
 
     /** @param absentNanos when the condition was first missed; null while it holds */
     private record Tracked(
@@ -32,7 +41,7 @@ final class AlertTracker {
     private final long startNanos;
     private Map<Alert.Key, Tracked> tracked = Map.of();
 
-    /** True until no condition has a delay, or the time for starting is over. */
+    /** True until all nodes have served once, or the time for starting is over. */
     private boolean isStarting = true;
 
     AlertTracker(Duration delay, long startNanos) {
@@ -47,7 +56,7 @@ final class AlertTracker {
     void update(List<Finding> findings, Map<Alert.Key, Instant> agreed, Instant now, long nanos) {
         isStarting = isStarting
                 && nanos - startNanos < START_FACTOR * delayNanos
-                && findings.stream().anyMatch(AlertTracker::hasDelay);
+                && findings.stream().map(Finding::kind).anyMatch(WHILE_NODES_START::contains);
         Map<Alert.Key, Finding> found = new HashMap<>();
         findings.forEach(finding -> found.merge(finding.key(), finding, Finding::and));
         Map<Alert.Key, Tracked> next = new HashMap<>();

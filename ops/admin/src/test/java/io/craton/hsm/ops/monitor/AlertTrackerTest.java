@@ -72,6 +72,15 @@ class AlertTrackerTest {
     }
 
     @Test
+    void aStartingNodeStopsWaitingOnceAllNodesHaveServed() {
+        at(0, DOWN, LAG);
+        at(5, LAG);
+        at(6, DOWN, LAG);
+
+        assertThat(at(16, DOWN, LAG)).map(Alert::kind).containsExactly(DOWN.kind());
+    }
+
+    @Test
     void theStartTimeOfTheClusterAppliesAtOnceAndOutlastsItsRecord() {
         agreed = Map.of(DOWN.key(), Instant.ofEpochSecond(-500));
         assertThat(at(0, DOWN)).map(Alert::since).containsExactly(Instant.ofEpochSecond(-500));
