@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -20,6 +21,8 @@ import java.util.stream.Stream;
  * unhealthy, because no other node could do better. Only availability depends on these conclusions. Immutable.
  */
 public final class ClusterHealth {
+    record Link(String from, String to) {}
+
     private final HealthReport own;
     private final List<String> voters;
 
@@ -80,13 +83,26 @@ public final class ClusterHealth {
         return witnesses.contains(node) && witnesses.stream().allMatch(witness -> isLinked(witness, node));
     }
 
-    /** A node that reaches all nodes that this one does, and also a running node that this one has lost. */
-    Optional<String> betterConnected() {
+    /** A node that reaches all nodes that this one does, and also a running node that this one has lost.
+     *
+     * @param steady the links that count for the lost node
+     */
+    Optional<String> betterConnected(Set<Link> steady) {
         List<String> lost = voters.stream().filter(this::hasLost).toList();
         return witnesses.stream()
                 .filter(other -> voters.stream().allMatch(node -> lost.contains(node) || isLinked(other, node)))
-                .filter(other -> lost.stream().anyMatch(node -> isLinked(other, node) && !isStalled(node)))
+                .filter(other ->
+                        lost.stream().anyMatch(node -> steady.contains(new Link(other, node)) && !isStalled(node)))
                 .findFirst();
+    }
+
+    /** The links on which not even a few messages are missing. Each is listed in both directions. */
+    List<Link> promptLinks() {
+        return voters.stream()
+                .flatMap(from -> voters.stream().map(to -> new Link(from, to)))
+                .filter(link -> isLinked(link.from(), link.to()))
+                .filter(link -> silences(link.from(), link.to()).allMatch(it -> it.rounds() < patience / 2))
+                .toList();
     }
 
     /** Whether this node's link to {@code node} is broken. */
@@ -160,9 +176,8 @@ public final class ClusterHealth {
     /** The silence may have gone on since the report was sent. */
     private boolean hears(String node, String peer) {
         return fresh(node)
-                .map(report -> report.silenceOf(peer)
-                        .filter(it -> it.rounds() + age(own, report) < prompt())
-                        .isPresent())
+                .map(report -> report.silenceOf(peer).isPresent()
+                        && report.linkTo(peer).allMatch(it -> it.rounds() + age(own, report) < prompt()))
                 .orElse(true);
     }
 
@@ -172,8 +187,8 @@ public final class ClusterHealth {
 
     private Stream<Silence> silences(String a, String b) {
         return Stream.concat(
-                fresh(a).flatMap(report -> report.silenceOf(b)).stream(),
-                fresh(b).flatMap(report -> report.silenceOf(a)).stream());
+                fresh(a).stream().flatMap(report -> report.linkTo(b)),
+                fresh(b).stream().flatMap(report -> report.linkTo(a)));
     }
 
     private Optional<HealthReport> fresh(String node) {

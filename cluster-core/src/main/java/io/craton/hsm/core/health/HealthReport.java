@@ -2,18 +2,24 @@ package io.craton.hsm.core.health;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What a node tells every other node in each round. All times count the sender's own rounds, so a pause of its process
  * does not look like the silence of others.
  *
  * @param silences one for each other voter
+ * @param unheard for each voter that the sender hears, how long that voter has not heard the sender. A third node may
+ *     not get the reports of that voter itself.
  * @param stalls the longest for each kind of work that is waiting
  * @param patience the rounds without progress that the sender would tolerate, given how slow it has been itself
  */
-public record HealthReport(String node, List<Silence> silences, List<Stall> stalls, int patience) {
+public record HealthReport(
+        String node, List<Silence> silences, List<Silence> unheard, List<Stall> stalls, int patience) {
     public HealthReport {
         silences = List.copyOf(silences);
+        unheard = List.copyOf(unheard);
         stalls = List.copyOf(stalls);
     }
 
@@ -30,6 +36,20 @@ public record HealthReport(String node, List<Silence> silences, List<Stall> stal
     /** Empty if the sender does not know {@code peer} as a voter. */
     Optional<Silence> silenceOf(String peer) {
         return silences.stream().filter(it -> it.peer().equals(peer)).findFirst();
+    }
+
+    /** What the sender knows about both directions of its link to {@code peer}. */
+    Stream<Silence> linkTo(String peer) {
+        return Stream.concat(silences.stream(), unheard.stream())
+                .filter(it -> it.peer().equals(peer));
+    }
+
+    /** Whether a silence or a stall has just begun. */
+    public boolean showsNewTrouble() {
+        return IntStream.concat(
+                        silences.stream().mapToInt(Silence::rounds),
+                        stalls.stream().mapToInt(Stall::rounds))
+                .anyMatch(rounds -> rounds == 2 || rounds == 3);
     }
 
     int stalledRounds() {

@@ -1,5 +1,6 @@
 package io.craton.hsm.core.health;
 
+import io.craton.hsm.core.health.ClusterHealth.Link;
 import io.craton.hsm.core.health.HealthReport.Silence;
 import io.craton.hsm.core.health.HealthReport.Stall;
 import java.time.Duration;
@@ -31,6 +32,12 @@ public final class HealthTracker {
 
     /** The patience falls by one round in this many rounds. */
     private static final int DECAY_ROUNDS = 4;
+
+    /**
+     * A link is a reason to move the groups only after 5 s without a gap. While a node flaps, its connections come back
+     * at different times.
+     */
+    static final int STEADY_ROUNDS = 20;
 
     /** Counters stop here, long after every limit. */
     private static final int MAX_ROUNDS = 10 * MAX_PATIENCE;
@@ -72,6 +79,7 @@ public final class HealthTracker {
     private Map<String, Silence> silences = Map.of();
     private Map<Backlog, Integer> waiting = Map.of();
     private Map<String, Integer> fitRounds = Map.of();
+    private Map<Link, Integer> linkRounds = Map.of();
     private int ownPatience = MIN_PATIENCE;
     private int sharedPatience = MIN_PATIENCE;
     private int faultyRounds;
@@ -88,7 +96,7 @@ public final class HealthTracker {
         reports.keySet().retainAll(seen.voters());
         countSilences(seen);
         adaptPatience(countStalls(seen.backlogs()), seen);
-        HealthReport report = new HealthReport(self, List.copyOf(silences.values()), stalls(), ownPatience);
+        HealthReport report = new HealthReport(self, List.copyOf(silences.values()), unheard(), stalls(), ownPatience);
         ClusterHealth cluster = new ClusterHealth(report, reports.values(), seen.voters());
         sharedPatience = cluster.patience();
         return new Verdict(
@@ -107,6 +115,16 @@ public final class HealthTracker {
         }
         next.remove(self);
         silences = next;
+    }
+
+    /** Reports do not arrive in every round, so the one before counts too. */
+    private List<Silence> unheard() {
+        return silences.values().stream()
+                .filter(peer -> peer.actorRounds() <= 1)
+                .flatMap(
+                        peer -> Optional.ofNullable(reports.get(peer.peer())).flatMap(it -> it.silenceOf(self)).stream()
+                                .map(it -> new Silence(peer.peer(), it.actorRounds(), it.raftRounds())))
+                .toList();
     }
 
     /** Returns the length of the longest stall that has ended. */
@@ -155,7 +173,12 @@ public final class HealthTracker {
 
     /** The others may notice a little later than this node that a node has stopped. */
     private Optional<String> successor(ClusterHealth cluster) {
-        Optional<String> better = cluster.betterConnected();
+        Map<Link, Integer> before = linkRounds;
+        linkRounds = cluster.promptLinks().stream()
+                .collect(Collectors.toMap(link -> link, link -> count(before.getOrDefault(link, 0), true)));
+        Optional<String> better = cluster.betterConnected(linkRounds.keySet().stream()
+                .filter(link -> linkRounds.getOrDefault(link, 0) >= STEADY_ROUNDS)
+                .collect(Collectors.toSet()));
         outreachedRounds = count(outreachedRounds, better.isPresent());
         return better.filter(_ -> outreachedRounds >= cluster.prompt());
     }

@@ -98,6 +98,18 @@ class HealthTrackerTest {
     }
 
     @Test
+    void findsANodeThatLosesMessagesInADifferentDirectionOnEachLink() {
+        run(MINUTE);
+        lostOnActorPort = (from, to) -> Set.of("n2 n1", "n1 n3").contains(from + " " + to);
+        run(FOUND + 1);
+
+        assertThat(verdict("n2").cluster().unhealthy()).containsExactly("n1");
+        assertThat(verdict("n3").cluster().unhealthy()).containsExactly("n1");
+        run(MINUTE);
+        assertThat(everSuccessor).isEmpty();
+    }
+
+    @Test
     void findsANodeWhoseRaftPortIsBlocked() {
         run(FOUND);
         lostOnRaftPort = (_, to) -> to.equals("n1");
@@ -121,7 +133,7 @@ class HealthTrackerTest {
 
     @Test
     void handsOverToTheNodeThatReachesBothEndsOfABrokenLink() {
-        run(FOUND);
+        run(HealthTracker.STEADY_ROUNDS);
         cut((a, b) -> Set.of("n1", "n2").containsAll(List.of(a, b)));
         run(2 * MIN_PATIENCE);
         leader = "n3";
@@ -136,6 +148,19 @@ class HealthTrackerTest {
         assertThat(verdict("n3").cluster().symptoms())
                 .containsOnlyKeys("n1", "n2")
                 .containsEntry("n1", "it loses messages to or from n2 on the actor and Raft ports");
+    }
+
+    @Test
+    void keepsTheLeaderWhileAFlappingNodeReturnsToOneNodeFirst() {
+        run(MINUTE);
+        for (int flap = 0; flap < 5; flap++) {
+            cut((a, b) -> a.equals("n3") || b.equals("n3"));
+            run(4);
+            cut((a, b) -> Set.of("n1", "n3").containsAll(List.of(a, b)));
+            run(2 * MIN_PATIENCE);
+        }
+
+        assertThat(everSuccessor).isEmpty();
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Decides when to transfer a group back to its preferred leader. To prevent flapping, the preferred node must have been
@@ -36,13 +37,14 @@ final class LeaderRebalancer {
      * Returns the group to transfer now. The transfer counts as in progress until {@link #ended} is called.
      *
      * @param wanted the groups led by this node whose preferred leader is another, healthy node
+     * @param answers whether the preferred leader of a group has just answered. If not, the transfer waits.
      */
-    Optional<GroupId> next(Set<GroupId> wanted, long nowNanos) {
+    Optional<GroupId> next(Set<GroupId> wanted, Predicate<GroupId> answers, long nowNanos) {
         healthySince.keySet().retainAll(wanted);
         wanted.forEach(group -> healthySince.putIfAbsent(group, nowNanos));
         if (inProgress.isEmpty()) {
             inProgress = wanted.stream()
-                    .filter(group -> isDue(group, nowNanos))
+                    .filter(group -> isDue(group, nowNanos) && answers.test(group))
                     .sorted()
                     .findFirst();
             return inProgress;

@@ -35,11 +35,11 @@ final class LeadershipHandOver {
     /** Timeout for one transfer attempt. All groups are transferred in parallel. */
     private static final Duration ATTEMPT_TIMEOUT = Duration.ofMillis(400);
 
-    /** Timeout for a transfer that no caller waits for. */
-    private static final Duration BACKGROUND_TIMEOUT = Duration.ofSeconds(3);
+    /** Timeout for a transfer that no caller waits for. The group accepts no changes meanwhile. */
+    private static final Duration BACKGROUND_TIMEOUT = Duration.ofSeconds(1);
 
-    /** Links that come and go must not keep the groups moving. */
-    private static final Duration SUCCESSION_INTERVAL = Duration.ofSeconds(5);
+    /** The verdict on a node lags behind a cut, so a node only gets a group back if it answered within this time. */
+    private static final Duration JUST_NOW = Duration.ofMillis(400);
 
     /** The maximum number of target nodes to try. */
     private static final int MAX_ATTEMPTS = 3;
@@ -110,7 +110,7 @@ final class LeadershipHandOver {
         if (led.isEmpty() || now - nextSuccessionNanos < 0 || excluded().contains(successor)) {
             return;
         }
-        nextSuccessionNanos = now + SUCCESSION_INTERVAL.toNanos();
+        nextSuccessionNanos = now + BACKGROUND_TIMEOUT.toNanos();
         for (GroupId group : led) {
             // The transfer takes a lock that a failing disk can hold.
             Thread.startVirtualThread(() -> {
@@ -151,9 +151,20 @@ final class LeadershipHandOver {
         }
         Optional<GroupId> next;
         synchronized (rebalancer) {
-            next = rebalancer.next(wanted, System.nanoTime());
+            next = rebalancer.next(wanted, this::hasPreferredLeaderJustAnswered, System.nanoTime());
         }
         next.ifPresent(this::transferToPreferred);
+    }
+
+    private boolean hasPreferredLeaderJustAnswered(GroupId group) {
+        try {
+            return raft.progress(group).members().stream()
+                    .filter(it ->
+                            preferred(group).equals(Optional.of(it.member().name())))
+                    .anyMatch(it -> it.answers() && it.lastContactMillis() <= JUST_NOW.toMillis());
+        } catch (NotLeaderException e) {
+            return false;
+        }
     }
 
     private void transferToPreferred(GroupId group) {

@@ -22,28 +22,36 @@ class LeaderRebalancerTest {
 
     @Test
     void returnsLeadershipOnceThePreferredNodeStayedHealthy() {
-        assertThat(rebalancer.next(Set.of(G1), start)).isEmpty();
-        assertThat(rebalancer.next(Set.of(G1), start + STEADY - 1)).isEmpty();
-        assertThat(rebalancer.next(Set.of(G1), start + STEADY)).contains(G1);
+        assertThat(next(Set.of(G1), start)).isEmpty();
+        assertThat(next(Set.of(G1), start + STEADY - 1)).isEmpty();
+        assertThat(next(Set.of(G1), start + STEADY)).contains(G1);
+    }
+
+    @Test
+    void waitsWithATransferUntilThePreferredNodeAnswers() {
+        next(Set.of(G1), start);
+
+        assertThat(rebalancer.next(Set.of(G1), _ -> false, start + STEADY)).isEmpty();
+        assertThat(next(Set.of(G1), start + STEADY + 1)).contains(G1);
     }
 
     @Test
     void countsAgainWhenThePreferredNodeWasNotFitOnce() {
-        rebalancer.next(Set.of(G1), start);
-        rebalancer.next(Set.of(), start + STEADY - 1);
+        next(Set.of(G1), start);
+        next(Set.of(), start + STEADY - 1);
 
-        assertThat(rebalancer.next(Set.of(G1), start + STEADY)).isEmpty();
-        assertThat(rebalancer.next(Set.of(G1), start + 2 * STEADY)).contains(G1);
+        assertThat(next(Set.of(G1), start + STEADY)).isEmpty();
+        assertThat(next(Set.of(G1), start + 2 * STEADY)).contains(G1);
     }
 
     @Test
     void returnsLeadershipOneGroupAtATime() {
-        rebalancer.next(Set.of(G2, G1), start);
+        next(Set.of(G2, G1), start);
 
-        assertThat(rebalancer.next(Set.of(G2, G1), start + STEADY)).contains(G1);
-        assertThat(rebalancer.next(Set.of(G2, G1), start + STEADY)).isEmpty();
+        assertThat(next(Set.of(G2, G1), start + STEADY)).contains(G1);
+        assertThat(next(Set.of(G2, G1), start + STEADY)).isEmpty();
         rebalancer.ended(true, start + STEADY);
-        assertThat(rebalancer.next(Set.of(G2), start + STEADY)).contains(G2);
+        assertThat(next(Set.of(G2), start + STEADY)).contains(G2);
     }
 
     @Test
@@ -52,7 +60,7 @@ class LeaderRebalancerTest {
         rebalancer.ended(true, first);
 
         assertThat(nextWithin(first, first + MIN_INTERVAL - 1)).isEmpty();
-        assertThat(rebalancer.next(Set.of(G1), first + MIN_INTERVAL)).contains(G1);
+        assertThat(next(Set.of(G1), first + MIN_INTERVAL)).contains(G1);
     }
 
     @Test
@@ -62,11 +70,11 @@ class LeaderRebalancerTest {
             rebalancer.ended(false, at);
             assertThat(nextWithin(at, at + factor * MIN_INTERVAL - 1)).isEmpty();
             at = at + factor * MIN_INTERVAL;
-            assertThat(rebalancer.next(Set.of(G1), at)).contains(G1);
+            assertThat(next(Set.of(G1), at)).contains(G1);
         }
         rebalancer.ended(true, at);
         assertThat(nextWithin(at, at + MIN_INTERVAL - 1)).isEmpty();
-        assertThat(rebalancer.next(Set.of(G1), at + MIN_INTERVAL)).contains(G1);
+        assertThat(next(Set.of(G1), at + MIN_INTERVAL)).contains(G1);
     }
 
     @Test
@@ -80,14 +88,18 @@ class LeaderRebalancerTest {
     }
 
     private long due(GroupId group, long from) {
-        rebalancer.next(Set.of(group), from);
-        assertThat(rebalancer.next(Set.of(group), from + STEADY)).contains(group);
+        next(Set.of(group), from);
+        assertThat(next(Set.of(group), from + STEADY)).contains(group);
         return from + STEADY;
     }
 
     /** The transfer requested just after {@code from}, or else at {@code to}. */
     private Optional<GroupId> nextWithin(long from, long to) {
-        Optional<GroupId> early = rebalancer.next(Set.of(G1), from + 1);
-        return early.isPresent() ? early : rebalancer.next(Set.of(G1), to);
+        Optional<GroupId> early = next(Set.of(G1), from + 1);
+        return early.isPresent() ? early : next(Set.of(G1), to);
+    }
+
+    private Optional<GroupId> next(Set<GroupId> wanted, long nowNanos) {
+        return rebalancer.next(wanted, _ -> true, nowNanos);
     }
 }

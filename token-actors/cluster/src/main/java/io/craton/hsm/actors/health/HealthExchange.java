@@ -22,7 +22,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 public final class HealthExchange {
     private static final String ACTOR_NAME = "health";
 
-    /** Every report of this many is padded, to find links that lose only large packets. */
+    /** Every report of this many is padded, to find links that lose only large packets. So are those about new trouble,
+     * so that all such links of a node fail at about the same time. */
     private static final int PADDED_EVERY = 16;
 
     /** Larger than a jumbo frame. */
@@ -58,7 +59,8 @@ public final class HealthExchange {
     }
 
     public void send(HealthReport report) {
-        Envelope envelope = new Envelope(report, sent.incrementAndGet() % PADDED_EVERY == 0 ? PADDING : Octets.EMPTY);
+        boolean isPadded = sent.incrementAndGet() % PADDED_EVERY == 0 || report.showsNewTrouble();
+        Envelope envelope = new Envelope(report, isPadded ? PADDING : Octets.EMPTY);
         peers().forEach(node -> others.apply(node).tell(envelope));
     }
 
