@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -49,6 +50,12 @@ final class ChaosCluster implements AutoCloseable {
 
     /** The group of the tokens that the applications and the probes use. */
     static final String TOKEN_GROUP = "g1";
+
+    /**
+     * Until a node serves, it leaves the processors to the others, as if it had a machine of its own. Linux shares them
+     * out by session if this file exists.
+     */
+    private static final String AT_LOW_PRIORITY = "echo 10 2>/dev/null >/proc/self/autogroup; exec \"$@\"";
 
     /** The directory for node logs and client output. */
     static final Path LOGS = Path.of("target/chaos-logs");
@@ -82,6 +89,8 @@ final class ChaosCluster implements AutoCloseable {
     private final Disks disks = new Disks(node -> home(node).resolve("data"));
 
     /** Flags of the nodes' JVMs. The heap is small, so that a hostile application soon reaches its budgets. */
+    private final Map<Integer, Process> starting = new ConcurrentHashMap<>();
+
     private String flags = System.getenv().getOrDefault("CRATON_NODE_JAVA_OPTS", "") + " -Xmx512m";
 
     private ChaosCluster(Path directory, Setup setup, Namespaces network) {
@@ -196,6 +205,10 @@ final class ChaosCluster implements AutoCloseable {
             ProcessBuilder builder = new ProcessBuilder(network.command(
                             node,
                             "setsid",
+                            "sh",
+                            "-c",
+                            AT_LOW_PRIORITY,
+                            "sh",
                             CRATON,
                             "node",
                             "--config",
@@ -213,7 +226,9 @@ final class ChaosCluster implements AutoCloseable {
                             directory.resolve("words" + node).toString(),
                             "FAULT_SHIM_DATA",
                             data.resolve("data").toString()));
-            processes.put(node, builder.start());
+            Process process = builder.start();
+            processes.put(node, process);
+            starting.put(node, process);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -301,7 +316,11 @@ final class ChaosCluster implements AutoCloseable {
     }
 
     boolean serves(int node) {
-        return report(node).filter(NodeReport::serving).isPresent();
+        boolean serves = report(node).filter(NodeReport::serving).isPresent();
+        if (serves && starting.remove(node) instanceof Process process) {
+            Shell.run("sh", "-c", "echo 0 2>/dev/null >/proc/" + process.pid() + "/autogroup || true");
+        }
+        return serves;
     }
 
     /**

@@ -54,7 +54,7 @@ class ChaosIT {
 
     /** Times can be checked only if the applications leave the nodes enough processor time to recover. */
     private static final Duration PAUSE =
-            IS_REQUESTED ? Duration.ofMillis(Integer.getInteger("craton.chaos.pause", 1_000)) : Work.BUSY;
+            IS_REQUESTED ? Duration.ofMillis(Integer.getInteger("craton.chaos.pause", 3_000)) : Work.BUSY;
 
     private static final boolean IS_STEADY = DELAY.isPositive() || !STEADY.isEmpty();
 

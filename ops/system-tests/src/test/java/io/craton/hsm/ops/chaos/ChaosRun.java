@@ -27,6 +27,9 @@ final class ChaosRun {
     /** Longer than a lease, so that a delay is not attributed to the next fault. */
     private static final Duration CALM = Duration.ofSeconds(6);
 
+    /** Self-tests and the first HSS key overload the nodes, which then wait longer before they replace a leader. */
+    private static final Duration WARM_UP = Duration.ofSeconds(40);
+
     /**
      * @param observations everything that clients observed, including the final reads
      * @param recoveries empty for a run without probes
@@ -90,7 +93,7 @@ final class ChaosRun {
         try (RoamingClient roaming =
                 RoamingClient.start(cluster, plan.seed(), plan.pause().multipliedBy(3))) {
             try {
-                ChaosCluster.sleep(CALM);
+                ChaosCluster.sleep(probes == null ? CALM : WARM_UP);
                 injectFaults();
             } catch (AssertionError e) {
                 stuck = e;
