@@ -1,10 +1,12 @@
 package io.craton.hsm.core.leader;
 
+import io.craton.hsm.core.lease.LateHolders;
 import io.craton.hsm.core.lease.LeaseLedger;
 import io.craton.hsm.core.lease.Revocation;
 import io.craton.hsm.core.lease.Settlement;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -26,6 +28,9 @@ public final class Revocations {
         /** Whether {@code heard} includes every node that may hold a lease from an earlier leader; false if unknown. */
         boolean coversEarlierHolders(Set<String> heard);
 
+        /** A time before which every lease of an earlier leader was asked for; empty if unknown. */
+        OptionalLong predecessorsStoppedNanos();
+
         void revoke(String node, Revocation taken);
 
         /** Tells a node what has settled, so that the next leader need not establish it again. */
@@ -37,6 +42,7 @@ public final class Revocations {
     private final Timers timers;
     private final LeaseLedger ledger;
     private final Settlement settlement;
+    private final LateHolders late = new LateHolders();
     private long sentNanos;
     private boolean isTicking;
 
@@ -58,6 +64,12 @@ public final class Revocations {
         if (stamp > Revocation.NO_STAMP) {
             announce(Revocation.everything(stamp));
         }
+    }
+
+    /** Whether the node may get a lease now; see {@link LateHolders}. If it has missed a revocation, it is told again. */
+    public boolean mayGrant(String node, long heldStamp) {
+        late.missedStamp(node, heldStamp).ifPresent(stamp -> holders.revoke(node, Revocation.everything(stamp)));
+        return late.mayHaveLease(node, heldStamp, timers.nanoTime());
     }
 
     /** Records a grant and returns its number. */
@@ -109,10 +121,17 @@ public final class Revocations {
     private void tick() {
         isTicking = false;
         release();
+        settlement.unsettled().stream().findFirst().ifPresent(this::noteLateHolders);
         if (timers.nanoTime() - sentNanos >= RESEND_NANOS) {
             sentNanos = timers.nanoTime();
             settlement.unsettled().forEach(this::send);
         }
+    }
+
+    private void noteLateHolders(Revocation oldest) {
+        long now = timers.nanoTime();
+        ledger.unconfirmed(oldest.toStamp(), holders.nodes(), now)
+                .forEach(node -> late.waitsFor(node, oldest.toStamp(), now));
     }
 
     private void send(Revocation taken) {
@@ -121,6 +140,7 @@ public final class Revocations {
     }
 
     private void release() {
+        holders.predecessorsStoppedNanos().ifPresent(ledger::predecessorsStopped);
         if (settlement.release(timers.nanoTime())) {
             holders.nodes().forEach(node -> holders.settled(node, ledger.settledStamp()));
         }

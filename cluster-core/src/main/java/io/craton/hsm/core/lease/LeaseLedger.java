@@ -13,7 +13,7 @@ import org.pcollections.TreePMap;
  * Tracks the leases that a token's leader has granted in its term, and the holders that have not confirmed a
  * revocation. A revoking change is settled, and can be acknowledged, only when every other node has confirmed it or can
  * no longer hold a valid lease. A new leader does not know its predecessor's grants, so it must wait one full lease
- * duration after it became ready, or hear from every node. A settled change stays settled under all later leaders.
+ * duration after the last of them can have been asked for, or hear from every node. A settled change stays settled under all later leaders.
  *
  * <p>Times are on the leader's monotonic clock. Not thread-safe: one token actor owns it.
  */
@@ -24,10 +24,12 @@ public final class LeaseLedger {
      * @param grant the number of its latest grant
      * @param expiresNanos for each stamp that was sent in a grant, when the last such grant ends
      * @param confirmedStamp the holder has applied all revocations up to this stamp
+     * @param mayHoldEarlier whether it may hold a lease from a predecessor, with any stamp
      */
-    private record Holder(long grant, PSortedMap<Long, Long> expiresNanos, long confirmedStamp) {
+    private record Holder(
+            long grant, PSortedMap<Long, Long> expiresNanos, long confirmedStamp, boolean mayHoldEarlier) {
         Holder heard(long stamp) {
-            return new Holder(grant, expiresNanos, Math.max(confirmedStamp, stamp));
+            return new Holder(grant, expiresNanos, Math.max(confirmedStamp, stamp), mayHoldEarlier);
         }
 
         Holder granted(long number, long stamp, long nowNanos) {
@@ -35,13 +37,14 @@ public final class LeaseLedger {
                     .filter(it -> nowNanos - it.getValue() >= 0)
                     .map(Map.Entry::getKey)
                     .toList());
-            return new Holder(number, valid.plus(stamp, nowNanos + LeaseTerms.GRANTED.toNanos()), confirmedStamp);
+            return new Holder(
+                    number, valid.plus(stamp, nowNanos + LeaseTerms.GRANTED.toNanos()), confirmedStamp, mayHoldEarlier);
         }
     }
 
     private final Predicate<Set<String>> coversEarlierHolders;
-    private final long quietUntilNanos;
     private final Map<String, Holder> holders = new HashMap<>();
+    private long quietUntilNanos;
 
     /**
      * Starts at the current nanosecond time, which is above the grant numbers of any earlier ledger in the same term.
@@ -80,7 +83,7 @@ public final class LeaseLedger {
         holders.computeIfPresent(
                 node,
                 (_, holder) -> holder.grant() == grant
-                        ? new Holder(grant, TreePMap.empty(), holder.confirmedStamp())
+                        ? new Holder(grant, TreePMap.empty(), holder.confirmedStamp(), false)
                         : holder);
     }
 
@@ -92,10 +95,17 @@ public final class LeaseLedger {
         holders.put(node, heard(node, stamp));
     }
 
-    /** A node that is heard for the first time may hold a lease from a predecessor, with any stamp. */
     private Holder heard(String node, long stamp) {
-        return holders.getOrDefault(node, new Holder(0, TreePMap.singleton(Long.MIN_VALUE, quietUntilNanos), stamp))
+        return holders.getOrDefault(node, new Holder(0, TreePMap.empty(), stamp, true))
                 .heard(stamp);
+    }
+
+    /** Records that every lease of a predecessor was asked for before this time. */
+    public void predecessorsStopped(long stoppedNanos) {
+        long expired = stoppedNanos + LeaseTerms.GRANTED.toNanos();
+        if (expired - quietUntilNanos < 0) {
+            quietUntilNanos = expired;
+        }
     }
 
     /** Records that this or an earlier leader has settled the change to {@code stamp}. */
@@ -141,8 +151,11 @@ public final class LeaseLedger {
      * Only grants from before the change count, because a later one makes its holder drop everything. Otherwise a node
      * that can send but not receive would hold the change back for as long as it asks for leases.
      */
-    private static boolean blocks(Holder holder, long stamp, long nowNanos) {
-        return holder.confirmedStamp() < stamp
-                && holder.expiresNanos().headMap(stamp).values().stream().anyMatch(expires -> nowNanos - expires < 0);
+    private boolean blocks(Holder holder, long stamp, long nowNanos) {
+        if (holder.confirmedStamp() >= stamp) {
+            return false;
+        }
+        return holder.mayHoldEarlier() && nowNanos - quietUntilNanos < 0
+                || holder.expiresNanos().headMap(stamp).values().stream().anyMatch(expires -> nowNanos - expires < 0);
     }
 }

@@ -6,10 +6,10 @@ import java.time.Duration;
 public final class LeaseTerms {
     /**
      * The duration of a lease, which the holder counts from before its request. It is long enough for signing to
-     * continue through an election and the recovery of the token (about a second). It is short enough that changes are
-     * not delayed for long after a leader fails.
+     * continue through an election and the recovery of the token (about a second). It is short enough that a
+     * revocation takes less than two seconds after a node is cut off.
      */
-    public static final Duration DURATION = Duration.ofSeconds(2);
+    public static final Duration DURATION = Duration.ofMillis(1_600);
 
     /**
      * The duration that the leader assumes: 5% more than the holder's, so that the holder's lease ends first even if
@@ -18,7 +18,7 @@ public final class LeaseTerms {
      */
     static final Duration GRANTED = DURATION.plus(DURATION.dividedBy(20));
 
-    /** The renewal interval. A lease has at least 1.6 s left when the leader fails. */
+    /** The renewal interval. A lease has at least 1.2 s left when the leader fails. */
     public static final Duration RENEWAL = Duration.ofMillis(400);
 
     /**

@@ -13,6 +13,15 @@ public final class TermRound {
     /** Reported for a voter that did not answer, or that lost its disk and may have forgotten a higher term. */
     public static final long NO_TERM = -1;
 
+    /**
+     * What a voter reports.
+     *
+     * @param sinceEarlierTermsNanos how long it has not {@linkplain LeaderSupport supported} a leader of a lower term
+     */
+    public record Answer(long term, long sinceEarlierTermsNanos) {
+        public static final Answer NONE = new Answer(NO_TERM, 0);
+    }
+
     /** The state of a round. */
     public enum Verdict {
         OPEN,
@@ -25,6 +34,7 @@ public final class TermRound {
     private final int majority;
     private final Set<String> awaited;
     private int agreeing;
+    private long sinceEarlierTermsNanos = Long.MAX_VALUE;
 
     /** @param voters the voters of the leader's latest configuration, which must be committed and not joint */
     public TermRound(long term, Set<String> voters) {
@@ -38,14 +48,20 @@ public final class TermRound {
      *
      * @return whether this answer decided the round, which is true for at most one answer
      */
-    public boolean report(String node, long currentTerm) {
+    public boolean report(String node, Answer answer) {
         if (verdict() != Verdict.OPEN || !awaited.remove(node)) {
             return false;
         }
-        if (currentTerm == term) {
+        if (answer.term() == term) {
             agreeing++;
+            sinceEarlierTermsNanos = Math.min(sinceEarlierTermsNanos, answer.sinceEarlierTermsNanos());
         }
         return verdict() != Verdict.OPEN;
+    }
+
+    /** Once the round is confirmed: for at least this long, no earlier leader has had the support of a majority. */
+    public long sinceEarlierTermsNanos() {
+        return sinceEarlierTermsNanos;
     }
 
     public Verdict verdict() {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -203,6 +204,11 @@ class TokenLeaderTest {
         @Override
         public List<String> nodes() {
             return List.of();
+        }
+
+        @Override
+        public OptionalLong predecessorsStoppedNanos() {
+            return OptionalLong.empty();
         }
 
         @Override

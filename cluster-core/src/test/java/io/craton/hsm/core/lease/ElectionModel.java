@@ -338,7 +338,7 @@ final class ElectionModel {
 
         private void report(TermRound round, long own, List<Request> requests, Peer voter, long reported) {
             boolean counts = mistakes.contains(Mistake.ANY_TERM_COUNTS) && reported != TermRound.NO_TERM;
-            if (requests == running && round.report(voter.name, counts ? own : reported)) {
+            if (requests == running && round.report(voter.name, new TermRound.Answer(counts ? own : reported, 0))) {
                 if (round.verdict() == TermRound.Verdict.CONFIRMED) {
                     requests.stream().filter(request -> request.term() == own).forEach(this::check);
                 }

@@ -255,6 +255,16 @@ final class LeaseTest {
         assertThat(ledger.isSettled(5, GRANTED)).isTrue();
     }
 
+    @Test
+    void waitsForThePredecessorsOnlyFromWhenTheyStopped() {
+        LeaseLedger ledger = ledger(1_000, "a", "b");
+        ledger.confirmed("a", 4);
+        ledger.predecessorsStopped(400);
+        ledger.predecessorsStopped(700);
+        assertThat(ledger.isSettled(5, 400 + GRANTED - 1)).isFalse();
+        assertThat(ledger.isSettled(5, 400 + GRANTED)).isTrue();
+    }
+
     private static LeaseLedger ledger(long readyNanos, String... nodes) {
         return new LeaseLedger(heard -> heard.containsAll(Set.of(nodes)), readyNanos);
     }

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** Grants leases and hands out keys, using the real {@link Revocations}. Part of one {@link TokenHost}. */
@@ -18,11 +19,13 @@ final class LeaseGrantor implements Revocations.Holders {
     private final World world;
     private final Node node;
     private final TokenHost host;
+    private final boolean isRestart;
     private final List<String> everyone;
     private final Revocations revocations;
     private final Map<String, Long> latestGrants = new HashMap<>();
 
-    LeaseGrantor(World world, Node node, TokenHost host) {
+    LeaseGrantor(World world, Node node, TokenHost host, boolean isRestart) {
+        this.isRestart = isRestart;
         this.world = world;
         this.node = node;
         this.host = host;
@@ -49,6 +52,9 @@ final class LeaseGrantor implements Revocations.Holders {
     }
 
     void renew(TokenState then, Message.Renew it) {
+        if (!revocations.mayGrant(name(it.node()), it.heldStamp())) {
+            return;
+        }
         if (world.deviates(Deviation.GRANT_WITHOUT_CONFIRMATION)) {
             grant(it, then.stamp());
         } else {
@@ -108,6 +114,13 @@ final class LeaseGrantor implements Revocations.Holders {
     @Override
     public boolean coversEarlierHolders(Set<String> heard) {
         return heard.containsAll(everyone);
+    }
+
+    @Override
+    public OptionalLong predecessorsStoppedNanos() {
+        return isRestart && !world.deviates(Deviation.RESTART_TAKEN_FOR_A_NEW_TERM)
+                ? OptionalLong.empty()
+                : node.raft().earlierTermsEndedNanos(host.term());
     }
 
     @Override

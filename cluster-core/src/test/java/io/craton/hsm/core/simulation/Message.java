@@ -42,7 +42,8 @@ sealed interface Message {
             long term, int leader, int previousIndex, long previousTerm, List<LogEntry> entries, int commit, long round)
             implements ForRaft {}
 
-    record Appended(long term, int follower, boolean matches, int upTo, long round) implements ForRaft {}
+    record Appended(long term, int follower, boolean matches, int upTo, long round, long sinceEarlierTermsNanos)
+            implements ForRaft {}
 
     /** @param hops remaining hops to find the leader */
     record Request(Cause cause, ClientOperation operation, int hops) implements ForToken {}

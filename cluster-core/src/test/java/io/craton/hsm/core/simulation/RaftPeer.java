@@ -1,5 +1,8 @@
 package io.craton.hsm.core.simulation;
 
+import io.craton.hsm.core.lease.LeaderSupport;
+import io.craton.hsm.core.lease.LeaseTerms;
+import io.craton.hsm.core.lease.TermRound;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -8,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Raft without snapshots and membership (Ongaro and Ousterhout, 2014, figure 2; leadership is confirmed as in section 8). A leader is
@@ -47,6 +52,9 @@ final class RaftPeer {
     private final Map<LogEntry, WriteListener> listeners = new HashMap<>();
     private Optional<LogEntry> opening = Optional.empty();
     private long round;
+    private final LeaderSupport support;
+    private TermRound firstRound = new TermRound(TermRound.NO_TERM, Set.of());
+    private OptionalLong earlierTermsEnded = OptionalLong.empty();
 
     RaftPeer(World world, Node node, RaftDisk disk, TokenHosts tokens) {
         this.world = world;
@@ -54,6 +62,7 @@ final class RaftPeer {
         this.disk = disk;
         this.tokens = tokens;
         this.journal = new Journal(world);
+        this.support = new LeaderSupport(node.clock().nanos());
     }
 
     void start() {
@@ -75,6 +84,16 @@ final class RaftPeer {
 
     OptionalInt leaderHint() {
         return leader;
+    }
+
+    OptionalLong earlierTermsEndedNanos(long term) {
+        return term == disk.term() && isLeader() ? earlierTermsEnded : OptionalLong.empty();
+    }
+
+    private TermRound.Answer answer() {
+        return world.deviates(Deviation.SUPPORT_FORGOTTEN)
+                ? new TermRound.Answer(disk.term(), LeaseTerms.DURATION.toNanos())
+                : support.answer(disk::term, node.clock().nanos());
     }
 
     private void postponeElection() {
@@ -160,6 +179,10 @@ final class RaftPeer {
         next.clear();
         match.clear();
         heardRound.clear();
+        earlierTermsEnded = OptionalLong.empty();
+        firstRound = new TermRound(
+                disk.term(), world.nodes().stream().map(it -> "n" + it.index()).collect(Collectors.toSet()));
+        var _ = firstRound.report("n" + node.index(), answer());
         LogEntry first = new LogEntry(disk.term(), Optional.empty());
         opening = Optional.of(first);
         propose(first);
@@ -189,6 +212,7 @@ final class RaftPeer {
     void confirmLeadership(long term, Runnable then) {
         boolean present = term == disk.term() || world.deviates(Deviation.CONFIRMATION_OF_ANOTHER_TERM);
         if (role == Role.LEADER && present) {
+            support.give(term, node.clock().nanos());
             round++;
             confirmations.add(new Confirmation(round, then));
             appendToAll();
@@ -227,21 +251,22 @@ final class RaftPeer {
     private void append(Message.Append it) {
         heardTerm(it.term());
         if (it.term() < disk.term()) {
-            node.send(it.leader(), new Message.Appended(disk.term(), node.index(), false, 0, it.round()));
+            node.send(it.leader(), new Message.Appended(disk.term(), node.index(), false, 0, it.round(), 0));
             return;
         }
         follow(OptionalInt.of(it.leader()));
         postponeElection();
+        long since = answer().sinceEarlierTermsNanos();
         boolean matches = it.previousIndex() < disk.length() && disk.termAt(it.previousIndex()) == it.previousTerm();
         if (!matches) {
             int hint = Math.min(it.previousIndex(), disk.length());
-            node.send(it.leader(), new Message.Appended(disk.term(), node.index(), false, hint, it.round()));
+            node.send(it.leader(), new Message.Appended(disk.term(), node.index(), false, hint, it.round(), since));
             return;
         }
         int upTo = it.previousIndex() + 1 + it.entries().size();
         takeEntries(it);
         commit = Math.max(commit, Math.min(it.commit(), upTo));
-        Message reply = new Message.Appended(disk.term(), node.index(), true, upTo, it.round());
+        Message reply = new Message.Appended(disk.term(), node.index(), true, upTo, it.round(), since);
         if (upTo <= disk.synced() || world.deviates(Deviation.ACKNOWLEDGED_BEFORE_SYNC)) {
             node.send(it.leader(), reply);
         }
@@ -270,6 +295,10 @@ final class RaftPeer {
             return;
         }
         heardRound.merge(it.follower(), it.round(), Math::max);
+
+        if (firstRound.report("n" + it.follower(), new TermRound.Answer(it.term(), it.sinceEarlierTermsNanos()))) {
+            earlierTermsEnded = OptionalLong.of(node.clock().nanos() - firstRound.sinceEarlierTermsNanos());
+        }
         if (it.matches()) {
             match.merge(it.follower(), it.upTo(), Math::max);
             next.merge(it.follower(), it.upTo(), Math::max);

@@ -68,7 +68,7 @@ final class TokenHost implements TokenLeader.Host {
         this.committed = recovered(written.chronicle());
         this.decided = committed;
         this.head = written.head();
-        this.leases = new LeaseGrantor(world, node, this);
+        this.leases = new LeaseGrantor(world, node, this, isRestart);
         this.leader = new TokenLeader(this, leases.revocations(), LIMITS);
         this.searches = new SearchGrantor(world, node, this, isRestart);
         this.changes = new ChangeHandler(world, node, this);

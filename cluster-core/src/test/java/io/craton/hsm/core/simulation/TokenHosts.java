@@ -26,10 +26,11 @@ final class TokenHosts {
         living.add(new TokenHost(world, node, this, term, slot, isRestart));
     }
 
-    /** The hosts stop after a delay. */
+    /** The hosts stop after a delay. One mistake shows only if they live until this node leads again. */
     void deposed() {
+        long longest = (world.deviates(Deviation.CONFIRMATION_OF_ANOTHER_TERM) ? 80 : 8) * World.SECOND;
         for (TokenHost host : List.copyOf(living)) {
-            node.after(world.between(0, 8 * World.SECOND), _ -> stop(host));
+            node.after(world.between(0, longest), _ -> stop(host));
         }
     }
 

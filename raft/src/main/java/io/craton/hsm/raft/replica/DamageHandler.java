@@ -94,9 +94,9 @@ final class DamageHandler {
     }
 
     private CompletableFuture<Optional<String>> nameIfHealthy(RaftPeer voter) {
-        CompletableFuture<Long> term = new CompletableFuture<>();
+        CompletableFuture<TermRound.Answer> term = new CompletableFuture<>();
         terms.ask(replica.raftGroup(), voter, term::complete);
-        return term.thenApply(it -> it == TermRound.NO_TERM ? Optional.empty() : Optional.of(voter.name()));
+        return term.thenApply(it -> it.term() == TermRound.NO_TERM ? Optional.empty() : Optional.of(voter.name()));
     }
 
     private CompletableFuture<Void> handOver(List<String> healthy, int attempt) {

@@ -1,6 +1,7 @@
 package io.craton.hsm.raft.replica;
 
 import io.craton.hsm.core.health.Backlog;
+import io.craton.hsm.core.lease.LeaderSupport;
 import io.craton.hsm.core.lease.TermRound;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.GroupStatus;
@@ -27,6 +28,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
@@ -76,6 +78,7 @@ public final class GroupReplica implements AutoCloseable {
     private final LeadershipTracker tracker;
     private final EntryWriter writer;
     private final LeadershipChecks checks;
+    private final LeaderSupport support;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
     private final DroppedFollowers dropped = new DroppedFollowers(); // only on the timer's thread
@@ -89,7 +92,8 @@ public final class GroupReplica implements AutoCloseable {
             ReplicaHealth health,
             Followers followers,
             Recoveries recoveries,
-            TermClient terms)
+            TermClient terms,
+            LeaderSupport support)
             throws IOException {
         this.group = group;
         this.raftGroup = raftGroup;
@@ -100,6 +104,7 @@ public final class GroupReplica implements AutoCloseable {
         this.health = health;
         this.snapshots = new ReplicaSnapshots(group, division, machine);
         this.recoveries = recoveries;
+        this.support = support;
         this.members = new GroupMembers(division, member -> followers.progress(raftGroup, member));
         this.tracker = new LeadershipTracker(group, this::leadership);
         this.writer = new EntryWriter("raft-write-" + group, this::submit);
@@ -134,6 +139,10 @@ public final class GroupReplica implements AutoCloseable {
 
     GroupMembers members() {
         return members;
+    }
+
+    LeadershipChecks checks() {
+        return checks;
     }
 
     ReplicaHealth health() {
@@ -221,18 +230,27 @@ public final class GroupReplica implements AutoCloseable {
 
     /** The term is read last: if this node still leads in it, the voters were read from the log of that term's leader. */
     private Optional<LeadershipChecks.Electorate> electorate() {
-        List<RaftPeer> voters = members.settledVoters();
+        List<RaftPeer> voters = seeVoters();
         OptionalLong term = leadership().readyTerm();
         return term.isEmpty() || voters.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new LeadershipChecks.Electorate(term.getAsLong(), voters));
+                : Optional.of(new LeadershipChecks.Electorate(term.getAsLong(), self(), voters));
+    }
+
+    /** The voters, or none while they change. Called periodically, so that a new leader knows since when they are the same. */
+    List<RaftPeer> seeVoters() {
+        List<RaftPeer> voters = members.settledVoters();
+        if (!voters.isEmpty()) {
+            support.seeVoters(voters.stream().map(RaftPeer::name).collect(Collectors.toSet()), System.nanoTime());
+        }
+        return voters;
     }
 
     /** The answer to a leader that asks for the current term. A recovering replica may have forgotten a higher one. */
-    long reportedTerm() {
+    TermRound.Answer reportedTerm() {
         return recovering() || !isAlive()
-                ? TermRound.NO_TERM
-                : division.getInfo().getCurrentTerm();
+                ? TermRound.Answer.NONE
+                : support.answer(division.getInfo()::getCurrentTerm, System.nanoTime());
     }
 
     private void check(EntryWriter.Done done) {
@@ -382,6 +400,7 @@ public final class GroupReplica implements AutoCloseable {
         if (recovering()) {
             return CompletableFuture.failedFuture(new NotLeaderException(group, Optional.empty()));
         }
+        support.give(division.getInfo().getCurrentTerm(), System.nanoTime());
         RaftClientRequest request = RaftClientRequest.newBuilder()
                 .setClientId(client)
                 .setServerId(self)

@@ -2,10 +2,12 @@ package io.craton.hsm.raft.replica;
 
 import io.craton.hsm.core.lease.TermRound;
 import io.craton.hsm.raft.RaftPeer;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -16,12 +18,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeadershipChecks {
     /** The term in which this node leads, and the voters of a configuration that is committed and not joint. */
-    record Electorate(long term, List<RaftPeer> voters) {}
+    record Electorate(long term, String leader, List<RaftPeer> voters) {}
+
+    private record EarlierTerms(long belowTerm, long endedNanos) {}
 
     /** Asks a voter, which may be this node, for its current term. */
     interface Voters {
-        /** @param answer called exactly once and within a bounded time, with the term or {@link TermRound#NO_TERM} */
-        void ask(RaftPeer voter, LongConsumer answer);
+        /** @param answer called exactly once and within a bounded time, if necessary with {@link TermRound.Answer#NONE} */
+        void ask(RaftPeer voter, Consumer<TermRound.Answer> answer);
     }
 
     private final Supplier<Optional<Electorate>> electorate;
@@ -32,6 +36,9 @@ final class LeadershipChecks {
 
     /** The result of the round that begins when the running one ends, if anyone waits for it. */
     private @Nullable CompletableFuture<Long> next;
+
+    /** Written under the lock. */
+    private volatile EarlierTerms earlier = new EarlierTerms(TermRound.NO_TERM, 0);
 
     /** @param electorate empty if this node does not lead, or while the members change */
     LeadershipChecks(Supplier<Optional<Electorate>> electorate, Voters voters) {
@@ -58,6 +65,12 @@ final class LeadershipChecks {
         return result;
     }
 
+    /** See {@link RaftNode#earlierTermsEndedNanos}. */
+    OptionalLong earlierTermsEndedNanos(long term) {
+        EarlierTerms known = earlier;
+        return known.belowTerm() == term ? OptionalLong.of(known.endedNanos()) : OptionalLong.empty();
+    }
+
     private void begin(CompletableFuture<Long> result) {
         Optional<Electorate> present = electorate.get();
         if (present.isEmpty()) {
@@ -65,11 +78,15 @@ final class LeadershipChecks {
             return;
         }
         long term = present.get().term();
-        List<RaftPeer> asked = present.get().voters();
+        // The leader answers first, so that its answer counts: it has seen the latest change of the voters.
+        List<RaftPeer> asked = present.get().voters().stream()
+                .sorted(Comparator.comparing(
+                        voter -> !voter.name().equals(present.get().leader())))
+                .toList();
         TermRound round = new TermRound(term, asked.stream().map(RaftPeer::name).collect(Collectors.toSet()));
         for (RaftPeer voter : asked) {
             voters.ask(voter, reported -> {
-                TermRound.Verdict verdict = report(round, voter, reported);
+                TermRound.Verdict verdict = report(round, term, voter, reported);
                 if (verdict != TermRound.Verdict.OPEN) {
                     end(result, verdict == TermRound.Verdict.CONFIRMED ? term : TermRound.NO_TERM);
                 }
@@ -78,8 +95,15 @@ final class LeadershipChecks {
     }
 
     /** Returns {@code OPEN} unless this answer decided the round. */
-    private synchronized TermRound.Verdict report(TermRound round, RaftPeer voter, long reported) {
-        return round.report(voter.name(), reported) ? round.verdict() : TermRound.Verdict.OPEN;
+    private synchronized TermRound.Verdict report(
+            TermRound round, long term, RaftPeer voter, TermRound.Answer reported) {
+        if (!round.report(voter.name(), reported)) {
+            return TermRound.Verdict.OPEN;
+        }
+        if (round.verdict() == TermRound.Verdict.CONFIRMED && earlier.belowTerm() != term) {
+            earlier = new EarlierTerms(term, System.nanoTime() - round.sinceEarlierTermsNanos());
+        }
+        return round.verdict();
     }
 
     private void end(CompletableFuture<Long> result, long confirmed) {

@@ -115,6 +115,9 @@ record PeersOnly(
                     "the certificate does not belong to the member named in the message, or its key was revoked"));
         }
         heard.accept(origin.getRequestorId().toStringUtf8());
+        if (message instanceof RequestVoteRequestProto vote && watch.outranks(vote)) {
+            return Optional.of(Status.FAILED_PRECONDITION.withDescription("this node is a candidate itself"));
+        }
         boolean leadsOrStands = message instanceof AppendEntriesRequestProto
                 || message instanceof InstallSnapshotRequestProto
                 || message instanceof RequestVoteRequestProto;

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -130,6 +131,7 @@ public final class RaftNode implements AutoCloseable {
         server.terms().expire();
         for (GroupReplica replica : replicas.values()) {
             try {
+                var _ = replica.seeVoters();
                 replica.writeIfIdle();
                 replica.stepDownIfFollowersAreDropped();
                 RatisStaging.check(replica.division());
@@ -295,6 +297,14 @@ public final class RaftNode implements AutoCloseable {
      */
     public CompletionStage<Void> confirmLeadership(GroupId group, long term) {
         return replica(group).confirm(term);
+    }
+
+    /**
+     * A {@link System#nanoTime} since which no call of {@link #confirmLeadership} for a term below {@code term} can have
+     * succeeded, on any node. Empty until the voters have answered this node in {@code term}.
+     */
+    public OptionalLong earlierTermsEndedNanos(GroupId group, long term) {
+        return replica(group).checks().earlierTermsEndedNanos(term);
     }
 
     /**

@@ -245,7 +245,18 @@ final class RatisServer implements AutoCloseable {
         elections.add(division);
         watch.add(group, division);
         LatchedSignal.installForCommits(division);
-        replicas.put(group, new GroupReplica(group, raftGroup, server, machine, health, followers, recoveries, terms));
+        replicas.put(
+                group,
+                new GroupReplica(
+                        group,
+                        raftGroup,
+                        server,
+                        machine,
+                        health,
+                        followers,
+                        recoveries,
+                        terms,
+                        timeouts.leaders().support(raftGroup)));
         // On a new thread, because closing waits for the thread that reports the fault.
         health.onStop(
                 () -> Thread.ofPlatform().daemon().name("raft-end-" + group).start(division::close));
@@ -341,13 +352,13 @@ final class RatisServer implements AutoCloseable {
                         new TermService(settings.self(), this::reportedTerm));
     }
 
-    private long reportedTerm(RaftGroupId group) {
+    private TermRound.Answer reportedTerm(RaftGroupId group) {
         return replicas.values().stream()
                 .filter(replica -> replica.raftGroup().equals(group) && !guard.abstains(group))
                 .filter(replica -> replica.health().damage().isEmpty()) // see DamageHandler
-                .mapToLong(GroupReplica::reportedTerm)
+                .map(GroupReplica::reportedTerm)
                 .findFirst()
-                .orElse(TermRound.NO_TERM);
+                .orElse(TermRound.Answer.NONE);
     }
 
     /** Cleans up after a failed start. Ratis does not close the groups of a server that never started. */

@@ -7,7 +7,7 @@ import io.craton.hsm.raft.transport.TermStream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -37,10 +37,10 @@ final class TermClient implements AutoCloseable {
     }
 
     /**
-     * Calls {@code answer} exactly once. It gets {@link TermRound#NO_TERM} at once while the node is not connected, for
+     * Calls {@code answer} exactly once. It gets {@link TermRound.Answer#NONE} at once while the node is not connected, for
      * example because it runs a version that does not know the call.
      */
-    void ask(RaftGroupId group, RaftPeer node, LongConsumer answer) {
+    void ask(RaftGroupId group, RaftPeer node, Consumer<TermRound.Answer> answer) {
         RaftRpcRequestProto query = RaftRpcRequestProto.newBuilder()
                 .setRequestorId(self)
                 .setReplyId(ByteString.copyFromUtf8(node.name()))
@@ -49,7 +49,7 @@ final class TermClient implements AutoCloseable {
         long now = System.nanoTime();
         TermStream stream = stream(node, query, now);
         if (stream == null || !stream.ask(query, answer, now)) {
-            answer.accept(TermRound.NO_TERM);
+            answer.accept(TermRound.Answer.NONE);
         }
     }
 

@@ -3,7 +3,7 @@ package io.craton.hsm.raft.transport;
 import static org.apache.ratis.thirdparty.io.grpc.protobuf.ProtoUtils.marshaller;
 
 import io.craton.hsm.core.lease.TermRound;
-import java.util.function.ToLongFunction;
+import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -20,13 +20,13 @@ import org.apache.ratis.util.ProtoUtils;
  * answers the queries in order. Never blocks, so it runs on the network thread.
  *
  * @param self the name of this node
- * @param terms returns the term of a replica, or {@link TermRound#NO_TERM}
+ * @param terms returns the answer of a replica
  */
-public record TermService(String self, ToLongFunction<RaftGroupId> terms)
+public record TermService(String self, Function<RaftGroupId, TermRound.Answer> terms)
         implements ServerCallHandler<RaftRpcRequestProto, TermIndexProto> {
     public static final String NAME = "craton.raft.Terms";
 
-    /** Borrows two message types from Ratis. The index of the answer is unused. */
+    /** Borrows two message types from Ratis. The index of the answer is {@link TermRound.Answer#sinceEarlierTermsNanos}. */
     public static final MethodDescriptor<RaftRpcRequestProto, TermIndexProto> CURRENT = MethodDescriptor.newBuilder(
                     marshaller(RaftRpcRequestProto.getDefaultInstance()),
                     marshaller(TermIndexProto.getDefaultInstance()))
@@ -49,8 +49,11 @@ public record TermService(String self, ToLongFunction<RaftGroupId> terms)
 
             @Override
             public void onMessage(RaftRpcRequestProto query) {
-                call.sendMessage(
-                        TermIndexProto.newBuilder().setTerm(term(query)).build());
+                TermRound.Answer answer = term(query);
+                call.sendMessage(TermIndexProto.newBuilder()
+                        .setTerm(answer.term())
+                        .setIndex(answer.sinceEarlierTermsNanos())
+                        .build());
                 suspended = true;
                 onReady();
             }
@@ -71,9 +74,9 @@ public record TermService(String self, ToLongFunction<RaftGroupId> terms)
     }
 
     /** A query that was meant for another node gets no term, so that no node counts twice. */
-    private long term(RaftRpcRequestProto query) {
+    private TermRound.Answer term(RaftRpcRequestProto query) {
         return query.getReplyId().toStringUtf8().equals(self)
-                ? terms.applyAsLong(ProtoUtils.toRaftGroupId(query.getRaftGroupId()))
-                : TermRound.NO_TERM;
+                ? terms.apply(ProtoUtils.toRaftGroupId(query.getRaftGroupId()))
+                : TermRound.Answer.NONE;
     }
 }

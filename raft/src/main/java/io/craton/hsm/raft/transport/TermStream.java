@@ -6,7 +6,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
@@ -30,8 +30,8 @@ public final class TermStream extends ClientCall.Listener<TermIndexProto> {
 
     private static final Logger LOG = LoggerFactory.getLogger(TermStream.class);
 
-    private record Query(long sentNanos, LongConsumer answer, AtomicBoolean answered) {
-        void complete(long term) {
+    private record Query(long sentNanos, Consumer<TermRound.Answer> answer, AtomicBoolean answered) {
+        void complete(TermRound.Answer term) {
             if (answered.compareAndSet(false, true)) {
                 answer.accept(term);
             }
@@ -67,7 +67,7 @@ public final class TermStream extends ClientCall.Listener<TermIndexProto> {
     }
 
     /** Sends a query. Returns false, and never calls {@code answer}, if no prompt answer can be expected. */
-    public synchronized boolean ask(RaftRpcRequestProto query, LongConsumer answer, long nowNanos) {
+    public synchronized boolean ask(RaftRpcRequestProto query, Consumer<TermRound.Answer> answer, long nowNanos) {
         if (closed || !established || hasWaited(LATE, nowNanos)) {
             return false;
         }
@@ -75,7 +75,7 @@ public final class TermStream extends ClientCall.Listener<TermIndexProto> {
         return true;
     }
 
-    private void send(RaftRpcRequestProto query, LongConsumer answer, long nowNanos) {
+    private void send(RaftRpcRequestProto query, Consumer<TermRound.Answer> answer, long nowNanos) {
         unanswered.add(new Query(nowNanos, answer, new AtomicBoolean()));
         call.sendMessage(query);
     }
@@ -103,7 +103,7 @@ public final class TermStream extends ClientCall.Listener<TermIndexProto> {
         synchronized (this) {
             abandoned = List.copyOf(unanswered);
         }
-        abandoned.forEach(query -> query.complete(TermRound.NO_TERM));
+        abandoned.forEach(query -> query.complete(TermRound.Answer.NONE));
     }
 
     @Override
@@ -116,7 +116,7 @@ public final class TermStream extends ClientCall.Listener<TermIndexProto> {
         if (query == null) {
             close();
         } else {
-            query.complete(answer.getTerm());
+            query.complete(new TermRound.Answer(answer.getTerm(), answer.getIndex()));
         }
     }
 

@@ -28,6 +28,20 @@ class ConfirmLeadershipTest {
     }
 
     @Test
+    void knowsThatTheEarlierTermsEndedAfterTheirLastCheck() {
+        RaftNode old = awaitChecksWithoutEntries();
+        long asked = System.nanoTime();
+        assertThat(confirm(old)).succeedsWithin(PATIENCE);
+        cluster.stop(old.name());
+
+        RaftNode leader = awaitChecksWithoutEntries();
+        long term = leader.status(G1).term();
+        assertThat(leader.earlierTermsEndedNanos(G1, term).orElseThrow() - asked)
+                .isPositive();
+        assertThat(leader.earlierTermsEndedNanos(G1, term - 1)).isEmpty();
+    }
+
+    @Test
     void confirmsNothingOnALeaderThatIsCutOff() {
         RaftNode leader = awaitChecksWithoutEntries();
         followers(leader).forEach(cluster::stop);
@@ -74,7 +88,7 @@ class ConfirmLeadershipTest {
         await().atMost(PATIENCE)
                 .until(() -> recovering.status(G1).term() == leader.status(G1).term());
         try {
-            assertThat(recovering.replica(G1).reportedTerm()).isEqualTo(TermRound.NO_TERM);
+            assertThat(recovering.replica(G1).reportedTerm()).isEqualTo(TermRound.Answer.NONE);
             followers(leader).stream().filter(name -> !name.equals(wiped)).forEach(cluster::stop);
             assertThat(confirm(leader)).failsWithin(PATIENCE);
         } finally {

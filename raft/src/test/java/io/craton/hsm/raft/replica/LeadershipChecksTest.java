@@ -8,16 +8,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongConsumer;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class LeadershipChecksTest {
     private static final long TERM = 7;
 
-    private final List<LongConsumer> asked = new ArrayList<>();
+    private final List<Consumer<TermRound.Answer>> asked = new ArrayList<>();
     private Optional<LeadershipChecks.Electorate> electorate = Optional.of(new LeadershipChecks.Electorate(
             TERM,
+            "n2",
             Stream.of("n1", "n2", "n3")
                     .map(name -> new RaftPeer(name, "localhost", 1, 2))
                     .toList()));
@@ -29,23 +31,36 @@ class LeadershipChecksTest {
         List<CompletableFuture<Long>> later = List.of(checks.confirmedTerm(), checks.confirmedTerm());
         assertThat(asked).hasSize(3);
 
-        List.copyOf(asked).forEach(answer -> answer.accept(TERM));
+        List.copyOf(asked).forEach(answer -> answer.accept(new TermRound.Answer(TERM, 0)));
         assertThat(first).isCompletedWithValue(TERM);
         assertThat(later).noneMatch(CompletableFuture::isDone);
         assertThat(asked).hasSize(6);
 
-        asked.get(3).accept(TERM);
-        asked.get(5).accept(TERM);
+        asked.get(3).accept(new TermRound.Answer(TERM, 0));
+        asked.get(5).accept(new TermRound.Answer(TERM, 0));
         assertThat(later).allSatisfy(result -> assertThat(result).isCompletedWithValue(TERM));
         assertThat(asked).hasSize(6);
     }
 
     @Test
+    void learnsFromTheFirstMajorityWhenTheEarlierTermsEnded() {
+        long minute = TimeUnit.MINUTES.toNanos(1);
+        var _ = checks.confirmedTerm();
+        asked.get(0).accept(new TermRound.Answer(TERM, 9 * minute));
+        assertThat(checks.earlierTermsEndedNanos(TERM)).isEmpty();
+
+        long before = System.nanoTime();
+        asked.get(1).accept(new TermRound.Answer(TERM, minute));
+        assertThat(checks.earlierTermsEndedNanos(TERM).orElseThrow() + minute).isBetween(before, System.nanoTime());
+        assertThat(checks.earlierTermsEndedNanos(TERM + 1)).isEmpty();
+    }
+
+    @Test
     void confirmsNothingWithoutAMajority() {
         CompletableFuture<Long> result = checks.confirmedTerm();
-        asked.get(0).accept(TERM);
-        asked.get(1).accept(TERM + 1);
-        asked.get(2).accept(TermRound.NO_TERM);
+        asked.get(0).accept(new TermRound.Answer(TERM, 0));
+        asked.get(1).accept(new TermRound.Answer(TERM + 1, 0));
+        asked.get(2).accept(TermRound.Answer.NONE);
         assertThat(result).isCompletedWithValue(TermRound.NO_TERM);
     }
 

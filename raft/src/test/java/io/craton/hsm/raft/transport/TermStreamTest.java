@@ -31,7 +31,7 @@ class TermStreamTest {
     private final AtomicLong terms = new AtomicLong();
     private final TermService voter = new TermService("n2", _ -> {
         answers.acquireUninterruptibly();
-        return terms.incrementAndGet();
+        return new TermRound.Answer(terms.incrementAndGet(), 42);
     });
     private Server server;
     private TermStream stream;
@@ -45,39 +45,39 @@ class TermStreamTest {
 
     @Test
     void neverTakesALateAnswerForTheAnswerToALaterQuery() throws IOException {
-        CompletableFuture<Long> late = establish();
+        CompletableFuture<TermRound.Answer> late = establish();
         stream.expire(LATE - 1);
         assertThat(late).isNotDone();
         stream.expire(LATE);
-        assertThat(late).isCompletedWithValue(TermRound.NO_TERM);
+        assertThat(late).isCompletedWithValue(TermRound.Answer.NONE);
         assertThat(stream.ask(query("n2"), _ -> {}, LATE)).isFalse();
 
         answers.release(2);
-        assertThat(askWhenPossible("n2", LATE)).succeedsWithin(PATIENCE).isEqualTo(3L);
+        assertThat(askWhenPossible("n2", LATE)).succeedsWithin(PATIENCE).isEqualTo(new TermRound.Answer(3, 42));
     }
 
     @Test
     void closesAConnectionThatStaysSilent() throws IOException {
-        CompletableFuture<Long> unanswered = establish();
+        CompletableFuture<TermRound.Answer> unanswered = establish();
         stream.expire(TIMEOUT - 1);
         assertThat(stream.isDueForReplacement(TIMEOUT)).isFalse();
         stream.expire(TIMEOUT);
-        assertThat(unanswered).isCompletedWithValue(TermRound.NO_TERM);
+        assertThat(unanswered).isCompletedWithValue(TermRound.Answer.NONE);
         assertThat(stream.isDueForReplacement(TIMEOUT)).isTrue();
     }
 
     @Test
     void stopsWaitingWhenTheVoterStops() throws IOException {
-        CompletableFuture<Long> unanswered = establish();
+        CompletableFuture<TermRound.Answer> unanswered = establish();
         server.shutdownNow();
-        assertThat(unanswered).succeedsWithin(PATIENCE).isEqualTo(TermRound.NO_TERM);
+        assertThat(unanswered).succeedsWithin(PATIENCE).isEqualTo(TermRound.Answer.NONE);
     }
 
     @Test
     void getsNoTermFromAnotherNodeAtTheSameAddress() throws IOException {
         var _ = establish();
         answers.release();
-        assertThat(askWhenPossible("n3", 0)).succeedsWithin(PATIENCE).isEqualTo(TermRound.NO_TERM);
+        assertThat(askWhenPossible("n3", 0)).succeedsWithin(PATIENCE).isEqualTo(TermRound.Answer.NONE);
     }
 
     @Test
@@ -90,15 +90,15 @@ class TermStreamTest {
     }
 
     /** Lets the voter answer the probe, and returns a query that was sent at time 0. */
-    private CompletableFuture<Long> establish() throws IOException {
+    private CompletableFuture<TermRound.Answer> establish() throws IOException {
         open(listener().addService(voter.definition()));
         assertThat(stream.ask(query("n2"), _ -> {}, 0)).isFalse();
         answers.release();
         return askWhenPossible("n2", 0);
     }
 
-    private CompletableFuture<Long> askWhenPossible(String node, long nowNanos) {
-        CompletableFuture<Long> answer = new CompletableFuture<>();
+    private CompletableFuture<TermRound.Answer> askWhenPossible(String node, long nowNanos) {
+        CompletableFuture<TermRound.Answer> answer = new CompletableFuture<>();
         await().atMost(PATIENCE).until(() -> stream.ask(query(node), answer::complete, nowNanos));
         return answer;
     }

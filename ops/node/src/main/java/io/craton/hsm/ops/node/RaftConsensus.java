@@ -12,6 +12,7 @@ import io.craton.hsm.raft.journal.JournalRouter;
 import io.craton.hsm.raft.replica.RaftNode;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -78,6 +79,11 @@ final class RaftConsensus implements Consensus {
     @Override
     public boolean coversEarlierHolders(int group, Set<String> nodes) {
         return steady.areCoveredBy(new GroupId(group), nodes, System.nanoTime());
+    }
+
+    @Override
+    public OptionalLong earlierTermsEndedNanos(int group, long term) {
+        return raft.earlierTermsEndedNanos(new GroupId(group), term);
     }
 
     @Override

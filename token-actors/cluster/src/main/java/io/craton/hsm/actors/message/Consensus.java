@@ -5,6 +5,7 @@ import io.craton.hsm.core.table.PinnedHistory;
 import io.craton.hsm.core.table.RecordSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
@@ -50,6 +51,14 @@ public interface Consensus {
      * Also false if that is unknown because the membership has just changed. Never blocks.
      */
     boolean coversEarlierHolders(int group, Set<String> nodes);
+
+    /**
+     * A {@link System#nanoTime} since which no call of {@link #confirmLeadership} for a term below {@code term} can have
+     * succeeded, on any node. Empty until this node has confirmed its own leadership in {@code term}. Never blocks.
+     */
+    default OptionalLong earlierTermsEndedNanos(int group, long term) {
+        return OptionalLong.empty();
+    }
 
     /**
      * A number that increases whenever this node's replica of {@code group} applies a change to persisted data. Never

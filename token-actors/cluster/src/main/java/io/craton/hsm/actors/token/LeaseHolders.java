@@ -1,11 +1,14 @@
 package io.craton.hsm.actors.token;
 
+import io.craton.hsm.actors.message.Consensus;
 import io.craton.hsm.actors.protocol.EdgeMessage;
 import io.craton.hsm.actors.protocol.TokenMessage;
+import io.craton.hsm.actors.shard.Tenure;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.leader.Revocations;
 import io.craton.hsm.core.lease.Revocation;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -14,7 +17,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  *
  * @param token gets their confirmations
  */
-record LeaseHolders(TokenEnvironment environment, SlotId slot, long term, ActorRef<TokenMessage> token)
+record LeaseHolders(TokenEnvironment environment, SlotId slot, Tenure tenure, ActorRef<TokenMessage> token)
         implements Revocations.Holders {
     @Override
     public List<String> nodes() {
@@ -28,6 +31,15 @@ record LeaseHolders(TokenEnvironment environment, SlotId slot, long term, ActorR
                 .coversEarlierHolders(environment.consensus().groupOf(slot), heard);
     }
 
+    /** The voters know only of earlier terms, and not of an actor that has failed in this one. */
+    @Override
+    public OptionalLong predecessorsStoppedNanos() {
+        Consensus consensus = environment.consensus();
+        return tenure.isRestart()
+                ? OptionalLong.empty()
+                : consensus.earlierTermsEndedNanos(consensus.groupOf(slot), tenure.term());
+    }
+
     @Override
     public void revoke(String node, Revocation taken) {
         environment
@@ -35,7 +47,7 @@ record LeaseHolders(TokenEnvironment environment, SlotId slot, long term, ActorR
                 .apply(node)
                 .tell(new EdgeMessage.Revoke(
                         slot,
-                        term,
+                        tenure.term(),
                         taken.fromStamp(),
                         taken.toStamp(),
                         taken.objects(),

@@ -12,6 +12,7 @@ import io.craton.hsm.core.lease.Revocation;
 import io.craton.hsm.core.token.Requester;
 import io.craton.hsm.core.token.TokenState;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -28,7 +29,7 @@ final class ReadHandler {
     private static final int MAX_SCANS = 4;
 
     private final TokenLeader leader;
-    private final Predicate<String> isVoter;
+    private final BiPredicate<String, Long> mayHaveLease;
     private final TokenReader reader;
     private final TokenAdministration administration;
 
@@ -36,14 +37,15 @@ final class ReadHandler {
 
     private int scans;
 
+    /** @param mayHaveLease takes a node and the stamp that it holds */
     ReadHandler(
             TokenLeader leader,
-            Predicate<String> isVoter,
+            BiPredicate<String, Long> mayHaveLease,
             TokenReader reader,
             TokenAdministration administration,
             SearchLeases searches) {
         this.leader = leader;
-        this.isVoter = isVoter;
+        this.mayHaveLease = mayHaveLease;
         this.reader = reader;
         this.administration = administration;
 
@@ -80,8 +82,11 @@ final class ReadHandler {
                         taken -> taken.isShownTo(it.application(), it.key()),
                         now -> it.replyTo().tell(reader.lend(now, it)));
             case TokenMessage.RenewLease it ->
-                whileLeadingForVoter(
-                        it.node(), it.replyTo(), now -> it.replyTo().tell(reader.renew(now, it)));
+                whileLeadingForLease(
+                        it.node(),
+                        it.heldStamp(),
+                        it.replyTo(),
+                        now -> it.replyTo().tell(reader.renew(now, it)));
             case TokenMessage.ReadBusiest it -> inSteps(administration.busiest(it), it.replyTo());
             case TokenMessage.Administrative it ->
                 leader.whileLeading(now -> it.replyTo().tell(administration.answer(now, it)));
@@ -102,7 +107,7 @@ final class ReadHandler {
         if (!it.needsLease() && reply instanceof TokenReply.LeasedObject) {
             it.replyTo().tell(reply);
         } else {
-            whileLeadingForVoter(it.node(), it.replyTo(), now -> {
+            whileLeadingForLease(it.node(), it.heldStamp(), it.replyTo(), now -> {
                 if (!leader.defers(shown, later -> answer(later, it))) {
                     it.replyTo().tell(reader.lease(now, it));
                 }
@@ -127,7 +132,7 @@ final class ReadHandler {
     }
 
     private void lease(TokenMessage.LeaseKeyState it) {
-        whileLeadingForVoter(it.node(), it.replyTo(), now -> {
+        whileLeadingForLease(it.node(), it.heldStamp(), it.replyTo(), now -> {
             if (!leader.defers(taken -> taken.concerns(it.key()), later -> answer(later, it))) {
                 it.replyTo().tell(reader.lease(now, it));
             }
@@ -183,11 +188,11 @@ final class ReadHandler {
 
     /**
      * A leadership check for a lease request, which only a voter may make. Membership is read before the
-     * leadership check, which succeeds only once that membership is committed, so every later leader knows the node. A
-     * non-voter is told to retry.
+     * leadership check, which succeeds only once that membership is committed, so every later leader knows the node. A node that may not have a lease is told to retry.
      */
-    private void whileLeadingForVoter(String node, ActorRef<TokenReply> replyTo, Consumer<TokenState> action) {
-        if (isVoter.test(node)) {
+    private void whileLeadingForLease(
+            String node, long heldStamp, ActorRef<TokenReply> replyTo, Consumer<TokenState> action) {
+        if (mayHaveLease.test(node, heldStamp)) {
             leader.whileLeading(action);
         } else {
             Busy.tell(replyTo);

@@ -94,7 +94,7 @@ public final class TokenActor extends AbstractBehavior<TokenMessage> {
                 environment.consensus()::records, key, TokenWriter.persistenceId(environment, slot), unreadable);
         this.vault = new ObjectVault(slot, key, environment.loginSecrets().keysOf(slot));
         this.revocations = new Revocations(
-                tenure.term(), tenure.sinceNanos(), new LeaseHolders(environment, slot, tenure.term(), self), mailbox);
+                tenure.term(), tenure.sinceNanos(), new LeaseHolders(environment, slot, tenure, self), mailbox);
         this.searches = new SearchLeases(environment, slot, tenure, vault, mailbox);
         this.leader = new TokenLeader(new Host(), revocations, RequestQueue.Limits.DEFAULT);
         this.requests = new TokenRequests(

@@ -69,7 +69,7 @@ final class TokenRequests implements AutoCloseable {
         this.reader = new TokenReader(tenure.term(), vault, revocations, () -> KeyClock.of(environment.time(), epoch));
         this.reads = new ReadHandler(
                 leader,
-                node -> consensus.isVoter(group, node),
+                (node, heldStamp) -> consensus.isVoter(group, node) && revocations.mayGrant(node, heldStamp),
                 reader,
                 new TokenAdministration(vault, reader, pins.backOff(), environment.maxFailedLogins()),
                 parts.searches());
