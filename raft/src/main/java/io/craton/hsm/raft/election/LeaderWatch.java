@@ -1,10 +1,11 @@
 package io.craton.hsm.raft.election;
 
+import io.craton.hsm.core.outbound.Deadline;
 import io.craton.hsm.raft.GroupId;
+import io.craton.hsm.raft.membership.PeerRecords;
 import io.craton.hsm.raft.workaround.RatisElections;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.Proxy;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Collection;
@@ -29,7 +30,6 @@ import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
-import org.apache.ratis.util.NetUtils;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,7 +48,7 @@ public final class LeaderWatch implements ServerInterceptor {
     /** A process that ends may close its port after its connections. The pause between probes doubles. */
     private static final int PROBES = 5;
 
-    private static final int PROBE_TIMEOUT_MILLIS = 200;
+    private static final Duration PROBE_TIMEOUT = Duration.ofMillis(200);
 
     private record Vote(String candidate, long atNanos) {}
 
@@ -145,8 +145,9 @@ public final class LeaderWatch implements ServerInterceptor {
     }
 
     private static boolean refusesConnections(RaftPeer peer) {
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(NetUtils.createSocketAddr(peer.getAddress()), PROBE_TIMEOUT_MILLIS);
+        var address = PeerRecords.read(peer);
+        try (Socket _ = Deadline.within(PROBE_TIMEOUT, it -> it.connect(address.host(), address.raftPort()))) {
+
             return false;
         } catch (IOException e) {
             return e instanceof ConnectException;

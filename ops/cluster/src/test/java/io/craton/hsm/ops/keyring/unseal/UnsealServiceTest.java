@@ -7,6 +7,7 @@ import io.craton.hsm.core.FreePorts;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.keyring.KeyLock;
 import io.craton.hsm.core.keyring.KeyProtection;
+import io.craton.hsm.core.outbound.SlowPeer;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.shares.InvalidShareException;
 import io.craton.hsm.core.shares.ShareSet;
@@ -176,6 +177,16 @@ class UnsealServiceTest {
 
     private void assertAllReleased() {
         nodes.values().forEach(node -> assertThat(node.released()).succeedsWithin(Duration.ofMinutes(1)));
+    }
+
+    @Test
+    void givesUpOnAMemberThatIsSilentOrSlow() throws Exception {
+        RenewableTls tls = TestAuthority.tls(SlowPeer.files());
+        SlowPeer.assertGivesUp(new byte[0], peer -> {
+            List<NodeAddress> slow = List.of(new NodeAddress("peer", SlowPeer.HOST, peer.port()));
+            assertThat(new SealedPeers("n1", () -> slow, tls, trail).sealed(_ -> true))
+                    .isEmpty();
+        });
     }
 
     @Test
