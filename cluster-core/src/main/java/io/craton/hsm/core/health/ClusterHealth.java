@@ -83,7 +83,9 @@ public final class ClusterHealth {
         return witnesses.contains(node) && witnesses.stream().allMatch(witness -> isLinked(witness, node));
     }
 
-    /** A node that reaches all nodes that this one does, and also a running node that this one has lost.
+    /**
+     * A node that reaches all nodes that this one does, and also a running node that this one has lost.
+     *
      *
      * @param steady the links that count for the lost node
      */
@@ -106,7 +108,7 @@ public final class ClusterHealth {
     }
 
     /** Whether this node's link to {@code node} is broken. */
-    boolean hasLost(String node) {
+    public boolean hasLost(String node) {
         return isBroken(own.node(), node);
     }
 

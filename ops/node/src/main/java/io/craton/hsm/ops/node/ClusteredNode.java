@@ -280,7 +280,15 @@ public final class ClusteredNode implements NodeAssembly.Running {
     private synchronized ServingParts startServing() throws NodeStartException {
         KmsEndpoint kms = new KmsEndpoint(configuration, foundation, this::isReady);
         ServingParts parts = ServingParts.start(
-                configuration, foundation, membership, majority, this::isCutOff, local, kms, failure::complete);
+                configuration,
+                foundation,
+                membership,
+                majority,
+                this::isCutOff,
+                name -> health.verdict().cluster().hasLost(name),
+                local,
+                kms,
+                failure::complete);
         tokens = new TokenProbe();
         serving = parts;
         watch.execute(() -> askTokens(parts));

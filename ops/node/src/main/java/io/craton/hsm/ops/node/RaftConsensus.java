@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,15 +36,22 @@ final class RaftConsensus implements Consensus {
     private final int tokenGroups;
     private final MembershipStability steady;
     private final Majority majority;
+    private final Predicate<String> isLost;
 
     /** @param journal the journal of the actors' actor system */
     RaftConsensus(
-            RaftNode raft, JournalRouter journal, int tokenGroups, MembershipStability steady, Majority majority) {
+            RaftNode raft,
+            JournalRouter journal,
+            int tokenGroups,
+            MembershipStability steady,
+            Majority majority,
+            Predicate<String> isLost) {
         this.raft = raft;
         this.journal = journal;
         this.tokenGroups = tokenGroups;
         this.steady = steady;
         this.majority = majority;
+        this.isLost = isLost;
     }
 
     @Override
@@ -74,6 +82,11 @@ final class RaftConsensus implements Consensus {
     @Override
     public boolean isVoter(int group, String node) {
         return raft.voters(new GroupId(group)).contains(node);
+    }
+
+    @Override
+    public boolean hasLost(String node) {
+        return isLost.test(node);
     }
 
     @Override

@@ -82,6 +82,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.jspecify.annotations.Nullable;
@@ -163,6 +164,7 @@ final class ServingParts implements AutoCloseable {
      * Does not take ownership of its arguments.
      *
      * @param isCutOff whether clients that wait for an answer should move to another node
+     * @param isLost whether the link to a node is broken
      * @param failed called with a one-line reason if this build cannot run in this cluster
      */
     static ServingParts start(
@@ -171,6 +173,7 @@ final class ServingParts implements AutoCloseable {
             NodeMembership membership,
             Majority majority,
             BooleanSupplier isCutOff,
+            Predicate<String> isLost,
             NodeFacts facts,
             KmsEndpoint kms,
             Consumer<String> failed)
@@ -194,7 +197,8 @@ final class ServingParts implements AutoCloseable {
                     JournalRouter.get(Adapter.toClassic(system.system())),
                     configuration.cluster().tokenGroups(),
                     membership.steady(),
-                    majority);
+                    majority,
+                    isLost);
             NodeMemory memory = new NodeMemory(
                     consensus,
                     Runtime.getRuntime().maxMemory(),

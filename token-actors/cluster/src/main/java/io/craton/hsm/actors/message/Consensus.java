@@ -46,6 +46,11 @@ public interface Consensus {
      */
     boolean isVoter(int group, String node);
 
+    /** Whether messages between this node and {@code node} have been getting lost, in either direction. Never blocks. */
+    default boolean hasLost(String node) {
+        return false;
+    }
+
     /**
      * Whether {@code nodes} includes every node that may still hold a lease from an earlier leader of {@code group}.
      * Also false if that is unknown because the membership has just changed. Never blocks.

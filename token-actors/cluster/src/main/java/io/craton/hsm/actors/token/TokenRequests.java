@@ -69,7 +69,9 @@ final class TokenRequests implements AutoCloseable {
         this.reader = new TokenReader(tenure.term(), vault, revocations, () -> KeyClock.of(environment.time(), epoch));
         this.reads = new ReadHandler(
                 leader,
-                (node, heldStamp) -> consensus.isVoter(group, node) && revocations.mayGrant(node, heldStamp),
+                (node, heldStamp) -> consensus.isVoter(group, node)
+                        && !consensus.hasLost(node)
+                        && revocations.mayGrant(node, heldStamp),
                 reader,
                 new TokenAdministration(vault, reader, pins.backOff(), environment.maxFailedLogins()),
                 parts.searches());

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.ActorSystem;
@@ -32,6 +33,8 @@ public final class FakeConsensus {
     private final MemoryLog log = new MemoryLog(this::leads);
     private final Set<String> cut = new HashSet<>();
     private final Set<String> withoutMajority = new HashSet<>();
+    private final Set<String> lost = ConcurrentHashMap.newKeySet();
+
     /** The replicas of partitioned nodes at the time of the partition. */
     private final Map<String, Map<String, List<byte[]>>> replicas = new HashMap<>();
 
@@ -100,6 +103,11 @@ public final class FakeConsensus {
     /** Makes the next leadership checks time out, although the leader stays. */
     synchronized void failChecks(int count) {
         checksToFail = count;
+    }
+
+    /** The nodes whose links the others believe to be broken. Changing the set drops no message. */
+    Set<String> lost() {
+        return lost;
     }
 
     /** The node hears of no leader any more. */
@@ -221,6 +229,11 @@ public final class FakeConsensus {
         @Override
         public boolean isVoter(int group, String node) {
             return true;
+        }
+
+        @Override
+        public boolean hasLost(String node) {
+            return lost.contains(node);
         }
 
         @Override

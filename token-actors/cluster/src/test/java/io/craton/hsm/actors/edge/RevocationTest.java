@@ -61,7 +61,22 @@ class RevocationTest {
     @AfterEach
     void healEverything() {
         FakeCluster.NODES.forEach(cluster.consensus()::wakeUp);
+        cluster.consensus().lost().clear();
         cluster.heal("n3");
+    }
+
+    /** The requests of such a node may still arrive, and every lease would delay the next revocation. */
+    @Test
+    void grantsNoLeaseOverALinkThatIsKnownToBeBroken() {
+        cluster.consensus().lost().add("n3");
+        Duration second = Duration.ofSeconds(1);
+        await().until(() -> !holder.at()
+                .ask(holder.call(second), new HsmRequest.Sign(holding, hmac(), Input.of(DATA, 0, 3)))
+                .isDone());
+        done(sign(owner, owning));
+
+        cluster.consensus().lost().clear();
+        done(sign(holder, holding));
     }
 
     @Test
