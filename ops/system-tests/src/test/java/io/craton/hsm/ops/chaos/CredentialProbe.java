@@ -20,9 +20,6 @@ import java.util.concurrent.TimeoutException;
 record CredentialProbe(Probe probe, Endpoint admin, Endpoint guest, String application, String credential) {
     private static final Duration POLL = Duration.ofMillis(250);
 
-    /** Longer than that of the other probes, because concurrent changes of the registry repeat each other. */
-    private static final Duration PAUSE = Duration.ofSeconds(2);
-
     void cycle() throws InterruptedException {
         change(Task.REVOKE_CREDENTIAL, "removeCredentials", false);
         change(Task.ADD_CREDENTIAL, "addCredentials", true);
@@ -42,7 +39,7 @@ record CredentialProbe(Probe probe, Endpoint admin, Endpoint guest, String appli
         } catch (ExecutionException e) {
             // The change has taken effect, so only its reply was lost.
         }
-        Thread.sleep(PAUSE);
+        Thread.sleep(Probe.PAUSE);
     }
 
     private void awaitEffect(FutureTask<Reply> change, boolean admitted) throws IOException, InterruptedException {

@@ -10,8 +10,8 @@ import java.util.function.BiConsumer;
 
 /** Runs the tasks of one client at one node, slowly, and records how long each took. Thread-safe. */
 final class Probe {
-    /** The same as in {@code p11_chaos.c}. */
-    static final Duration PAUSE = Duration.ofSeconds(1);
+    /** The same as in {@code p11_chaos.c}. With less, the probes alone keep two slow processors busy. */
+    static final Duration PAUSE = Duration.ofSeconds(2);
 
     static final Duration RETRY_PAUSE = Duration.ofMillis(100);
 
