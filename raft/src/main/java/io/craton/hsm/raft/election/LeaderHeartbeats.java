@@ -49,19 +49,25 @@ public final class LeaderHeartbeats implements ServerInterceptor {
         };
     }
 
+    /** @param group one of this node's groups */
     public LeaderSupport support(RaftGroupId group) {
         return support.computeIfAbsent(group, _ -> new LeaderSupport(System.nanoTime()));
     }
 
     void add(RaftGroupId group, LongSupplier currentTerm) {
         currentTerms.put(group, currentTerm);
+        var _ = support(group);
     }
 
     void onHeartbeat(RaftGroupId group, long term, long nowNanos) {
         if (currentTerms.get(group) instanceof LongSupplier current && term < current.getAsLong()) {
             return; // a deposed leader has resumed
         }
-        support(group).give(term, nowNanos);
+        LeaderSupport given = support.get(group);
+        if (given == null) {
+            return; // If the group is only starting, its start will count as support.
+        }
+        given.give(term, nowNanos);
         Heartbeat before = latest.put(group, new Heartbeat(term, nowNanos));
         if (before != null && before.term() == term) {
             delays.recordMessageDelay(nowNanos - before.atNanos() - heartbeatNanos, nowNanos);

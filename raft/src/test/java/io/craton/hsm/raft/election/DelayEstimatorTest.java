@@ -55,6 +55,7 @@ class DelayEstimatorTest {
     void countHeartbeatsThatComeLateFromALeaderThatContinues() {
         LeaderHeartbeats leaders = new LeaderHeartbeats(delays, 150 * MILLI);
         RaftGroupId group = RaftGroupId.randomId();
+        leaders.add(group, () -> 7);
         leaders.onHeartbeat(group, 7, now);
         leaders.onHeartbeat(group, 7, now + 150 * MILLI);
         assertThat(delays.delayNanos(now)).isZero();
@@ -64,9 +65,19 @@ class DelayEstimatorTest {
     }
 
     @Test
+    void doNotRememberGroupsThatThisNodeDoesNotHave() {
+        LeaderHeartbeats leaders = new LeaderHeartbeats(delays, 150 * MILLI);
+        RaftGroupId unknown = RaftGroupId.randomId();
+        leaders.onHeartbeat(unknown, 7, now);
+        leaders.onHeartbeat(unknown, 7, now + 900 * MILLI);
+        assertThat(delays.delayNanos(now)).isZero();
+    }
+
+    @Test
     void doNotCountTheSilenceOfALeaderThatFailed() {
         LeaderHeartbeats leaders = new LeaderHeartbeats(delays, 150 * MILLI);
         RaftGroupId group = RaftGroupId.randomId();
+        leaders.add(group, () -> 7);
         leaders.onHeartbeat(group, 7, now);
         leaders.onHeartbeat(RaftGroupId.randomId(), 7, now + 500 * MILLI);
         leaders.onHeartbeat(group, 8, now + 900 * MILLI);
