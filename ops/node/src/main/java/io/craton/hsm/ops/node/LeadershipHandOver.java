@@ -5,6 +5,7 @@ import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.core.admin.NodeCondition;
 import io.craton.hsm.core.health.HealthTracker;
 import io.craton.hsm.raft.GroupId;
+import io.craton.hsm.raft.GroupProgress;
 import io.craton.hsm.raft.GroupStatus;
 import io.craton.hsm.raft.NotLeaderException;
 import io.craton.hsm.raft.replica.RaftNode;
@@ -38,7 +39,7 @@ final class LeadershipHandOver {
     /** Timeout for a transfer that no caller waits for. The group accepts no changes meanwhile. */
     private static final Duration BACKGROUND_TIMEOUT = Duration.ofSeconds(1);
 
-    /** The verdict on a node lags behind a cut, so a node only gets a group back if it answered within this time. */
+    /** The verdict on a node lags behind a cut, so a node gets a group unasked only if it answered within this time. */
     private static final Duration JUST_NOW = Duration.ofMillis(400);
 
     /** The maximum number of target nodes to try. */
@@ -114,7 +115,9 @@ final class LeadershipHandOver {
         for (GroupId group : led) {
             // The transfer takes a lock that a failing disk can hold.
             Thread.startVirtualThread(() -> {
-                var _ = logged(group, successor, "which reaches more nodes");
+                if (hasJustAnswered(group, successor)) {
+                    var _ = logged(group, successor, "which reaches more nodes");
+                }
             });
         }
     }
@@ -132,11 +135,23 @@ final class LeadershipHandOver {
     }
 
     private boolean isSilent(GroupId group, String node) {
+        return progress(group, node).filter(it -> !it.answers()).isPresent();
+    }
+
+    private boolean hasJustAnswered(GroupId group, String node) {
+        return progress(group, node)
+                .filter(it -> it.answers() && it.lastContactMillis() <= JUST_NOW.toMillis())
+                .isPresent();
+    }
+
+    /** Empty also if this node has just been elected or deposed. */
+    private Optional<GroupProgress.Member> progress(GroupId group, String node) {
         try {
             return raft.progress(group).members().stream()
-                    .anyMatch(it -> it.member().name().equals(node) && !it.answers());
+                    .filter(it -> it.member().name().equals(node))
+                    .findAny();
         } catch (NotLeaderException e) {
-            return false; // just elected or deposed; the transfer finds out which
+            return Optional.empty();
         }
     }
 
@@ -157,14 +172,7 @@ final class LeadershipHandOver {
     }
 
     private boolean hasPreferredLeaderJustAnswered(GroupId group) {
-        try {
-            return raft.progress(group).members().stream()
-                    .filter(it ->
-                            preferred(group).equals(Optional.of(it.member().name())))
-                    .anyMatch(it -> it.answers() && it.lastContactMillis() <= JUST_NOW.toMillis());
-        } catch (NotLeaderException e) {
-            return false;
-        }
+        return preferred(group).filter(node -> hasJustAnswered(group, node)).isPresent();
     }
 
     private void transferToPreferred(GroupId group) {
