@@ -25,6 +25,11 @@ public final class Revocations {
     public interface Holders {
         List<String> nodes();
 
+        /** False for a node that has no vote in the token's group, or whose link is known to be broken. */
+        default boolean isEligible(String node) {
+            return true;
+        }
+
         /** Whether {@code heard} includes every node that may hold a lease from an earlier leader; false if unknown. */
         boolean coversEarlierHolders(Set<String> heard);
 
@@ -68,6 +73,9 @@ public final class Revocations {
 
     /** Whether the node may get a lease now; see {@link LateHolders}. If it has missed a revocation, it is told again. */
     public boolean mayGrant(String node, long heldStamp) {
+        if (!holders.isEligible(node)) {
+            return false;
+        }
         late.missedStamp(node, heldStamp).ifPresent(stamp -> holders.revoke(node, Revocation.everything(stamp)));
         return late.mayHaveLease(node, heldStamp, timers.nanoTime());
     }

@@ -17,35 +17,31 @@ public final class LateHolders {
     /** A shorter wait has no consequences. */
     static final Duration LATE = Duration.ofMillis(500);
 
-    private record Wait(long stamp, long sinceNanos, long untilNanos) {
-        boolean isLate() {
-            return untilNanos - sinceNanos >= LATE.toNanos();
-        }
+    private record Wait(long stamp, long sinceNanos) {}
 
-        boolean barsAt(long nowNanos) {
-            return isLate() && nowNanos - untilNanos < Math.min(untilNanos - sinceNanos, LeaseTerms.DURATION.toNanos());
-        }
-    }
+    /** @param stamp the revocation that the node must have applied, even after {@code untilNanos} */
+    private record Bar(long stamp, long untilNanos) {}
 
     private final Map<String, Wait> waits = new HashMap<>();
+    private final Map<String, Bar> bars = new HashMap<>();
 
     /** Call this repeatedly while the oldest unsettled revocation, which leads to {@code stamp}, waits for the node. */
     public void waitsFor(String node, long stamp, long nowNanos) {
-        Wait before = waits.get(node);
-        long sinceNanos =
-                before != null && (before.stamp() == stamp || before.barsAt(nowNanos)) ? before.sinceNanos() : nowNanos;
-        waits.put(node, new Wait(stamp, sinceNanos, nowNanos));
+        Wait wait = waits.merge(node, new Wait(stamp, nowNanos), (old, now) -> old.stamp() == stamp ? old : now);
+        long waitedNanos = nowNanos - wait.sinceNanos();
+        if (waitedNanos >= LATE.toNanos()) {
+            bars.put(node, new Bar(stamp, nowNanos + Math.min(waitedNanos, LeaseTerms.DURATION.toNanos())));
+        }
     }
 
     /** The stamp that a node with {@code heldStamp} must reach before its next lease; empty if there is none. */
     public OptionalLong missedStamp(String node, long heldStamp) {
-        return waits.get(node) instanceof Wait wait && wait.isLate() && heldStamp < wait.stamp()
-                ? OptionalLong.of(wait.stamp())
+        return bars.get(node) instanceof Bar bar && heldStamp < bar.stamp()
+                ? OptionalLong.of(bar.stamp())
                 : OptionalLong.empty();
     }
 
     public boolean mayHaveLease(String node, long heldStamp, long nowNanos) {
-        return missedStamp(node, heldStamp).isEmpty()
-                && !(waits.get(node) instanceof Wait wait && wait.barsAt(nowNanos));
+        return !(bars.get(node) instanceof Bar bar) || heldStamp >= bar.stamp() && nowNanos - bar.untilNanos() >= 0;
     }
 }

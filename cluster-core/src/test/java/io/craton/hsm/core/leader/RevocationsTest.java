@@ -73,6 +73,21 @@ class RevocationsTest {
         assertThat(revocations.mayGrant("far", 2)).isTrue();
     }
 
+    @Test
+    void doesNotHoldPromptConfirmationsAgainstANodeThatWasLateOnce() {
+        revoke(2);
+        pass(600);
+        revocations.confirmed("far", 2, 0);
+
+        for (long stamp = 3; stamp <= 6; stamp++) {
+            revoke(stamp);
+            pass(150);
+            revocations.confirmed("far", stamp, 0);
+        }
+
+        assertThat(revocations.mayGrant("far", 6)).isTrue();
+    }
+
     private void revoke(long stamp) {
         revocations.announce(new Revocation(stamp - 1, stamp, List.of(), List.of(), List.of()));
     }

@@ -25,6 +25,12 @@ record LeaseHolders(TokenEnvironment environment, SlotId slot, Tenure tenure, Ac
     }
 
     @Override
+    public boolean isEligible(String node) {
+        Consensus consensus = environment.consensus();
+        return consensus.isVoter(consensus.groupOf(slot), node) && !consensus.hasLost(node);
+    }
+
+    @Override
     public boolean coversEarlierHolders(Set<String> heard) {
         return environment
                 .consensus()

@@ -7,12 +7,12 @@ import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.KeyQuestion;
+import io.craton.hsm.core.leader.Revocations;
 import io.craton.hsm.core.leader.TokenLeader;
 import io.craton.hsm.core.lease.Revocation;
 import io.craton.hsm.core.token.Requester;
 import io.craton.hsm.core.token.TokenState;
 import java.util.Optional;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -29,26 +29,23 @@ final class ReadHandler {
     private static final int MAX_SCANS = 4;
 
     private final TokenLeader leader;
-    private final BiPredicate<String, Long> mayHaveLease;
+    private final Revocations revocations;
     private final TokenReader reader;
     private final TokenAdministration administration;
-
     private final SearchLeases searches;
 
     private int scans;
 
-    /** @param mayHaveLease takes a node and the stamp that it holds */
     ReadHandler(
             TokenLeader leader,
-            BiPredicate<String, Long> mayHaveLease,
+            Revocations revocations,
             TokenReader reader,
             TokenAdministration administration,
             SearchLeases searches) {
         this.leader = leader;
-        this.mayHaveLease = mayHaveLease;
+        this.revocations = revocations;
         this.reader = reader;
         this.administration = administration;
-
         this.searches = searches;
     }
 
@@ -76,7 +73,7 @@ final class ReadHandler {
                     && it.by().session().isEmpty() -> inSteps(reader.due(due), it.replyTo());
             case TokenMessage.AskAboutKeys it -> keys(it);
             case TokenMessage.LookUp it ->
-                it.by().session().ifPresentOrElse(session -> lookUp(state, it, session), () -> keys(it.search()));
+                it.by().session().ifPresentOrElse(session -> lookUp(state, it, session), () -> keys(it.plain()));
             case TokenMessage.LendKey it ->
                 leader.read(
                         taken -> taken.isShownTo(it.application(), it.key()),
@@ -118,7 +115,7 @@ final class ReadHandler {
     /** What exists is sent immediately, for the same reason. */
     private void lookUp(TokenState state, TokenMessage.LookUp it, Requester.InSession session) {
         if (!leader.defers(taken -> taken.isShownBySearch(session.application()), later -> answer(later, it))) {
-            reader.lookUp(state, it, session).ifPresentOrElse(it.replyTo()::tell, () -> keys(it.search()));
+            reader.lookUp(state, it, session).ifPresentOrElse(it.replyTo()::tell, () -> keys(it.plain()));
         }
     }
 
@@ -187,12 +184,13 @@ final class ReadHandler {
     }
 
     /**
-     * A leadership check for a lease request, which only a voter may make. Membership is read before the
-     * leadership check, which succeeds only once that membership is committed, so every later leader knows the node. A node that may not have a lease is told to retry.
+     * A leadership check for a lease request, which only a voter may make. Membership is read before the leadership
+     * check, which succeeds only once that membership is committed, so every later leader knows the node. A node that
+     * may not have a lease is told to retry.
      */
     private void whileLeadingForLease(
             String node, long heldStamp, ActorRef<TokenReply> replyTo, Consumer<TokenState> action) {
-        if (mayHaveLease.test(node, heldStamp)) {
+        if (revocations.mayGrant(node, heldStamp)) {
             leader.whileLeading(action);
         } else {
             Busy.tell(replyTo);

@@ -69,9 +69,7 @@ final class TokenRequests implements AutoCloseable {
         this.reader = new TokenReader(tenure.term(), vault, revocations, () -> KeyClock.of(environment.time(), epoch));
         this.reads = new ReadHandler(
                 leader,
-                (node, heldStamp) -> consensus.isVoter(group, node)
-                        && !consensus.hasLost(node)
-                        && revocations.mayGrant(node, heldStamp),
+                revocations,
                 reader,
                 new TokenAdministration(vault, reader, pins.backOff(), environment.maxFailedLogins()),
                 parts.searches());
