@@ -267,6 +267,11 @@ public final class RaftNode implements AutoCloseable {
         return replica(group).machine().lastChange();
     }
 
+    /** The same for the data of one resident persistence id in {@code group}. */
+    public long lastChange(GroupId group, String residentId) {
+        return replica(group).machine().lastChange(residentId);
+    }
+
     /** How often the group was restored or recovered. Valid once the replica has caught up. */
     public long epoch(GroupId group) {
         return replica(group).machine().store().epoch();

@@ -1,6 +1,7 @@
 package io.craton.hsm.raft.storage;
 
 import io.craton.hsm.raft.GroupId;
+import io.craton.hsm.raft.PersistenceIds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -8,9 +9,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -63,6 +66,12 @@ public final class JournalStateMachine extends BaseStateMachine {
     private final List<Runnable> changeListeners = new CopyOnWriteArrayList<>();
     private volatile long recoveredIndex;
     private volatile long lastChange = AppliedMark.NONE.index();
+
+    /** Where the database was when it was opened or replaced. */
+    private volatile long loadedIndex = AppliedMark.NONE.index();
+
+    /** Has only resident ids, whose number is small. */
+    private final Map<String, Long> lastChanges = new ConcurrentHashMap<>();
 
     public JournalStateMachine(GroupId group, String clusterName, Path databaseDirectory, Disk disk, ReplicaHost host) {
         this.group = group;
@@ -120,6 +129,7 @@ public final class JournalStateMachine extends BaseStateMachine {
         mark = opened.applied();
         recoveredIndex = mark.index();
         lastChange = mark.index();
+        loadedIndex = mark.index();
         if (latest.isPresent()) {
             TermIndex at = latest.get().info().getTermIndex();
             if (mark.index() < at.getIndex()) {
@@ -184,6 +194,11 @@ public final class JournalStateMachine extends BaseStateMachine {
     /** Index of the last entry that changed persisted data, or a later index. Empty entries do not advance it. */
     public long lastChange() {
         return lastChange;
+    }
+
+    /** The same for the data of one resident persistence id. */
+    public long lastChange(String residentId) {
+        return Math.max(loadedIndex, lastChanges.getOrDefault(residentId, loadedIndex));
     }
 
     /** Calls {@code listener} whenever {@link #lastChange} has advanced, until the returned action is run. */
@@ -272,7 +287,8 @@ public final class JournalStateMachine extends BaseStateMachine {
         List<JournalResult> outcomes = new ArrayList<>();
         TermIndex at = TermIndex.valueOf(entry);
         JournalMachine.sweep(at.getIndex(), mutations);
-        for (JournalOp op : ops(entry)) {
+        List<JournalOp> ops = ops(entry);
+        for (JournalOp op : ops) {
             outcomes.add(JournalMachine.apply(at, op, mutations));
         }
         AppliedMark next = mark.after(entry.getTerm(), entry.getIndex(), mutations);
@@ -284,6 +300,11 @@ public final class JournalStateMachine extends BaseStateMachine {
         mark = next;
         if (!mutations.isEmpty()) {
             lastChange = next.index();
+            for (JournalOp op : ops) {
+                op.persistenceId()
+                        .filter(PersistenceIds::isResident)
+                        .ifPresent(id -> lastChanges.put(id, next.index()));
+            }
             changeListeners.forEach(Runnable::run);
         }
         return outcomes;
@@ -396,6 +417,7 @@ public final class JournalStateMachine extends BaseStateMachine {
         store().replaceWith(checkpoint.directory());
         mark = store().applied();
         lastChange = mark.index();
+        loadedIndex = mark.index();
         TermIndex at = checkpoint.info().getTermIndex();
         if (mark.index() != at.getIndex() || mark.term() != at.getTerm()) {
             throw new IOException("the snapshot " + checkpoint.directory() + " contains " + mark);

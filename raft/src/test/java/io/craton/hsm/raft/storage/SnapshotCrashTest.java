@@ -277,6 +277,27 @@ class SnapshotCrashTest {
     }
 
     /** Applies entries {@code from} to {@code to}. Each writes the event with its own index. */
+    @Test
+    void tellsWhichResidentIdHasChangedAndAssumesAllAfterARestart() throws IOException {
+        String changed = PersistenceIds.resident(G1, "changed");
+        String other = PersistenceIds.resident(G1, "other");
+        Place place = new Place(directory.resolve("residents"));
+        try (JournalStateMachine machine = place.open(Disk.REAL)) {
+            long before = machine.lastChange(other);
+            apply(
+                    machine,
+                    1,
+                    JournalMachineTest.write(changed, WRITER, 1, "event").inTerm(1));
+
+            assertThat(machine.lastChange(changed)).isEqualTo(1);
+            assertThat(machine.lastChange(other)).isEqualTo(before);
+            machine.takeSnapshot();
+        }
+        try (JournalStateMachine machine = place.open(Disk.REAL)) {
+            assertThat(machine.lastChange(other)).isEqualTo(1);
+        }
+    }
+
     private static void apply(JournalStateMachine machine, long from, long to) {
         for (long index = from; index <= to; index++) {
             apply(machine, index, JournalMachineTest.write(ID, WRITER, index, "event " + index));

@@ -231,7 +231,7 @@ public final class ApplicationService implements AutoCloseable {
     /** Commits a change, and waits until every node has put it into effect or has had the time to. */
     public Result change(ApplicationCommand command, String operator) throws UnavailableException {
         Author author = new Author(operator, clock.millis());
-        ApplicationRegistry known = read();
+        ApplicationRegistry known = current().isImported() ? current() : read();
         Result result = known.isImported()
                 ? state.change(TIMEOUT, registry -> decided(registry, command, author))
                 : decided(known, command, author).answer();

@@ -100,8 +100,8 @@ final class RaftConsensus implements Consensus {
     }
 
     @Override
-    public long lastChange(int group) {
-        return raft.lastChange(new GroupId(group));
+    public long lastChange(int group, String residentId) {
+        return raft.lastChange(new GroupId(group), residentId);
     }
 
     @Override

@@ -59,7 +59,7 @@ public final class AgreedState<S, E> {
     private volatile @Nullable Versioned<S> latestKnown;
     private volatile @Nullable Followed<S> followed;
 
-    /** @param lastChange increases when the local replica applies a change in the state's group */
+    /** @param lastChange increases when the local replica applies a change of this state */
     AgreedState(AgreedKind<S, E> kind, ShardRouter<AgreedMessage> router, LongSupplier lastChange) {
         this.kind = kind;
         this.router = router;
@@ -89,8 +89,9 @@ public final class AgreedState<S, E> {
     }
 
     /**
-     * The state for callers that poll it: read again only when this node's replica has applied a change since the last call, so that polling costs
-     * no log entry. It may lack a change that has not reached this node yet; a later call has it.
+     * The state for callers that poll it: read again only when this node's replica has applied a change of it since the
+     * last call, so that polling costs no message. It may lack a change that has not reached this node yet; a later call
+     * has it.
      */
     public S follow(Duration timeout) throws UnavailableException {
         long change = lastChange.getAsLong();
@@ -119,7 +120,6 @@ public final class AgreedState<S, E> {
      * @param unchanged returns an event that leaves the state as it is
      */
     public S fence(Duration timeout, Function<S, E> unchanged) throws UnavailableException {
-
         // A fence is not the change that the caller has asked for, so its outcome is of no interest.
         return ScopedValue.where(UNANSWERED, _ -> {})
                 .call(() -> change(timeout, state -> new Change<>(List.of(unchanged.apply(state)), state)));

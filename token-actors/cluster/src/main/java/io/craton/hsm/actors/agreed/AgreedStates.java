@@ -61,8 +61,10 @@ public final class AgreedStates implements AutoCloseable {
      */
     @SuppressWarnings("unchecked") // a number belongs to one kind
     public <S, E> AgreedState<S, E> state(AgreedKind<S, E> kind) {
-        return (AgreedState<S, E>) states.computeIfAbsent(
-                kind.number(), _ -> new AgreedState<>(kind, shards.router(), () -> consensus.lastChange(GROUP)));
+        return (AgreedState<S, E>) states.computeIfAbsent(kind.number(), _ -> {
+            String id = kind.persistenceId(consensus);
+            return new AgreedState<>(kind, shards.router(), () -> consensus.lastChange(GROUP, id));
+        });
     }
 
     /** Fails pending requests. */

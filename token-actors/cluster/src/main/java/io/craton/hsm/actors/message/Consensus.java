@@ -66,10 +66,10 @@ public interface Consensus {
     }
 
     /**
-     * A number that increases whenever this node's replica of {@code group} applies a change to persisted data. Never
-     * blocks.
+     * A number that increases whenever this node's replica of {@code group} applies a change to the data of this
+     * {@link #residentId}. Never blocks.
      */
-    long lastChange(int group);
+    long lastChange(int group, String residentId);
 
     /**
      * How often {@code group} was restored from a backup or recovered from a minority. Each time, it may have lost

@@ -135,8 +135,8 @@ class AgreedStateTest {
     void isFollowedWithoutALeaderUntilItChanges() throws Exception {
         AgreedState<Tally, Added> tally = cluster.tally("n1");
         long before = sumOn("n1");
-        // Any other write in between causes a reread.
-        await().atMost(PATIENCE).until(() -> tally.follow(PATIENCE).sum() == before && isKnownWithoutALeader(tally));
+        assertThat(tally.follow(PATIENCE).sum()).isEqualTo(before);
+        assertThat(isKnownWithoutALeader(tally)).isTrue();
         assertThat(addOne("n2")).isEqualTo(before + 1);
         assertThat(tally.follow(PATIENCE).sum()).isEqualTo(before + 1);
     }

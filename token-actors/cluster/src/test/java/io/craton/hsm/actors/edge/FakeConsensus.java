@@ -140,10 +140,8 @@ public final class FakeConsensus {
         return replicas.containsKey(node) ? !replicaOf(node, id).isEmpty() : log.last(id) > 0;
     }
 
-    private synchronized long changesOn(String node) {
-        return replicas.getOrDefault(node, log.copy()).values().stream()
-                .mapToLong(List::size)
-                .sum();
+    private synchronized long changesOn(String node, String id) {
+        return replicas.containsKey(node) ? replicaOf(node, id).size() : log.last(id);
     }
 
     private synchronized Serialization serializationOf(String node) {
@@ -247,8 +245,8 @@ public final class FakeConsensus {
         }
 
         @Override
-        public long lastChange(int group) {
-            return changesOn(node);
+        public long lastChange(int group, String residentId) {
+            return changesOn(node, residentId);
         }
 
         @Override

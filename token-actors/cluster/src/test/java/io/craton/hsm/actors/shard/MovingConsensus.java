@@ -121,7 +121,7 @@ final class MovingConsensus {
         }
 
         @Override
-        public long lastChange(int group) {
+        public long lastChange(int group, String residentId) {
             return 0;
         }
 

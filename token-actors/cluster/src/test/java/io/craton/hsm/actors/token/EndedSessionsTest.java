@@ -208,7 +208,7 @@ class EndedSessionsTest {
         }
 
         @Override
-        public long lastChange(int group) {
+        public long lastChange(int group, String residentId) {
             return 0;
         }
 
