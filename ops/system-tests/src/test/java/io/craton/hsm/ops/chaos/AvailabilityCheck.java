@@ -22,6 +22,9 @@ record AvailabilityCheck(Duration recovery, List<String> misses) {
     /** The longest wait after the recovery. A revocation may have to wait 1.7 s for the lease of a sick node. */
     static final Duration LATER_WAIT = Duration.ofSeconds(3);
 
+    /** The longest request of a healthy cluster, which writes a secret, has this many. They are added to each limit. */
+    private static final int ROUND_TRIPS = 15;
+
     /** @param time what the step counts as: the time since the start of the outage, or only its own duration */
     private record Wait(Step step, Duration time, Duration limit) {
         Duration excess() {
@@ -58,12 +61,13 @@ record AvailabilityCheck(Duration recovery, List<String> misses) {
      */
     private static Wait wait(Outage outage, Step step) {
         Duration limit = outage.limit();
+        Duration travel = outage.roundTrip().multipliedBy(ROUND_TRIPS);
         Duration waited = waited(outage, step);
         if (step.start() - outage.start() >= limit.toNanos()) {
-            return new Wait(step, waited, limit.compareTo(LATER_WAIT) < 0 ? limit : LATER_WAIT);
+            return new Wait(step, waited, travel.plus(limit.compareTo(LATER_WAIT) < 0 ? limit : LATER_WAIT));
         }
-        boolean isSlow = waited.compareTo(SLOW) > 0;
-        return new Wait(step, isSlow ? Duration.ofNanos(step.end() - outage.start()) : waited, limit);
+        boolean isSlow = waited.compareTo(SLOW.plus(travel)) > 0;
+        return new Wait(step, isSlow ? Duration.ofNanos(step.end() - outage.start()) : waited, limit.plus(travel));
     }
 
     private static Duration waited(Outage outage, Step step) {

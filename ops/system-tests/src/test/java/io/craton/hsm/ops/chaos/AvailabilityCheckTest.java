@@ -30,6 +30,17 @@ class AvailabilityCheckTest {
     }
 
     @Test
+    void allowsForTheRoundTripsBetweenDistantSites() {
+        Outage distant = new Outage(0, nanos(20_000), List.of(2, 3), Duration.ofSeconds(5), Duration.ofMillis(100));
+
+        assertThat(check(distant, step(2, 100, 6_500), step(2, 9_000, 13_500)).misses())
+                .isEmpty();
+        assertThat(check(distant, step(2, 4_900, 7_400)).misses()).isEmpty();
+        assertThat(check(distant, step(2, 100, 6_501)).misses()).hasSize(1);
+        assertThat(check(distant, step(2, 9_000, 13_501)).misses()).hasSize(1);
+    }
+
+    @Test
     void countsFromTheFaultIfANodeFirstServesFromItsCache() {
         assertThat(check(N1_IS_SICK, step(2, 100, 110), step(2, 2_000, 6_000)).misses())
                 .hasSize(1);
@@ -125,7 +136,7 @@ class AvailabilityCheckTest {
     }
 
     private static Outage outage(long end, long limit, Integer... healthy) {
-        return new Outage(0, nanos(end), List.of(healthy), Duration.ofMillis(limit));
+        return new Outage(0, nanos(end), List.of(healthy), Duration.ofMillis(limit), Duration.ZERO);
     }
 
     private static Step step(int node, long start, long end) {

@@ -85,16 +85,18 @@ final class ChaosCluster implements AutoCloseable {
     private final Map<Integer, FaultDescriptions> words = new HashMap<>();
     private final Map<Integer, StuckMethod> stuck = new HashMap<>();
     private final boolean canStick;
+    private final Duration roundTrip;
     private final Map<Integer, Process> processes = new HashMap<>();
     private final Disks disks = new Disks(node -> home(node).resolve("data"));
 
-    /** Flags of the nodes' JVMs. The heap is small, so that a hostile application soon reaches its budgets. */
     private final Map<Integer, Process> starting = new ConcurrentHashMap<>();
 
+    /** Flags of the nodes' JVMs. The heap is small, so that a hostile application soon reaches its budgets. */
     private String flags = System.getenv().getOrDefault("CRATON_NODE_JAVA_OPTS", "") + " -Xmx512m";
 
     private ChaosCluster(Path directory, Setup setup, Namespaces network) {
         this.canStick = setup.canStick();
+        this.roundTrip = setup.roundTrip();
         this.directory = directory;
         this.home = directory.resolve("c");
         this.network = network;
@@ -232,6 +234,10 @@ final class ChaosCluster implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    Duration roundTrip() {
+        return roundTrip;
     }
 
     boolean runs(int node) {

@@ -130,7 +130,7 @@ class ChaosIT {
                 misses.addAll(run.run(condition, TIME));
             }
             if (DELAY.isPositive()) {
-                misses.addAll(run.measureSites(DELAY, SEED));
+                misses.addAll(run.measureSites(SEED));
             }
             assertThat(ChaosRun.violations(probes.finish())).isEmpty();
             assertThat(misses).isEmpty();

@@ -98,7 +98,7 @@ final class Injection {
         try {
             fault.run();
         } finally {
-            outages.add(new Outage(start, System.nanoTime(), healthy, limit));
+            outages.add(new Outage(start, System.nanoTime(), healthy, limit, cluster.roundTrip()));
         }
     }
 

@@ -9,5 +9,6 @@ import java.util.List;
  * @param end when all nodes served again, or the next outage began
  * @param healthy the nodes of the healthy, connected majority; empty if there was none
  * @param limit how soon after the start these nodes must serve again
+ * @param roundTrip between sites; zero if there is only one
  */
-record Outage(long start, long end, List<Integer> healthy, Duration limit) {}
+record Outage(long start, long end, List<Integer> healthy, Duration limit, Duration roundTrip) {}

@@ -83,7 +83,7 @@ final class SteadyRun {
     }
 
     /** Measures the real round trip, the loss of each leader's site, and how long a node takes to join. */
-    List<String> measureSites(Duration roundTrip, long seed) {
+    List<String> measureSites(long seed) {
         List<Double> millis = cluster.network().roundTrips(1, cluster.all().getLast());
         double median = millis.get(millis.size() / 2);
         System.out.printf(
@@ -92,7 +92,9 @@ final class SteadyRun {
                 median,
                 millis.getFirst(),
                 millis.getLast());
-        assertThat(median).as("the measured round trip").isGreaterThan(0.9 * roundTrip.toMillis());
+        assertThat(median)
+                .as("the measured round trip")
+                .isGreaterThan(0.9 * cluster.roundTrip().toMillis());
 
         List<Target> leaders = List.of(Target.TOKEN_LEADER, Target.META_LEADER);
         Plan losses = new Plan(
