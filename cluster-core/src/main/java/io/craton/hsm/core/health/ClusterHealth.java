@@ -86,7 +86,6 @@ public final class ClusterHealth {
     /**
      * A node that reaches all nodes that this one does, and also a running node that this one has lost.
      *
-     *
      * @param steady the links that count for the lost node
      */
     Optional<String> betterConnected(Set<Link> steady) {

@@ -13,7 +13,8 @@ import org.pcollections.TreePMap;
  * Tracks the leases that a token's leader has granted in its term, and the holders that have not confirmed a
  * revocation. A revoking change is settled, and can be acknowledged, only when every other node has confirmed it or can
  * no longer hold a valid lease. A new leader does not know its predecessor's grants, so it must wait one full lease
- * duration after the last of them can have been asked for, or hear from every node. A settled change stays settled under all later leaders.
+ * duration after the last of them can have been asked for, or hear from every node. A settled change stays settled
+ * under all later leaders.
  *
  * <p>Times are on the leader's monotonic clock. Not thread-safe: one token actor owns it.
  */

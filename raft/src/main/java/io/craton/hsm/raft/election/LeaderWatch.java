@@ -147,7 +147,6 @@ public final class LeaderWatch implements ServerInterceptor {
     private static boolean refusesConnections(RaftPeer peer) {
         var address = PeerRecords.read(peer);
         try (Socket _ = Deadline.within(PROBE_TIMEOUT, it -> it.connect(address.host(), address.raftPort()))) {
-
             return false;
         } catch (IOException e) {
             return e instanceof ConnectException;

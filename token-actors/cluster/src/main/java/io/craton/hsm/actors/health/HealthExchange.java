@@ -22,8 +22,10 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 public final class HealthExchange {
     private static final String ACTOR_NAME = "health";
 
-    /** Every report of this many is padded, to find links that lose only large packets. So are those about new trouble,
-     * so that all such links of a node fail at about the same time. */
+    /**
+     * One report in this many is padded, to find links that lose only large packets. So are the reports about new
+     * trouble, so that all such links of a node fail at about the same time.
+     */
     private static final int PADDED_EVERY = 16;
 
     /** Larger than a jumbo frame. */

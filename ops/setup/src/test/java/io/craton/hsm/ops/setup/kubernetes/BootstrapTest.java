@@ -10,8 +10,10 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,6 +80,16 @@ class BootstrapTest {
             assertThat(BootstrapPort.ask(stopped, CLOSED_PORT)).isEqualTo(State.UNKNOWN);
             Member running = new Member("hsm-1", "127.0.0.1", raft.getLocalPort(), CLOSED_PORT);
             assertThat(BootstrapPort.ask(running, CLOSED_PORT)).isEqualTo(State.STARTED);
+        }
+    }
+
+    @Test
+    void givesUpOnAPodThatAcceptsAndStaysSilent() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0)) {
+            Member member = new Member("hsm-1", "127.0.0.1", CLOSED_PORT, CLOSED_PORT);
+            assertThat(CompletableFuture.supplyAsync(() -> BootstrapPort.ask(member, silent.getLocalPort())))
+                    .succeedsWithin(Duration.ofSeconds(30))
+                    .isEqualTo(State.UNKNOWN);
         }
     }
 
