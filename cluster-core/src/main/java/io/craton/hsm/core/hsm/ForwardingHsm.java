@@ -67,6 +67,11 @@ public abstract class ForwardingHsm implements HsmService {
     }
 
     @Override
+    public boolean hasSameToken(SlotId slot, long stamp) {
+        return next.hasSameToken(slot, stamp);
+    }
+
+    @Override
     public int sessions(Set<ApplicationId> applications, Set<RequestId> excluded) {
         return next.sessions(applications, excluded);
     }

@@ -71,6 +71,12 @@ public interface HsmService {
     OptionalLong leasedStamp(SlotId slot);
 
     /**
+     * Whether this node knows from its lease that the slot has the same token as at this {@link TokenView#stamp}, with
+     * the same label and policy. Changes of keys and logins do not matter for that. Never blocks.
+     */
+    boolean hasSameToken(SlotId slot, long stamp);
+
+    /**
      * Counts the sessions of these applications that this node knows of, except those opened by the requests in {@code
      * excluded}. Never blocks.
      */

@@ -43,8 +43,17 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
         ObjectHandle key();
     }
 
-    /** Refused as {@link KeyRefusal#AMBIGUOUS} if the caller sees several keys or versions with that name or ID. */
-    record Find(KeyScope scope, KeySelector selector) implements KeyRequest<Key> {}
+    /**
+     * Refused as {@link KeyRefusal#AMBIGUOUS} if the caller sees several keys or versions with that name or ID.
+     *
+     * @param isForUse the caller is about to use the key. This is faster, but the counts and schedules of a key that is
+     *     found can be out of date, and a namesake that was created since the token's stamp last changed can be missed.
+     */
+    record Find(KeyScope scope, KeySelector selector, boolean isForUse) implements KeyRequest<Key> {
+        public Find(KeyScope scope, KeySelector selector) {
+            this(scope, selector, false);
+        }
+    }
 
     /**
      * @param labelPart text that a label must contain, ignoring case, or a whole ID in hexadecimal; empty for all keys

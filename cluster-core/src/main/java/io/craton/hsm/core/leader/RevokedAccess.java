@@ -65,13 +65,10 @@ public final class RevokedAccess {
         fromStamp = fromStamp < 0 ? before.stamp() : fromStamp;
         toStamp = after.stamp();
         switch (event) {
-            case TokenEvent.TokenInitialized _, TokenEvent.TokenBlanked _, TokenEvent.Restoring _ ->
-                fromStamp = Revocation.NO_STAMP;
-            case TokenEvent.TokenConfigured it -> {
-                if (!it.policy().equals(before.policy())) {
-                    fromStamp = Revocation.NO_STAMP;
-                }
-            }
+            case TokenEvent.TokenInitialized _,
+                    TokenEvent.TokenConfigured _,
+                    TokenEvent.TokenBlanked _,
+                    TokenEvent.Restoring _ -> fromStamp = Revocation.NO_STAMP;
             case TokenEvent.ObjectChanged it -> objects.add(it.object().handle());
             case TokenEvent.ObjectDestroyed it -> objects.add(it.object());
             case TokenEvent.KeyEvent it -> objects.addAll(it.revoked());

@@ -169,13 +169,18 @@ public final class TokenLeader {
         host.confirmLeadership(leads -> resume(ticket, leads ? step : _ -> {}));
     }
 
-    /** Like {@link #whileLeading}, and also waits until the revocations that {@code shown} selects have taken effect. */
+    /**
+     * Like {@link #whileLeading}, and also waits until the revocations that {@code shown} selects have taken effect. The
+     * wait needs no second check: every later state of this leader was the latest one at some instant of the request.
+     */
     public void read(Predicate<Revocation> shown, Consumer<TokenState> step) {
-        whileLeading(now -> {
-            if (!defers(shown, _ -> read(shown, step))) {
-                step.accept(now);
-            }
-        });
+        whileLeading(now -> onceSettled(now, shown, step));
+    }
+
+    private void onceSettled(TokenState now, Predicate<Revocation> shown, Consumer<TokenState> step) {
+        if (!defers(shown, later -> onceSettled(later, shown, step))) {
+            step.accept(now);
+        }
     }
 
     /**

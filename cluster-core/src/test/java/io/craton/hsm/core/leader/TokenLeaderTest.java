@@ -33,8 +33,8 @@ class TokenLeaderTest {
     private final List<Integer> writes = new ArrayList<>();
     private final List<String> done = new ArrayList<>();
     private final Node node = new Node();
-    private final TokenLeader leader =
-            new TokenLeader(node, new Revocations(1, 0, node, node), new RequestQueue.Limits(1_024, 1_000));
+    private final Revocations revocations = new Revocations(1, 0, node, node);
+    private final TokenLeader leader = new TokenLeader(node, revocations, new RequestQueue.Limits(1_024, 1_000));
     private long nowNanos;
     private boolean leads = true;
 
@@ -162,6 +162,22 @@ class TokenLeaderTest {
 
         assertThat(done).containsExactly("unchanged");
         assertThat(leader.isIdle()).isTrue();
+    }
+
+    @Test
+    void answersAReadThatWaitedForARevocationWithoutASecondCheck() {
+        leader.recovered(STATE);
+        revocations.granted("far", 1, 1);
+        revocations.announce(Revocation.everything(2));
+        leader.execute(_ -> leader.read(Revocation::isLoss, _ -> done.add("reader")));
+        run();
+        assertThat(done).isEmpty();
+
+        leads = false;
+        revocations.confirmed("far", 2, 0);
+        run();
+
+        assertThat(done).containsExactly("reader");
     }
 
     private final class Node implements TokenLeader.Host, Revocations.Holders {

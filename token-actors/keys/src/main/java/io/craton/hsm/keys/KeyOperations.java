@@ -147,7 +147,7 @@ public final class KeyOperations {
 
     /** As {@link #key}, with any selector. It also finds aliases and other placeholders. */
     public Optional<Key> lookUp(KeySelector selector) {
-        return keys.token().key(selector, () -> keys.lookUp(selector));
+        return keys.token().key(selector, () -> keys.lookUp(selector, true));
     }
 
     /**

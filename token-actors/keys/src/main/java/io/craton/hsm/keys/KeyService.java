@@ -127,8 +127,13 @@ public final class KeyService {
 
     /** As {@link #find}, but empty if there is no such key. */
     public Optional<Key> lookUp(KeySelector selector) {
+        return lookUp(selector, false);
+    }
+
+    /** @param isForUse see {@link KeyRequest.Find} */
+    Optional<Key> lookUp(KeySelector selector, boolean isForUse) {
         try {
-            return Optional.of(token.ask(new KeyRequest.Find(token.scope(), selector)));
+            return Optional.of(token.ask(new KeyRequest.Find(token.scope(), selector, isForUse)));
         } catch (Refusal refusal) {
             if (refusal.kind() == ProblemKind.AMBIGUOUS_NAME) {
                 throw KeyScan.ambiguous(this, selector);

@@ -30,8 +30,10 @@ final class ResidentSession {
     private final HsmService hsm;
     private final ApplicationId application;
     private final SessionHandle handle;
-    private final TokenView atLogin;
     private final KeyNameCache names;
+
+    /** The latest view. It has the label and the device that the token had at the login. */
+    private volatile TokenView token;
 
     /** The leased stamp at which the session was last found open, under its label. Stamps are not negative. */
     private volatile long checkedStamp = -1;
@@ -51,7 +53,7 @@ final class ResidentSession {
             KeyNameCache names,
             long deadlineNanos) {
         this.hsm = hsm;
-        this.atLogin = token;
+        this.token = token;
         this.names = names;
         this.application = hsm.admit(peer).application();
         try {
@@ -76,8 +78,8 @@ final class ResidentSession {
     }
 
     /**
-     * False if the token has closed the session or has another label, or if the principal has lost the slot. The token
-     * is asked only after its stamp has changed, or while this node has no lease.
+     * False if the token has closed the session or has another label, or if the principal has lost the slot. The leader
+     * is asked only after this session's login or the token itself has changed, or while this node has no lease.
      */
     boolean isOpen(Principal principal, long deadlineNanos) {
         if (!principal.policy().sees(handle.slot())) {
@@ -92,9 +94,12 @@ final class ResidentSession {
             return false;
         }
         Refusal.valueOf(view);
-        TokenView token = Refusal.valueOf(ask(principal, deadlineNanos, new HsmRequest.GetToken(handle.slot())));
-        if (!token.label().equals(atLogin.label())) {
-            return false;
+        if (!hsm.hasSameToken(token.slot(), token.stamp())) {
+            TokenView now = Refusal.valueOf(ask(principal, deadlineNanos, new HsmRequest.GetToken(handle.slot())));
+            if (!now.label().equals(token.label())) {
+                return false;
+            }
+            token = now;
         }
         stamp.ifPresent(it -> checkedStamp = it);
         return true;
@@ -121,7 +126,7 @@ final class ResidentSession {
 
             @Override
             public Optional<TokenView> tokenAtLogin() {
-                return Optional.of(atLogin);
+                return Optional.of(token);
             }
 
             @Override

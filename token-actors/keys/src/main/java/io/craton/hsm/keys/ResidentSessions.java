@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -126,7 +125,7 @@ public final class ResidentSessions {
     }
 
     private boolean isUnchanged(TokenView token) {
-        return hsm.leasedStamp(token.slot()).equals(OptionalLong.of(token.stamp()));
+        return hsm.hasSameToken(token.slot(), token.stamp());
     }
 
     /**

@@ -106,6 +106,21 @@ class ResidentSessionsTest {
     }
 
     @Test
+    void looksUpOnlyTheNameAgainAfterAnotherKeyWasDestroyed() {
+        // A renewal that overtakes the revocation makes a node drop everything, so a round can need more.
+        await().atMost(Duration.ofMinutes(1)).pollInSameThread().untilAsserted(() -> {
+            warmUp();
+            token.at("n1").destroy(token.generate("short-lived", "aes"), true);
+            token.requests.clear();
+
+            assertThat(defaultToken("n2")).contains("demo");
+            sign("n2");
+
+            assertThat(token.requests).containsExactly("GetSession", "Find", "Sign");
+        });
+    }
+
+    @Test
     void seesARotationThatItMissedWhileItWasCutOff() {
         warmUp();
         cluster.cut("n3");

@@ -189,6 +189,11 @@ final class EdgeService implements HsmService {
     }
 
     @Override
+    public boolean hasSameToken(SlotId slot, long stamp) {
+        return registry.isKnownSlot(slot) && registry.token(slot).isSameTokenAsAt(stamp);
+    }
+
+    @Override
     public int sessions(Set<ApplicationId> applications, Set<RequestId> excluded) {
         return registry.residencies().count(applications, excluded);
     }

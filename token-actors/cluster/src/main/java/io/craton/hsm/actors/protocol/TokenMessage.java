@@ -5,7 +5,6 @@ import io.craton.hsm.actors.shard.Askable;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.device.LedgerCommand;
-import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.OwnerId;
@@ -247,10 +246,10 @@ public sealed interface TokenMessage extends ClusterMessage {
     /** Answered with {@link TokenReply.KeysRead}. */
     record AskAboutKeys(Requester by, KeyQuestion query, ActorRef<TokenReply> replyTo) implements Question {}
 
-    /** Answered with {@link TokenReply.LookedUp} if a session finds one object, and otherwise like its {@link #search}. */
-    record LookUp(Requester by, Octets term, ActorRef<TokenReply> replyTo) implements Question {
-        public AskAboutKeys search() {
-            return new AskAboutKeys(by, new KeyQuestion.Search(term, FoundObjects.START), replyTo);
+    /** Answered with {@link TokenReply.LookedUp} if a session finds one key, and otherwise like its {@link #plain} form. */
+    record LookUp(Requester by, KeyQuestion query, ActorRef<TokenReply> replyTo) implements Question {
+        public AskAboutKeys plain() {
+            return new AskAboutKeys(by, query, replyTo);
         }
     }
 

@@ -19,7 +19,6 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyQuestion;
-import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.lease.SearchGrant;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
@@ -116,8 +115,8 @@ public sealed interface TokenReply extends ClusterMessage {
 
     record KeysRead(KeyQuestion.Answer answer) implements TokenReply {}
 
-    /** Sent without a leadership check, so the page is valid only under a lease that covers the object. */
-    record LookedUp(SearchPage page, LeasedObject object) implements TokenReply {}
+    /** Sent without a leadership check, so the answer is valid only under a lease that covers the object. */
+    record LookedUp(KeyQuestion.Answer answer, LeasedObject object) implements TokenReply {}
 
     record Inspected(TokenDetails token) implements TokenReply {}
 

@@ -64,7 +64,6 @@ final class TokenReader {
     private final Supplier<KeyClock> clock;
 
     TokenReader(long term, ObjectVault vault, Revocations revocations, Supplier<KeyClock> clock) {
-
         this.term = term;
         this.vault = vault;
         this.revocations = revocations;
@@ -253,18 +252,24 @@ final class TokenReader {
                 scan.step(vault.keys(state)).map(due -> new TokenReply.KeysRead(new KeyQuestion.DueListed(due)));
     }
 
-    /** Empty unless exactly one object is found. */
+    /** Empty unless exactly one key is found. */
     Optional<TokenReply> lookUp(TokenState state, TokenMessage.LookUp it, Requester.InSession by) {
-        if (!(keys(state, it.search()) instanceof TokenReply.KeysRead(KeyQuestion.Searched(SearchPage page)))
-                || !page.isLast()
-                || page.hits().size() != 1) {
-            return Optional.empty();
-        }
-        ObjectHandle hit = page.hits().getFirst().key().selected();
-        TokenReply reply = object(state, by.application(), by.handle(), hit, false, TokenReader::isLeasable);
-        return reply instanceof TokenReply.LeasedObject object
-                ? Optional.of(new TokenReply.LookedUp(page, object))
-                : Optional.empty();
+        KeyQuestion.Answer answer = new KeyViews(vault.keys(state), it.by(), clock()).answer(it.query());
+        return onlyKey(answer)
+                .map(key ->
+                        object(state, by.application(), by.handle(), key.selected(), false, TokenReader::isLeasable))
+                .filter(TokenReply.LeasedObject.class::isInstance)
+                .map(object -> new TokenReply.LookedUp(answer, (TokenReply.LeasedObject) object));
+    }
+
+    private static Optional<Key> onlyKey(KeyQuestion.Answer answer) {
+        return switch (answer) {
+            case KeyQuestion.Found(Key key) -> Optional.of(key);
+            case KeyQuestion.Searched(SearchPage page)
+            when page.isLast() && page.hits().size() == 1 ->
+                Optional.of(page.hits().getFirst().key());
+            case KeyQuestion.Answer _ -> Optional.empty();
+        };
     }
 
     /** @param state includes the change */

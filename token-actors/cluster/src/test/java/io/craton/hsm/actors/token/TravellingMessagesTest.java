@@ -400,7 +400,7 @@ class TravellingMessagesTest {
                 new TokenMessage.TakeIndex(OBJECT, replyTo),
                 new TokenMessage.StatefulSigning(Optional.of(true), replyTo),
                 new TokenMessage.ReadLimits(OBJECT, replyTo),
-                new TokenMessage.LookUp(REQUESTER, BLOB, replyTo),
+                new TokenMessage.LookUp(REQUESTER, new KeyQuestion.Search(BLOB, OBJECT), replyTo),
                 new TokenMessage.RenewLease("n2", "n2/0011", 9, replyTo),
                 new TokenMessage.DescribeToken(replyTo),
                 new TokenMessage.ChangeKey(
@@ -473,7 +473,7 @@ class TravellingMessagesTest {
                 new TokenReply.LeasedKeyState(OBJECT, KeyValidity.UNRESTRICTED, true, 3, 4),
                 new TokenReply.SealedAgain(3),
                 new TokenReply.LookedUp(
-                        new SearchPage(List.of(), OBJECT, true),
+                        new KeyQuestion.Searched(new SearchPage(List.of(), OBJECT, true)),
                         new TokenReply.LeasedObject(
                                 OBJECT,
                                 false,

@@ -36,6 +36,7 @@ enum ApplicationService {
             "mechanisms",
             "stamp",
             "leasedStamp",
+            "hasSameToken",
             "ListTokens",
             "GetToken"),
     SESSIONS(

@@ -125,11 +125,12 @@ public final class KeyRequestHandler {
 
     private Outcome<?> dispatch(Call call, KeyScope scope, KeyRequest<?> request) {
         return switch (request) {
-            case KeyRequest.Find it -> find(call, scope, it.selector());
+            case KeyRequest.Find it -> find(call, it);
             case KeyRequest.ListPage it -> list(call, it);
             case KeyRequest.ListObjects it -> objects(call, scope, it.query());
-            case KeyRequest.Search it -> search(call, scope, it.term(), it.after());
-            case KeyRequest.LookUp it -> lookUp(call, scope, it.term());
+            case KeyRequest.Search it -> search(call, scope, new KeyQuestion.Search(it.term(), it.after()), false);
+            case KeyRequest.LookUp it ->
+                search(call, scope, new KeyQuestion.Search(it.term(), FoundObjects.START), true);
             case KeyRequest.ReadState it -> state(call, scope, it.key());
             case KeyRequest.ReadLimits it -> limits(call, scope, it.part());
             case KeyRequest.ListDue it ->
@@ -189,22 +190,28 @@ public final class KeyRequestHandler {
                 call, request, device, drafts -> placement.place(call, request.session(), drafts, request.creation()));
     }
 
-    private Outcome<Key> find(Call call, KeyScope scope, KeySelector selector) {
-        int length = switch (selector) {
+    private Outcome<Key> find(Call call, KeyRequest.Find request) {
+        int length = switch (request.selector()) {
             case KeySelector.Named it -> it.name().length();
             case KeySelector.WithId it -> it.id().length();
             case KeySelector.WithUid it -> it.uid().length();
             case KeySelector.WithPermanentName it -> it.name().length();
             case KeySelector.WithHandle _ -> 0;
         };
-        return length > MAX_TEXT
-                ? Outcome.refused(KeyRefusal.NO_SUCH_KEY)
-                : ask(call, scope, new KeyQuestion.Find(selector), KeyQuestion.Found.class)
-                        .map(found -> named(call, found.key()));
+        if (length > MAX_TEXT) {
+            return Outcome.refused(KeyRefusal.NO_SUCH_KEY);
+        }
+        KeyQuestion question = new KeyQuestion.Find(request.selector());
+        return as(KeyQuestion.Found.class, lookUp(call, request.scope(), question, request.isForUse()))
+                .map(found -> named(call, found.key()));
     }
 
     private Outcome<Key> find(Call call, KeyRequest.Changing request) {
-        return find(call, request.scope(), new KeySelector.WithHandle(request.key()));
+        return find(call, request.scope(), request.key());
+    }
+
+    private Outcome<Key> find(Call call, KeyScope scope, ObjectHandle part) {
+        return find(call, new KeyRequest.Find(scope, new KeySelector.WithHandle(part)));
     }
 
     /** Notes the names of a key for the audit log. */
@@ -217,25 +224,26 @@ public final class KeyRequestHandler {
         return key;
     }
 
-    private Outcome<SearchPage> search(Call call, KeyScope scope, Octets term, ObjectHandle after) {
-        return term.length() > MAX_TEXT
+    private Outcome<SearchPage> search(Call call, KeyScope scope, KeyQuestion.Search question, boolean isForUse) {
+        return question.term().length() > MAX_TEXT
                 ? Outcome.refused(Fault.ARGUMENTS_BAD)
-                : ask(call, scope, new KeyQuestion.Search(term, after), KeyQuestion.Searched.class)
+                : as(KeyQuestion.Searched.class, lookUp(call, scope, question, isForUse))
                         .map(KeyQuestion.Searched::page);
     }
 
-    private Outcome<SearchPage> lookUp(Call call, KeyScope scope, Octets term) {
+    /** Under a lease, a key that is about to be used needs no leadership check, and comes with its object. */
+    private Outcome<KeyQuestion.Answer> lookUp(Call call, KeyScope scope, KeyQuestion question, boolean isForUse) {
         EdgeToken token = registry.token(scope.slot());
-        if (term.length() > MAX_TEXT || !token.isLeased()) {
-            return search(call, scope, term, FoundObjects.START);
+        if (!isForUse || !token.isLeased()) {
+            return ask(call, scope, question);
         }
         Requester by = requester(call, scope);
-        return send(call, scope, to -> new TokenMessage.LookUp(by, term, to), TokenReply.class)
+        return send(call, scope, to -> new TokenMessage.LookUp(by, question, to), TokenReply.class)
                 .flatMap(reply -> switch (reply) {
                     case TokenReply.LookedUp it
-                    when token.storeIfLeased(call.application(), it) -> Outcome.done(it.page());
-                    case TokenReply.KeysRead(KeyQuestion.Searched(SearchPage page)) -> Outcome.done(page);
-                    case TokenReply _ -> search(call, scope, term, FoundObjects.START);
+                    when token.storeIfLeased(call.application(), it) -> Outcome.done(it.answer());
+                    case TokenReply.KeysRead it -> Outcome.done(it.answer());
+                    case TokenReply _ -> ask(call, scope, question);
                 });
     }
 
@@ -343,8 +351,8 @@ public final class KeyRequestHandler {
 
     private Outcome<?> mayFollow(Call call, KeyRequest.Unwrap request) {
         return request.predecessor()
-                .<Outcome<?>>map(it -> find(call, request.scope(), new KeySelector.WithHandle(it.key()))
-                        .flatMap(key -> mayFollow(call, request.scope(), key)))
+                .<Outcome<?>>map(it ->
+                        find(call, request.scope(), it.key()).flatMap(key -> mayFollow(call, request.scope(), key)))
                 .orElse(Outcome.OK);
     }
 
@@ -355,7 +363,7 @@ public final class KeyRequestHandler {
             return placement.place(call, request.session(), drafts, request.creation());
         }
         Optional<Octets> publicKey = drafts.getFirst().attributes().bytes(AttributeType.PUBLIC_KEY_INFO);
-        return find(call, request.scope(), new KeySelector.WithHandle(after.key()))
+        return find(call, request.scope(), after.key())
                 .flatMap(key -> publicKey.equals(Optional.of(key.main().bytes(AttributeType.PUBLIC_KEY_INFO)))
                         ? repeated(key, drafts.getFirst())
                         : addVersion(call, request, after, drafts).map(KeyChangeResult::objects));
@@ -445,8 +453,12 @@ public final class KeyRequestHandler {
 
     private <A extends KeyQuestion.Answer> Outcome<A> ask(
             Call call, KeyScope scope, KeyQuestion query, Class<A> expected) {
-        return ask(call, scope, query)
-                .flatMap(answer -> expected.isInstance(answer) ? Outcome.done(expected.cast(answer)) : refused(answer));
+        return as(expected, ask(call, scope, query));
+    }
+
+    private static <A extends KeyQuestion.Answer> Outcome<A> as(Class<A> expected, Outcome<KeyQuestion.Answer> asked) {
+        return asked.flatMap(
+                answer -> expected.isInstance(answer) ? Outcome.done(expected.cast(answer)) : refused(answer));
     }
 
     private static <T> Outcome<T> refused(KeyQuestion.Answer answer) {
@@ -469,7 +481,6 @@ public final class KeyRequestHandler {
         }
         return switch (reply) {
             case TokenReply.Refusal refusal -> refusal.outcome();
-
             case TokenReply other -> Outcome.done(expected.cast(other));
         };
     }

@@ -57,6 +57,9 @@ public final class EdgeToken {
     /** Comes with every renewal. A change of the policy revokes everything, which clears it. */
     private volatile @Nullable TokenPolicy policy;
 
+    /** The stamp at which everything was last dropped. Replacing, relabelling or configuring the token causes that. */
+    private volatile long clearedStamp;
+
     private volatile long settledStamp;
 
     private volatile Optional<DeviceBinding> device = Optional.empty();
@@ -114,6 +117,11 @@ public final class EdgeToken {
 
     public boolean isLeased() {
         return lease.isValidAt(System.nanoTime());
+    }
+
+    /** Whether the token certainly has the label and policy that it had at a stamp. The lease is checked first. */
+    public boolean isSameTokenAsAt(long stamp) {
+        return isLeased() && clearedStamp <= stamp;
     }
 
     /** The object, if this node may use it for {@code application} now. */
@@ -256,6 +264,7 @@ public final class EdgeToken {
             logins.clear();
             originals.clear();
             policy = null;
+            clearedStamp = revision.lease().stamp();
         } else if (revision.entries() == Entries.DROP_NAMED) {
             namedApplications.forEach(logins::remove);
             namedObjects.forEach(originals::remove);

@@ -12,6 +12,7 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.object.Attributes;
@@ -86,7 +87,7 @@ class EdgeTokenTest {
         return token.storeIfLeased(
                 APPLICATION,
                 new TokenReply.LookedUp(
-                        new SearchPage(List.of(), object, true),
+                        new KeyQuestion.Searched(new SearchPage(List.of(), object, true)),
                         new TokenReply.LeasedObject(
                                 object,
                                 false,
