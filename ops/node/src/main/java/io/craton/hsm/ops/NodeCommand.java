@@ -38,9 +38,6 @@ final class NodeCommand extends ConfiguredCommand {
     private static final Logger RAFT_CHANNELS =
             Logger.getLogger("org.apache.ratis.thirdparty.io.grpc.internal.ManagedChannelImpl");
 
-    /** Prints a stack trace for every malformed stream at the operators' gRPC port, which anyone can send. */
-    private static final Logger GRPC_TRANSPORT = Logger.getLogger("io.grpc.netty.shaded.io.grpc.netty");
-
     @Option(names = "--check", description = "Check the configuration, report any problems and exit.")
     private boolean check;
 
@@ -60,7 +57,6 @@ final class NodeCommand extends ConfiguredCommand {
         // Limit libraries that bypass SLF4J to warnings, like all other libraries.
         Logger.getLogger("").setLevel(Level.WARNING);
         RAFT_CHANNELS.setLevel(Level.SEVERE);
-        GRPC_TRANSPORT.setLevel(Level.SEVERE);
         try {
             ProcessHardening.apply();
         } catch (HardeningException e) {

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.grpc;
 
+import com.google.protobuf.MessageLite;
 import io.craton.hsm.core.tls.OpenConnections;
 import io.craton.hsm.ops.http.CallerGate;
 import io.craton.hsm.ops.http.RouteCaller.UnauthenticatedCaller;
@@ -7,11 +8,13 @@ import io.craton.hsm.ops.http.SessionGate;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Contexts;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.Status;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -20,8 +23,14 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
-/** Stores the address and credentials of each caller in the call's context, and identifies a connection that shows a valid sign-in token. Thread-safe. */
+/**
+ * Stores the address and credentials of each caller in the call's context, identifies a connection that shows a valid
+ * sign-in token, and refuses long messages from strangers. Thread-safe.
+ */
 final class Callers implements ServerInterceptor {
+    /** Enough for health checks and reflection. A parsed message can take a hundred times its length on the heap. */
+    static final int MAX_STRANGER_MESSAGE_BYTES = 512;
+
     private static final Context.Key<UnauthenticatedCaller> CALLER = Context.key("caller");
     private static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
@@ -44,13 +53,55 @@ final class Callers implements ServerInterceptor {
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         UnauthenticatedCaller caller = new UnauthenticatedCaller(
                 source(call), chain(call.getAttributes()), Optional.ofNullable(headers.get(AUTHORIZATION)));
-        if (caller.chain().isEmpty()
-                && caller.authorization().isPresent()
-                && call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress peer
-                && gate.look(caller.chain(), caller.authorization()) instanceof CallerGate.Decision.Known) {
+        boolean isIdentified = identify(call, caller);
+        ServerCall.Listener<Q> listener =
+                Contexts.interceptCall(Context.current().withValue(CALLER, caller), call, headers, next);
+        return isIdentified ? listener : new StrangerListener<>(call, listener);
+    }
+
+    /** Whether the caller has a certificate or a valid sign-in token. */
+    private boolean identify(ServerCall<?, ?> call, UnauthenticatedCaller caller) {
+        if (!caller.chain().isEmpty()) {
+            return true;
+        }
+        boolean isSignedIn = caller.authorization().isPresent()
+                && gate.look(caller.chain(), caller.authorization()) instanceof CallerGate.Decision.Known;
+        if (isSignedIn && call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress peer) {
             var _ = open.identified(peer);
         }
-        return Contexts.interceptCall(Context.current().withValue(CALLER, caller), call, headers, next);
+        return isSignedIn;
+    }
+
+    private static final class StrangerListener<Q> extends SimpleForwardingServerCallListener<Q> {
+        private final ServerCall<Q, ?> call;
+        private boolean isRefused;
+
+        StrangerListener(ServerCall<Q, ?> call, ServerCall.Listener<Q> next) {
+            super(next);
+            this.call = call;
+        }
+
+        @Override
+        public void onMessage(Q message) {
+            if (isRefused) {
+                return;
+            }
+            isRefused = ((MessageLite) message).getSerializedSize() > MAX_STRANGER_MESSAGE_BYTES;
+            if (isRefused) {
+                call.close(
+                        Status.UNAUTHENTICATED.withDescription("A request of this length needs a valid credential."),
+                        new Metadata());
+            } else {
+                super.onMessage(message);
+            }
+        }
+
+        @Override
+        public void onHalfClose() {
+            if (!isRefused) {
+                super.onHalfClose();
+            }
+        }
     }
 
     private static String source(ServerCall<?, ?> call) {

@@ -9,9 +9,12 @@ import io.craton.hsm.ops.listener.ListenerSettings;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
 import io.grpc.Attributes;
+import io.grpc.Codec;
+import io.grpc.DecompressorRegistry;
 import io.grpc.Grpc;
 import io.grpc.Server;
 import io.grpc.ServerTransportFilter;
+import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
@@ -29,6 +32,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 
 /**
  * The gRPC listener for operators. It uses the JDK's TLS 1.3 with the certificate of the administration API, and runs
@@ -59,6 +64,11 @@ public final class GrpcListener implements AutoCloseable {
     private static final int RESETS_SECONDS = 30;
     private static final Duration STOP = Duration.ofSeconds(2);
 
+    /** Held here, like the next one, or it would lose its settings. */
+    private static final Logger TRANSPORT_LOG = Logger.getLogger("io.grpc.netty.shaded.io.grpc.netty");
+
+    private static final Logger CALL_LOG = Logger.getLogger("io.grpc.internal.SerializingExecutor");
+
     private final Streams streams = new Streams();
     private final OpenConnections open = OpenConnections.ofOperators();
     private final HealthReporter health;
@@ -74,7 +84,6 @@ public final class GrpcListener implements AutoCloseable {
             NodeAccess node,
             List<Route<?, ?>> routes,
             Duration maxFollowDuration) {
-
         List<Route<?, ?>> all = new ArrayList<>(routes);
         all.add(AuditSubscription.route(node));
         RouteForwarder forwarder = new RouteForwarder(new RouteCaller(all, trail, gate));
@@ -123,6 +132,9 @@ public final class GrpcListener implements AutoCloseable {
             List<Route<?, ?>> routes,
             Duration maxFollowDuration)
             throws IOException {
+        // gRPC prints a stack trace for every malformed stream or message, and anyone can send those.
+        TRANSPORT_LOG.setLevel(Level.SEVERE);
+        CALL_LOG.setFilter(entry -> !(entry.getThrown() instanceof StatusRuntimeException));
         GrpcListener listener =
                 new GrpcListener(settings, tls(settings.tls()), gate, trail, node, routes, maxFollowDuration);
         try {
@@ -136,6 +148,8 @@ public final class GrpcListener implements AutoCloseable {
 
     private static NettyServerBuilder limited(NettyServerBuilder builder) {
         return builder.maxInboundMessageSize(MAX_MESSAGE_BYTES)
+                // A connection is charged for the bytes that it sends, and not for what they would inflate to.
+                .decompressorRegistry(DecompressorRegistry.emptyInstance().with(Codec.Identity.NONE, false))
                 .maxInboundMetadataSize(MAX_METADATA_BYTES)
                 .maxConcurrentCallsPerConnection(MAX_CALLS_PER_CONNECTION)
                 .maxRstFramesPerWindow(MAX_RESETS, RESETS_SECONDS)

@@ -228,6 +228,22 @@ class GrpcListenerTest {
         assertThat(search(longest + "x")).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
     }
 
+    @Test
+    void acceptsOnlyShortMessagesFromStrangers() {
+        String longest = "x".repeat(Callers.MAX_STRANGER_MESSAGE_BYTES - 3);
+
+        assertThatThrownBy(() -> health(node.anonymous(), longest)).hasMessageStartingWith("NOT_FOUND");
+        assertThatThrownBy(() -> health(node.anonymous(), longest + "x")).hasMessageStartingWith("UNAUTHENTICATED");
+    }
+
+    @Test
+    void refusesCompressedMessages() {
+        assertThatThrownBy(() -> HealthGrpc.newBlockingStub(node.anonymous())
+                        .withCompression("gzip")
+                        .check(HealthCheckRequest.newBuilder().setService("x").build()))
+                .hasMessageStartingWith("UNIMPLEMENTED");
+    }
+
     private Socket connect() throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.listener.port());
         socket.setSoTimeout((int) PATIENCE.toMillis());
