@@ -8,6 +8,7 @@ import java.rmi.NoSuchObjectException;
 import java.rmi.registry.LocateRegistry;
 import java.rmi.registry.Registry;
 import java.rmi.server.UnicastRemoteObject;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import javax.management.Notification;
@@ -37,6 +38,8 @@ public final class JmxServer implements AutoCloseable {
                     + "javax.management.*;javax.management.openmbean.*;javax.management.remote.*;"
                     + "java.rmi.MarshalledObject;java.rmi.server.*;java.rmi.dgc.*;!*";
 
+    private static final Duration LEASE = Duration.ofMinutes(1);
+
     private final RMIConnectorServer connector;
     private final Registry registry;
     private final PeerSockets sockets;
@@ -64,6 +67,8 @@ public final class JmxServer implements AutoCloseable {
         // Put this host into the stubs, and turn off the hourly full collection that RMI's distributed GC triggers.
         System.setProperty("java.rmi.server.hostname", advertisedHost);
         System.setProperty("sun.rmi.dgc.server.gcInterval", String.valueOf(Long.MAX_VALUE - 1));
+        // Anyone can take a lease of that GC. With the pause in PeerSocket, this bounds their number.
+        System.setProperty("java.rmi.dgc.leaseValue", String.valueOf(LEASE.toMillis()));
         PeerSockets sockets = new PeerSockets(InetAddress.getByName(settings.host()), settings.tls(), passwords);
         SslRMIClientSocketFactory clients = new SslRMIClientSocketFactory();
         Registry registry;

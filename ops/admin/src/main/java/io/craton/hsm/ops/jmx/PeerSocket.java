@@ -10,7 +10,9 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSocket;
@@ -23,12 +25,18 @@ final class PeerSocket extends Socket {
 
     private static final int MAX_SILENCE_MILLIS = 60_000;
 
+    /** Before each response to a client that has shown no credential. Its calls can leave small leases behind. */
+    private static final Duration STRANGER_PAUSE = Duration.ofMillis(50);
+
     private final SSLSocket tls;
     private final Runnable identified;
     private final Runnable closed;
 
     /** Bytes read since the last response. Used only by the connection's thread. */
     private int callBytes;
+
+    /** Used only by the connection's thread. */
+    private boolean isIdentified;
 
     /** Null until the handshake. Used only by the connection's thread. */
     private @Nullable Peer peer;
@@ -66,13 +74,18 @@ final class PeerSocket extends Socket {
         Peer known = peer;
         if (known == null) {
             tls.startHandshake();
-            known = new Peer(chain(), tls.getInetAddress(), identified);
+            known = new Peer(chain(), tls.getInetAddress(), this::markIdentified);
             peer = known;
             if (!known.chain().isEmpty()) {
-                identified.run();
+                markIdentified();
             }
         }
         Peer.serve(known);
+    }
+
+    private void markIdentified() {
+        isIdentified = true;
+        identified.run();
     }
 
     private List<X509Certificate> chain() {
@@ -101,6 +114,9 @@ final class PeerSocket extends Socket {
         return new FilterOutputStream(tls.getOutputStream()) {
             @Override
             public void write(byte[] bytes, int offset, int length) throws IOException {
+                if (!isIdentified) {
+                    LockSupport.parkNanos(STRANGER_PAUSE.toNanos());
+                }
                 callBytes = 0;
                 out.write(bytes, offset, length);
             }
