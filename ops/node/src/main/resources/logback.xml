@@ -14,6 +14,9 @@
   <logger name="org.apache.ratis.grpc.server" level="ERROR"/>
   <!-- Anyone could fill the log by disconnecting during a response. HttpsServer reports the failures of handlers. -->
   <logger name="io.javalin" level="OFF"/>
+  <!-- These repeat what a malformed request contains. Its sender gets the error. -->
+  <logger name="org.eclipse.jetty.http" level="ERROR"/>
+  <logger name="org.eclipse.jetty.util.HostPort" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="OUT"/>
     <appender-ref ref="RECENT"/>

@@ -131,7 +131,7 @@ public final class ApiListener implements AutoCloseable {
                 chain(context.req()),
                 Optional.ofNullable(context.header("Authorization")),
                 BrowserOrigin.isForeign(context.req()),
-                Optional.ofNullable(context.contentType()),
+                Optional.ofNullable(context.header("Content-Type")),
                 Optional.ofNullable(context.header("Idempotency-Key"))
                         .map(key -> IdempotencyKey.of(key, context.header("Idempotency-Attempt"))),
                 context.pathParamMap(),
