@@ -88,6 +88,8 @@ final class RatisConfiguration {
         RaftServerConfigKeys.LeaderElection.setPreVote(p, true);
         // Leaders survive shorter pauses of the process, unless another leader was elected in the meantime.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(p, millis(ElectionTimeouts.LONGEST.toMillis()));
+        // By default, Ratis shuts down after a pause of a minute, which would look like a failed disk.
+        RaftServerConfigKeys.setCloseThreshold(p, TimeDuration.valueOf(3_650, TimeUnit.DAYS));
         RaftServerConfigKeys.Rpc.setSlownessTimeout(p, TimeDuration.valueOf(60, TimeUnit.SECONDS));
         // Generous, because a new node has just started on a machine that may be busy, and a failed addition drops
         // followers (see GroupReplica.stepDownIfFollowersAreDropped). Shorter than the timeout of an operator's
