@@ -59,7 +59,8 @@ final class ClusterChecks {
                 ? Optional.of(shared(
                         AlertKind.NO_FAULT_TOLERANCE,
                         cluster.name(),
-                        "Only " + (voters / 2 + 1) + " of " + voters + " nodes count towards the quorum."))
+                        "The quorum needs " + (voters / 2 + 1) + " of " + voters
+                                + " nodes, and no further node is healthy."))
                 : Optional.empty();
     }
 

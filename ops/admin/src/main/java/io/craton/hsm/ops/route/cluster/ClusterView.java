@@ -210,23 +210,27 @@ public record ClusterView(
                         .toList();
     }
 
-    /** The tolerance is the number of healthy voters beyond a majority, in the group that has the fewest. */
-    private static FailureTolerance tolerance(
-            List<Set<String>> voters, List<NodeDescription> described, List<Group> groups) {
-        Set<String> healthy = described.stream()
-                .filter(node -> !node.recovering() && node.groups().stream().allMatch(NodeDescription.Group::alive))
-                .map(NodeDescription::node)
-                .collect(Collectors.toUnmodifiableSet());
-        int tolerated = voters.stream()
-                .mapToInt(of -> (int) of.stream().filter(healthy::contains).count() - (of.size() / 2 + 1))
+    /** How many of the nodes are voters beyond a majority, in the group that has the fewest. */
+    private static int beyondMajority(List<Set<String>> voters, Stream<NodeDescription> nodes) {
+        Set<String> names = nodes.map(NodeDescription::node).collect(Collectors.toUnmodifiableSet());
+        return voters.stream()
+                .mapToInt(of -> (int) of.stream().filter(names::contains).count() - (of.size() / 2 + 1))
                 .min()
                 .orElseThrow();
-        if (tolerated < 0) {
+    }
+
+    /** A node that responds but does not serve is no reserve: its disk may hang, or its Raft port may be blocked. */
+    private static FailureTolerance tolerance(
+            List<Set<String>> voters, List<NodeDescription> described, List<Group> groups) {
+        List<NodeDescription> running = described.stream()
+                .filter(node -> !node.recovering() && node.groups().stream().allMatch(NodeDescription.Group::alive))
+                .toList();
+        int spare = beyondMajority(voters, running.stream());
+        if (spare < 0) {
             return new FailureTolerance(
-                    false,
-                    tolerated,
-                    "too few nodes respond; the cluster needs " + -tolerated + " more to accept changes");
+                    false, spare, "too few nodes respond; the cluster needs " + -spare + " more to accept changes");
         }
+        int tolerated = Math.max(0, beyondMajority(voters, running.stream().filter(NodeDescription::serving)));
         List<String> leaderless = groups.stream()
                 .filter(group -> group.leader() == null)
                 .map(Group::name)

@@ -40,6 +40,17 @@ class ClusterViewTest {
     }
 
     @Test
+    void doesNotCountANodeThatAnswersButDoesNotServe() {
+        ClusterView view = view(
+                described("n1", Role.LEADER, 10),
+                described("n2", Role.FOLLOWER, 4, false),
+                described("n3", Role.FOLLOWER, 10));
+
+        assertThat(view.failureTolerance())
+                .isEqualTo(new ClusterView.FailureTolerance(true, 0, "no further node may fail"));
+    }
+
+    @Test
     void doesNotCountANodeThatLostItsDiskUntilItHasRecovered() {
         ClusterView view = view(
                 described("n1", Role.LEADER, 10),
@@ -93,13 +104,17 @@ class ClusterViewTest {
     }
 
     private static NodeAnswer described(String node, Role role, long applied) {
+        return described(node, role, applied, true);
+    }
+
+    private static NodeAnswer described(String node, Role role, long applied, boolean isServing) {
         return new NodeAnswer.Described(
                 new NodeDescription(
                         node,
                         "1",
                         new NodeDescription.Levels(2, 2),
                         5,
-                        true,
+                        isServing,
                         false,
                         List.of(new NodeDescription.Group("g1", role, 3, Optional.empty(), applied, applied, true)),
                         List.of(),
