@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +79,29 @@ public final class AdminClient {
         try (RequestBody empty = new RequestBody()) {
             return send(operation, empty, pathValues);
         }
+    }
+
+    /**
+     * Reads from one node after another until a response is wanted, and stays with that node. A node that is cut off
+     * cannot tell whether the others have a quorum. Returns the first response if none is wanted.
+     */
+    public JsonNode readPreferring(AdminOperation operation, Predicate<JsonNode> isWanted) throws CliException {
+        JsonNode response = call(operation);
+        if (isWanted.test(response)) {
+            return response;
+        }
+        for (int other = preferred + 1; other < endpoints.size(); other++) {
+            try {
+                JsonNode next = new AdminClient(endpoints.get(other), transport).call(operation);
+                if (isWanted.test(next)) {
+                    preferred = other;
+                    return next;
+                }
+            } catch (CliException _) {
+                // The first response says more about this node than its failure does.
+            }
+        }
+        return response;
     }
 
     /** Calls an operation with the records that the server uses. The caller closes the secrets in {@code request}. */

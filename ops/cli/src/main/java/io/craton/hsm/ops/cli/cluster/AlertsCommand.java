@@ -5,6 +5,7 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.AlertText;
+import io.craton.hsm.ops.program.ExitCode;
 import picocli.CommandLine.Command;
 
 /** The {@code alerts} command. */
@@ -19,7 +20,8 @@ import picocli.CommandLine.Command;
 public final class AlertsCommand extends AdminCommand {
     @Override
     public Integer call() throws CliException {
-        JsonNode alerts = client().call(AdminOperation.ALERT_LIST);
+        JsonNode alerts = client().readPreferring(
+                        AdminOperation.ALERT_LIST, it -> AlertText.exitCode(it) != ExitCode.UNAVAILABLE);
         print(alerts, () -> AlertText.details(alerts));
         return AlertText.exitCode(alerts);
     }

@@ -38,7 +38,7 @@ public final class ClusterCommands {
     static final class Status extends AdminCommand {
         @Override
         public Integer call() throws CliException {
-            JsonNode cluster = client().call(AdminOperation.CLUSTER_SHOW);
+            JsonNode cluster = OverviewCommand.read(client());
             print(cluster, () -> ClusterText.details(cluster));
             return OverviewCommand.exitCode(cluster);
         }

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.AlertText;
@@ -16,9 +17,14 @@ import picocli.CommandLine.Command;
 public final class OverviewCommand extends AdminCommand {
     @Override
     public Integer call() throws CliException {
-        JsonNode cluster = client().call(AdminOperation.CLUSTER_SHOW);
+        JsonNode cluster = read(client());
         print(cluster, () -> ClusterText.overview(cluster));
         return exitCode(cluster) == ExitCode.OK ? AlertText.exitCode(cluster) : exitCode(cluster);
+    }
+
+    /** The status as a node with a quorum sees it, if there is one. */
+    static JsonNode read(AdminClient client) throws CliException {
+        return client.readPreferring(AdminOperation.CLUSTER_SHOW, cluster -> exitCode(cluster) == ExitCode.OK);
     }
 
     /** Reflects only the quorum, without the delay of an alert. */

@@ -83,6 +83,26 @@ class AdminClientTest {
     }
 
     @Test
+    void asksFurtherNodesUntilOneHasTheWantedView() throws Exception {
+        String cutOff = ANSWER.replace("training", "isolated");
+        try (TrainingServer first = new TrainingServer(key, authority, _ -> cutOff);
+                TrainingServer third = node(ANSWER)) {
+            AdminClient client = client(first.endpoint(), DOWN, third.endpoint());
+
+            assertThat(client.readPreferring(AdminOperation.CLUSTER_SHOW, _ -> false)
+                            .path("name")
+                            .asText())
+                    .isEqualTo("isolated");
+            assertThat(client.readPreferring(
+                                    AdminOperation.CLUSTER_SHOW,
+                                    it -> it.path("name").asText().equals("training"))
+                            .path("name")
+                            .asText())
+                    .isEqualTo("training");
+        }
+    }
+
+    @Test
     void sendsNothingToARevokedKey() throws Exception {
         String shown = NodeCredential.of(
                         PemFiles.certificates(key.certificate()).getFirst())
