@@ -54,7 +54,7 @@ static bool accept_reply(struct ch_transport *transport, struct ch_reply *incomi
         return false;
     }
     if (header.code != CKR_OK) {
-        ch_log(&transport->config, "%s: refused this process with 0x%x", node, header.code);
+        ch_log(&transport->config, "%s: refused this process with 0x%x; the node's log has the reason", node, header.code);
         bool is_unchecked = header.code == CKR_FIPS_SELF_TEST_FAILED;
         if (is_unchecked && !atomic_exchange(&transport->refused_unchecked, true)) {
             ch_warn(&transport->config, "%s is in approved mode and refuses this library, because its .hmac file is missing; install that file next to the library", node);

@@ -154,7 +154,7 @@ class AuditedHsmTest {
             case "slots" -> 4;
             case "stamp" -> 1L;
             case "sessions" -> 1;
-            case "isGenuine", "isOperational", "isInApprovedMode" -> true;
+            case "isGenuine", "isOperational", "isInApprovedMode", "hasSameToken" -> true;
             default -> null;
         };
     }

@@ -187,7 +187,9 @@ public final class NodeProcess {
                 .collect(Collectors.joining(", "));
         if (!leaderless.isEmpty()) {
             return "no leader has been elected for " + leaderless + ": "
-                    + parts.profileConflict().orElse("too few nodes are running, or this node cannot reach them");
+                    + parts.profileConflict()
+                            .orElse(
+                                    "too few nodes are running, or the Raft ports are blocked between them and this node");
         }
         return "a token does not respond (see the log of its leader), or the node is not a cluster member yet";
     }
