@@ -14,9 +14,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns findings into alerts that do not flap. An alert with a delay starts when its condition has held for that long
- * without interruption, and ends when the condition has been absent for half the configured delay. Uses no clock and no
- * I/O. Not thread-safe.
+ * Turns findings into alerts that do not flap. An alert with a delay starts when its condition has held for that long,
+ * and ends when the condition has been absent for half the configured delay. Shorter absences do not count, so a link
+ * that flaps raises an alert too. Uses no clock and no I/O. Not thread-safe.
  */
 final class AlertTracker {
     /** Nodes start at different times, so a starting node waits this multiple of the delay for the others. */
@@ -63,8 +63,10 @@ final class AlertTracker {
         found.forEach((key, finding) -> next.put(key, present(finding, agreed.get(key), now, nanos)));
         tracked.forEach((key, before) -> {
             long absent = before.absentNanos() == null ? nanos : before.absentNanos();
-            if (before.isActive() && hasDelay(before.finding()) && nanos - absent < delayNanos / 2) {
-                next.putIfAbsent(key, new Tracked(before.finding(), before.since(), before.firstNanos(), true, absent));
+            if (hasDelay(before.finding()) && nanos - absent < delayNanos / 2) {
+                next.putIfAbsent(
+                        key,
+                        new Tracked(before.finding(), before.since(), before.firstNanos(), before.isActive(), absent));
             }
         });
         tracked = next;

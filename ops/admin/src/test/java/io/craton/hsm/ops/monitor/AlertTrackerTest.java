@@ -35,12 +35,23 @@ class AlertTrackerTest {
     }
 
     @Test
-    void anInterruptedConditionRaisesNoAlert() {
-        for (int second = 0; second < 200; second += 10) {
+    void separateShortFaultsRaiseNoAlert() {
+        for (int second = 0; second < 200; second += 15) {
             assertThat(at(second)).isEmpty();
             assertThat(at(second + 1, DOWN)).isEmpty();
             assertThat(at(second + 9, DOWN)).isEmpty();
+            assertThat(at(second + 10)).isEmpty();
         }
+    }
+
+    @Test
+    void aFlappingConditionRaisesAnAlert() {
+        at(0);
+        for (int second = 1; second < 11; second += 2) {
+            assertThat(at(second, DOWN)).isEmpty();
+            assertThat(at(second + 1)).isEmpty();
+        }
+        assertThat(at(11, DOWN)).hasSize(1);
     }
 
     @Test
