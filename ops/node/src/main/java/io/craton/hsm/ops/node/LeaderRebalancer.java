@@ -37,14 +37,14 @@ final class LeaderRebalancer {
      * Returns the group to transfer now. The transfer counts as in progress until {@link #ended} is called.
      *
      * @param wanted the groups led by this node whose preferred leader is another, healthy node
-     * @param answers whether the preferred leader of a group has just answered. If not, the transfer waits.
+     * @param isSafe whether a group can move now without a long pause. If not, the transfer waits.
      */
-    Optional<GroupId> next(Set<GroupId> wanted, Predicate<GroupId> answers, long nowNanos) {
+    Optional<GroupId> next(Set<GroupId> wanted, Predicate<GroupId> isSafe, long nowNanos) {
         healthySince.keySet().retainAll(wanted);
         wanted.forEach(group -> healthySince.putIfAbsent(group, nowNanos));
         if (inProgress.isEmpty()) {
             inProgress = wanted.stream()
-                    .filter(group -> isDue(group, nowNanos) && answers.test(group))
+                    .filter(group -> isDue(group, nowNanos) && isSafe.test(group))
                     .sorted()
                     .findFirst();
             return inProgress;

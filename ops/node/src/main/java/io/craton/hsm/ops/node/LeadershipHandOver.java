@@ -166,13 +166,15 @@ final class LeadershipHandOver {
         }
         Optional<GroupId> next;
         synchronized (rebalancer) {
-            next = rebalancer.next(wanted, this::hasPreferredLeaderJustAnswered, System.nanoTime());
+            next = rebalancer.next(wanted, this::canMoveUnnoticed, System.nanoTime());
         }
         next.ifPresent(this::transferToPreferred);
     }
 
-    private boolean hasPreferredLeaderJustAnswered(GroupId group) {
-        return preferred(group).filter(node -> hasJustAnswered(group, node)).isPresent();
+    /** A new leader holds revocations back until every voter has confirmed, or until the earlier leases have expired. */
+    private boolean canMoveUnnoticed(GroupId group) {
+        return health.get().fit().containsAll(raft.voters(group))
+                && preferred(group).filter(node -> hasJustAnswered(group, node)).isPresent();
     }
 
     private void transferToPreferred(GroupId group) {
