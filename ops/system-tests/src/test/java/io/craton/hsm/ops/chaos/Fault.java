@@ -109,11 +109,11 @@ enum Fault {
             case CLOCK_STEP -> moveClock(run, leader, Duration.ofHours(1), () -> ChaosCluster.sleep(time));
             case DISK_LOST ->
                 run.on(other, () -> damage(cluster, other, () -> cluster.disks().wipe(other)));
-            case FLIPPED_BIT -> run.on(any, () -> flipBit(cluster, any, random, time));
+            case FLIPPED_BIT -> flipBit(run, any, time);
             case TRUNCATED_FILE ->
                 run.on(any, () -> damage(cluster, any, () -> cluster.disks().truncate(any, random)));
             case ALL_DISKS_FULL -> run.during(List.of(), () -> fillAllDisks(cluster, leader, time));
-            case ROLLED_BACK -> run.on(any, () -> rollBack(cluster, any, time));
+            case ROLLED_BACK -> rollBack(run, any, time);
             case HOSTILE_APPLICATION -> run.during(cluster.all(), () -> hoard(cluster, any));
             case SITE_LOSS -> loseSite(run, any);
             case HANGING_DISK ->
@@ -254,13 +254,22 @@ enum Fault {
         cluster.startNode(node);
     }
 
-    private static void flipBit(ChaosCluster cluster, int node, Random random, Duration time) {
-        cluster.pause(node);
-        cluster.disks().flipBit(node, random);
-        cluster.wake(node);
-        ChaosCluster.sleep(time);
+    private static void flipBit(Injection run, int node, Duration time) {
+        ChaosCluster cluster = run.cluster();
+        whilePaused(run, node, () -> cluster.disks().flipBit(node, run.random()), time);
         // A start reads every file, which saves the wait for the next scrub.
-        killAndStart(cluster, node, Duration.ZERO);
+        run.on(node, () -> killAndStart(cluster, node, Duration.ZERO));
+    }
+
+    /** An outage of its own, so that the limit for the kill that follows counts from that kill. */
+    private static void whilePaused(Injection run, int node, Runnable action, Duration thenWait) {
+        ChaosCluster cluster = run.cluster();
+        run.outage(cluster.allExcept(node), Injection.RECOVERY, () -> {
+            cluster.pause(node);
+            action.run();
+            cluster.wake(node);
+            ChaosCluster.sleep(thenWait);
+        });
     }
 
     private static void fillAllDisks(ChaosCluster cluster, int leader, Duration time) {
@@ -294,14 +303,10 @@ enum Fault {
     }
 
     /** Like the snapshot of a virtual machine's disk, the copy is taken while the node runs. */
-    private static void rollBack(ChaosCluster cluster, int node, Duration age) {
-        cluster.pause(node);
-        cluster.disks().copy(node);
-        cluster.wake(node);
-        ChaosCluster.sleep(age);
-        cluster.kill(node);
-        cluster.disks().restoreCopy(node);
-        cluster.startNode(node);
+    private static void rollBack(Injection run, int node, Duration age) {
+        ChaosCluster cluster = run.cluster();
+        whilePaused(run, node, () -> cluster.disks().copy(node), age);
+        run.on(node, () -> damage(cluster, node, () -> cluster.disks().restoreCopy(node)));
     }
 
     private static void pause(ChaosCluster cluster, int node, Duration time) {
