@@ -57,7 +57,7 @@ record AvailabilityCheck(Duration recovery, List<String> misses) {
 
     /**
      * A node can serve from its cache for a while before it stalls. So a slow step that begins within the limit counts
-     * from the start of the outage, and not from its own.
+     * from the start of the outage, and not from its own, unless only the next outage has made it slow.
      */
     private static Wait wait(Outage outage, Step step) {
         Duration limit = outage.limit();
@@ -66,7 +66,8 @@ record AvailabilityCheck(Duration recovery, List<String> misses) {
         if (step.start() - outage.start() >= limit.toNanos()) {
             return new Wait(step, waited, travel.plus(limit.compareTo(LATER_WAIT) < 0 ? limit : LATER_WAIT));
         }
-        boolean isSlow = waited.compareTo(SLOW.plus(travel)) > 0;
+        Duration afterwards = Duration.ofNanos(Math.max(0, step.end() - outage.end()));
+        boolean isSlow = waited.minus(afterwards).compareTo(SLOW.plus(travel)) > 0;
         return new Wait(step, isSlow ? Duration.ofNanos(step.end() - outage.start()) : waited, limit.plus(travel));
     }
 

@@ -41,6 +41,15 @@ class AvailabilityCheckTest {
     }
 
     @Test
+    void doesNotBlameACutForTheWaitThatTheNextOneCauses() {
+        Outage cut = outage(2_060, 2_000, 2, 3);
+
+        assertThat(check(cut, step(2, 1_980, 3_900)).misses()).isEmpty();
+        assertThat(check(cut, step(2, 1_980, 4_000)).misses()).hasSize(1);
+        assertThat(check(cut, step(2, 1_000, 2_100)).misses()).hasSize(1);
+    }
+
+    @Test
     void countsFromTheFaultIfANodeFirstServesFromItsCache() {
         assertThat(check(N1_IS_SICK, step(2, 100, 110), step(2, 2_000, 6_000)).misses())
                 .hasSize(1);
