@@ -19,6 +19,9 @@ record AvailabilityCheck(Duration recovery, List<String> misses) {
     /** A node that answers faster than this counts as serving. */
     static final Duration SLOW = Duration.ofSeconds(1);
 
+    /** A request to a healthy cluster can take this long. */
+    private static final Duration USUAL = Duration.ofMillis(200);
+
     /** The longest wait after the recovery. A revocation may have to wait 1.7 s for the lease of a sick node. */
     static final Duration LATER_WAIT = Duration.ofSeconds(3);
 
@@ -57,7 +60,7 @@ record AvailabilityCheck(Duration recovery, List<String> misses) {
 
     /**
      * A node can serve from its cache for a while before it stalls. So a slow step that begins within the limit counts
-     * from the start of the outage, and not from its own, unless only the next outage has made it slow.
+     * from the start of the outage, and not from its own, unless it had only just begun when the outage ended.
      */
     private static Wait wait(Outage outage, Step step) {
         Duration limit = outage.limit();
@@ -66,8 +69,7 @@ record AvailabilityCheck(Duration recovery, List<String> misses) {
         if (step.start() - outage.start() >= limit.toNanos()) {
             return new Wait(step, waited, travel.plus(limit.compareTo(LATER_WAIT) < 0 ? limit : LATER_WAIT));
         }
-        Duration afterwards = Duration.ofNanos(Math.max(0, step.end() - outage.end()));
-        boolean isSlow = waited.minus(afterwards).compareTo(SLOW.plus(travel)) > 0;
+        boolean isSlow = waited.compareTo(SLOW.plus(travel)) > 0 && outage.end() - step.start() > USUAL.toNanos();
         return new Wait(step, isSlow ? Duration.ofNanos(step.end() - outage.start()) : waited, limit.plus(travel));
     }
 
