@@ -100,15 +100,15 @@ enum Deviation {
     /** The second answer to one request to open a session resets the session. */
     OPENED_AGAIN_AFRESH(Workload.MOVES, 126),
     /** A node forgets a session whose copy has stopped, although the application may still have it. */
-    STOPPED_TAKEN_FOR_ENDED(Workload.MOVES, 40),
+    STOPPED_TAKEN_FOR_ENDED(Workload.MOVES, 43),
     /** A session that is closed during its lookup is still taken over. */
-    ENDED_SESSION_BROUGHT_BACK(Workload.MOVES, 729),
+    ENDED_SESSION_BROUGHT_BACK(Workload.MOVES, 5425),
     /** A node assumes that every application started there. */
     SESSIONS_ELSEWHERE_UNKNOWN(Workload.MOVES, 1061),
     /** Tokens that an application has not used since it moved learn only that it has left its former node. */
     OTHER_TOKENS_NOT_TOLD(Workload.MOVES, 13),
     /** A token acknowledges an application's new node before that is committed. */
-    ATTACHED_BEFORE_COMMITTED(Workload.MOVES, 226),
+    ATTACHED_BEFORE_COMMITTED(Workload.MOVES, 289),
     /** Residencies are named after the node only, so successive ones share a name. */
     RESIDENCIES_SHARE_A_NAME(Workload.MOVES, 343),
     /** A node notifies a token only once that an application has left, even if requests are in flight. */
@@ -118,9 +118,9 @@ enum Deviation {
     /** The client does not present its receipts to a node that was restarted. */
     RESTART_UNNOTICED(Workload.RECEIPTS, 75),
     /** A request from before a move takes the session back, or changes it before the receipts are presented. */
-    OUTDATED_REQUEST_SERVED(Workload.RECEIPTS, 55),
+    OUTDATED_REQUEST_SERVED(Workload.RECEIPTS, 68),
     /** A search shows a change whose receipt may never reach the client. */
-    DOUBT_IGNORED(Workload.RECEIPTS, 76),
+    DOUBT_IGNORED(Workload.RECEIPTS, 85),
     /** A copy with open receipts stops when a write fails. */
     FAILED_WRITE_GIVEN_UP(Workload.RECEIPTS, 9),
     /** The client is told to drop receipts whose changes are not committed. */
