@@ -1,13 +1,17 @@
 package io.craton.hsm.core.leader;
 
+import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.lease.LateHolders;
 import io.craton.hsm.core.lease.LeaseLedger;
 import io.craton.hsm.core.lease.Revocation;
 import io.craton.hsm.core.lease.Settlement;
+import io.craton.hsm.core.token.ReadSet;
 import java.time.Duration;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -26,9 +30,7 @@ public final class Revocations {
         List<String> nodes();
 
         /** False for a node that has no vote in the token's group, or whose link is known to be broken. */
-        default boolean isEligible(String node) {
-            return true;
-        }
+        boolean isEligible(String node);
 
         /** Whether {@code heard} includes every node that may hold a lease from an earlier leader; false if unknown. */
         boolean coversEarlierHolders(Set<String> heard);
@@ -48,6 +50,10 @@ public final class Revocations {
     private final LeaseLedger ledger;
     private final Settlement settlement;
     private final LateHolders late = new LateHolders();
+
+    /** The marks of the objects in each unsettled revocation, by its stamp. Holders do not need them. */
+    private final NavigableMap<Long, Set<Long>> marks = new TreeMap<>();
+
     private long sentNanos;
     private boolean isTicking;
 
@@ -67,7 +73,7 @@ public final class Revocations {
      */
     void begin(long stamp) {
         if (stamp > Revocation.NO_STAMP) {
-            announce(Revocation.everything(stamp));
+            announce(Revocation.everything(stamp), Set.of());
         }
     }
 
@@ -100,10 +106,17 @@ public final class Revocations {
         release();
     }
 
-    void announce(Revocation taken) {
+    /** @param changed see {@link ReadSet#overlaps} */
+    void announce(Revocation taken, Set<Long> changed) {
+        marks.put(taken.toStamp(), changed);
         settlement.add(taken);
         send(taken);
         release();
+    }
+
+    /** Selects the unsettled revocations that a search or lookup by the application may reveal. */
+    public Predicate<Revocation> shownBy(ReadSet read, ApplicationId application) {
+        return taken -> taken.isShownTo(application) || read.overlaps(marks.get(taken.toStamp()));
     }
 
     /** Runs {@code answer} once all revocations up to {@code stamp} have taken effect. */
@@ -150,6 +163,9 @@ public final class Revocations {
     private void release() {
         holders.predecessorsStoppedNanos().ifPresent(ledger::predecessorsStopped);
         if (settlement.release(timers.nanoTime())) {
+            List<Revocation> rest = settlement.unsettled();
+            marks.headMap(rest.isEmpty() ? Long.MAX_VALUE : rest.getFirst().toStamp())
+                    .clear();
             holders.nodes().forEach(node -> holders.settled(node, ledger.settledStamp()));
         }
         if (!settlement.isIdle() && !isTicking) {

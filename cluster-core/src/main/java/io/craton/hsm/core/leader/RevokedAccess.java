@@ -3,18 +3,23 @@ package io.craton.hsm.core.leader;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lease.Revocation;
+import io.craton.hsm.core.token.ReadSet;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenState;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Collects what a batch of events revokes from lease holders, so that it can be sent in one message. */
 public final class RevokedAccess {
     private final List<ObjectHandle> objects = new ArrayList<>();
     private final List<ApplicationId> applications = new ArrayList<>();
     private final List<ApplicationId> loggedOut = new ArrayList<>();
+    private final Set<Long> marks = new HashSet<>();
     private long fromStamp = -1;
     private long toStamp = -1;
 
@@ -64,6 +69,7 @@ public final class RevokedAccess {
         }
         fromStamp = fromStamp < 0 ? before.stamp() : fromStamp;
         toStamp = after.stamp();
+        int earlier = objects.size();
         switch (event) {
             case TokenEvent.TokenInitialized _,
                     TokenEvent.TokenConfigured _,
@@ -103,12 +109,20 @@ public final class RevokedAccess {
                 // These revoke nothing, but lease holders still get the new stamp.
             }
         }
+        for (ObjectHandle object : objects.subList(earlier, objects.size())) {
+            Stream.of(before, after).flatMap(it -> ReadSet.marksOf(object, it)).forEach(marks::add);
+        }
         return !(event instanceof TokenEvent.LoggedIn);
     }
 
     private void out(ApplicationId application) {
         applications.add(application);
         loggedOut.add(application);
+    }
+
+    /** See {@link ReadSet#overlaps}. */
+    Set<Long> marks() {
+        return marks;
     }
 
     Optional<Revocation> taken() {

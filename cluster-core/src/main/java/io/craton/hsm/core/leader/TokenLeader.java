@@ -306,7 +306,7 @@ public final class TokenLeader {
         state = now;
         writing = null;
         lastWriteNanos = host.nanoTime() - batch.writtenFromNanos;
-        batch.revoked.taken().ifPresent(revocations::announce);
+        batch.revoked.taken().ifPresent(taken -> revocations.announce(taken, batch.revoked.marks()));
         batch.continuations.forEach(Runnable::run);
         wake();
     }

@@ -55,9 +55,4 @@ public record Revocation(
     public boolean concerns(ObjectHandle object) {
         return isEverything() || objects.contains(object);
     }
-
-    /** Whether the result of a search by the application would reveal this change. */
-    public boolean isShownBySearch(ApplicationId application) {
-        return isShownTo(application) || !objects.isEmpty();
-    }
 }

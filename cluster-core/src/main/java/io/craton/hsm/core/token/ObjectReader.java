@@ -35,6 +35,11 @@ public interface ObjectReader {
     /** Includes every readable object after a handle that has one of these search terms, oldest first. */
     Stream<ObjectHandle> candidates(List<Long> terms, ObjectHandle after);
 
+    /** The search terms as {@link StoredObject#terms} has them, for public and for private objects. */
+    default List<Long> storedForms(List<Long> terms) {
+        return terms;
+    }
+
     /** A new object with the terms by which {@link #candidates} finds it. */
     default StoredObject indexed(StoredObject object) {
         return object;

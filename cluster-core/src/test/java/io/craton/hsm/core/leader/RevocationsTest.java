@@ -89,7 +89,7 @@ class RevocationsTest {
     }
 
     private void revoke(long stamp) {
-        revocations.announce(new Revocation(stamp - 1, stamp, List.of(), List.of(), List.of()));
+        revocations.announce(new Revocation(stamp - 1, stamp, List.of(), List.of(), List.of()), Set.of());
     }
 
     private boolean isWaiting() {
@@ -119,6 +119,11 @@ class RevocationsTest {
         @Override
         public List<String> nodes() {
             return List.of("near", "far");
+        }
+
+        @Override
+        public boolean isEligible(String node) {
+            return true;
         }
 
         @Override

@@ -168,7 +168,7 @@ class TokenLeaderTest {
     void answersAReadThatWaitedForARevocationWithoutASecondCheck() {
         leader.recovered(STATE);
         revocations.granted("far", 1, 1);
-        revocations.announce(Revocation.everything(2));
+        revocations.announce(Revocation.everything(2), Set.of());
         leader.execute(_ -> leader.read(Revocation::isLoss, _ -> done.add("reader")));
         run();
         assertThat(done).isEmpty();
@@ -225,6 +225,11 @@ class TokenLeaderTest {
         @Override
         public OptionalLong predecessorsStoppedNanos() {
             return OptionalLong.empty();
+        }
+
+        @Override
+        public boolean isEligible(String node) {
+            return true;
         }
 
         @Override

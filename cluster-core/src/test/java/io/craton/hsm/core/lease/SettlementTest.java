@@ -42,7 +42,7 @@ final class SettlementTest {
                 .isFalse();
         assertThat(settlement.defers(taken -> taken.isShownTo(BOB, OTHER), () -> told.add("logged out")))
                 .isTrue();
-        assertThat(settlement.defers(taken -> taken.isShownBySearch(ANN), () -> told.add("found")))
+        assertThat(settlement.defers(taken -> taken.concerns(KEY), () -> told.add("found")))
                 .isTrue();
         assertThat(settlement.release(LeaseTerms.GRANTED.toNanos())).isTrue();
         assertThat(told).containsExactly("logged out", "found");

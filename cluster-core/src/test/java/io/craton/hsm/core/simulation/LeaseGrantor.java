@@ -112,6 +112,11 @@ final class LeaseGrantor implements Revocations.Holders {
     }
 
     @Override
+    public boolean isEligible(String holder) {
+        return true;
+    }
+
+    @Override
     public boolean coversEarlierHolders(Set<String> heard) {
         return heard.containsAll(everyone);
     }

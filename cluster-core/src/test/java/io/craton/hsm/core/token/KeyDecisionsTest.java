@@ -9,6 +9,7 @@ import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.codec.TokenEventCodec;
 import io.craton.hsm.core.codec.TokenStateCodec;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
@@ -121,6 +122,26 @@ final class KeyDecisionsTest {
         create(privateKey("www"));
 
         assertThat(ask(find)).isEqualTo(new KeyQuestion.Refused(KeyRefusal.AMBIGUOUS));
+    }
+
+    @Test
+    void makesALookupDependOnTheKeyAndItsOriginalsButNotOnOtherKeys() {
+        ObjectHandle original = create(privateKey("original"));
+        ObjectHandle other = create(privateKey("other"));
+        ObjectHandle copy = create(((Outcome.Done<Attributes>) KeyCopies.linked(privateKey("copy"), original)).value());
+        KeyQuestion find = new KeyQuestion.Find(KeySelector.name("copy"));
+
+        assertThat(Stream.of(original, other, copy).filter(it -> dependsOn(find, it)))
+                .containsExactly(original, copy);
+        assertThat(dependsOn(new KeyQuestion.Find(KeySelector.name("missing")), other))
+                .isFalse();
+        assertThat(dependsOn(new KeyQuestion.ListPage("", copy, 1), other)).isTrue();
+    }
+
+    private boolean dependsOn(KeyQuestion question, ObjectHandle object) {
+        ReadSet readSet = ReadSet.of(keysIn(token.state()), question);
+        ask(readSet.keys(), question);
+        return readSet.overlaps(ReadSet.marksOf(object, token.state()).collect(Collectors.toSet()));
     }
 
     @Test
@@ -679,15 +700,53 @@ final class KeyDecisionsTest {
         return TokenMachine.decide(token.state(), command, new PlainObjects(token.state()));
     }
 
-    /** Every event must survive the journal. */
-    /** The result of an accepted command, or else the decision. */
+    /** The result of an accepted command, or else the decision. Every event must survive the journal. */
     private Object done(TokenCommand command) {
         Decision<TokenEvent> decision = decide(command);
         if (!(decision instanceof Decision.Accepted<TokenEvent> accepted)) {
             return decision;
         }
+        TokenState before = token.state();
         accepted.events().forEach(event -> token.evolve(TokenEventCodec.decode(TokenEventCodec.encode(event))));
+        assertReadSetsShow(before, accepted.events());
         return accepted.result();
+    }
+
+    /** A lookup waits only for the revocations that overlap its read set, so no other one may change its answer. */
+    private void assertReadSetsShow(TokenState before, List<TokenEvent> events) {
+        TokenState after = token.state();
+        Set<Long> marks = events.stream()
+                .flatMap(event -> event instanceof TokenEvent.KeyEvent it ? it.revoked().stream() : Stream.empty())
+                .flatMap(object -> Stream.of(before, after).flatMap(it -> ReadSet.marksOf(object, it)))
+                .collect(Collectors.toSet());
+        if (marks.isEmpty()) {
+            return;
+        }
+        TokenKeys earlier = keysIn(before);
+        for (KeyQuestion question : lookupsOfFirstObjects(earlier)) {
+            ReadSet readSet = ReadSet.of(keysIn(after), question);
+            if (!ask(readSet.keys(), question).equals(ask(earlier, question))) {
+                assertThat(readSet.overlaps(marks))
+                        .as("%s after %s", question, events)
+                        .isTrue();
+            }
+        }
+    }
+
+    private static List<KeyQuestion> lookupsOfFirstObjects(TokenKeys keys) {
+        return keys.state().objects().keySet().stream()
+                .limit(16)
+                .flatMap(object -> keys.part(object).stream())
+                .flatMap(part -> {
+                    String name = new String(part.label().toByteArray(), StandardCharsets.UTF_8);
+                    return Stream.<KeyQuestion>of(
+                            new KeyQuestion.Find(new KeySelector.WithHandle(part.handle())),
+                            new KeyQuestion.Find(new KeySelector.WithId(part.bytes(AttributeType.ID))),
+                            new KeyQuestion.Find(new KeySelector.Named(name)),
+                            new KeyQuestion.Find(new KeySelector.WithPermanentName(name)),
+                            new KeyQuestion.Search(part.label(), new ObjectHandle(0)));
+                })
+                .toList();
     }
 
     private Object done(KeyCommand command) {
@@ -731,8 +790,15 @@ final class KeyDecisionsTest {
     }
 
     private KeyQuestion.Answer ask(KeyQuestion question) {
-        return new KeyViews(new TokenKeys(token.state(), new PlainObjects(token.state())), inSession(), clock)
-                .answer(question);
+        return ask(keysIn(token.state()), question);
+    }
+
+    private KeyQuestion.Answer ask(TokenKeys keys, KeyQuestion question) {
+        return new KeyViews(keys, inSession(), clock).answer(question);
+    }
+
+    private static TokenKeys keysIn(TokenState state) {
+        return new TokenKeys(state, new PlainObjects(state));
     }
 
     private Key key(ObjectHandle part) {

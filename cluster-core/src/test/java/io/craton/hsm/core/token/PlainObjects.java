@@ -6,10 +6,11 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.SearchTerms;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
 /** Reads objects whose attributes are encoded but not sealed. Private ones still need the token's data key. */
@@ -37,16 +38,23 @@ public record PlainObjects(TokenState state) implements ObjectReader {
 
     @Override
     public Stream<ObjectHandle> candidates(List<Long> terms, ObjectHandle after) {
-        return state.objects().after(after).map(Map.Entry::getKey);
+        return state.catalog().having(terms, after);
+    }
+
+    @Override
+    public StoredObject indexed(StoredObject object) {
+        return read(object)
+                .map(it -> object.withTerms(SearchTerms.of(it, LongUnaryOperator.identity())))
+                .orElse(object);
     }
 
     @Override
     public StoredObject withAttributes(StoredObject object, Attributes attributes) {
-        return new StoredObject(
+        return indexed(new StoredObject(
                 object.handle(),
                 object.uid(),
                 object.isPrivate(),
                 Octets.wrap(AttributesCodec.encode(attributes)),
-                object.material());
+                object.material()));
     }
 }

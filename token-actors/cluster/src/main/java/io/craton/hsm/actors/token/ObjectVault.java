@@ -24,7 +24,6 @@ import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.DataKey;
 import io.craton.hsm.crypto.seal.Purpose;
 import io.craton.hsm.crypto.seal.Sealer;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -154,10 +153,19 @@ final class ObjectVault implements AutoCloseable {
 
         @Override
         public Stream<ObjectHandle> candidates(List<Long> terms, ObjectHandle after) {
-            List<Long> all =
-                    new ArrayList<>(state.objects().size() > state.counts().privateObjects() ? terms : List.of());
-            dataKey(state).ifPresent(key -> terms.forEach(term -> all.add(key.blind(term))));
-            return state.catalog().having(all, after);
+            boolean hasPublicObjects = state.objects().size() > state.counts().privateObjects();
+            return state.catalog().having(hasPublicObjects ? storedForms(terms) : blinded(terms), after);
+        }
+
+        @Override
+        public List<Long> storedForms(List<Long> terms) {
+            return Stream.concat(terms.stream(), blinded(terms).stream()).toList();
+        }
+
+        private List<Long> blinded(List<Long> terms) {
+            return dataKey(state)
+                    .map(key -> terms.stream().map(key::blind).toList())
+                    .orElse(List.of());
         }
 
         @Override

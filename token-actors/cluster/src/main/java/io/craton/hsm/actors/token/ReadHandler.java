@@ -12,7 +12,9 @@ import io.craton.hsm.core.leader.TokenLeader;
 import io.craton.hsm.core.lease.Revocation;
 import io.craton.hsm.core.token.Requester;
 import io.craton.hsm.core.token.TokenState;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -54,13 +56,15 @@ final class ReadHandler {
             case TokenMessage.View it ->
                 leader.whileLeading(now -> it.replyTo().tell(reader.view(now, it.application())));
             case TokenMessage.FindObjects it ->
-                leader.read(
-                        taken -> taken.isShownBySearch(it.application()),
-                        now -> it.replyTo().tell(reader.find(now, it)));
+                read(
+                        it.application(),
+                        now -> reader.find(now, it),
+                        (_, reply) -> it.replyTo().tell(reply));
             case TokenMessage.FindGranted it ->
-                leader.read(
-                        taken -> taken.isShownBySearch(it.application()),
-                        now -> it.replyTo().tell(reader.findGranted(now, it)));
+                read(
+                        it.application(),
+                        now -> reader.findGranted(now, it),
+                        (_, reply) -> it.replyTo().tell(reply));
             case TokenMessage.LeaseSearch it -> search(state, it);
             case TokenMessage.ReadSession it ->
                 leader.read(
@@ -114,18 +118,50 @@ final class ReadHandler {
 
     /** What exists is sent immediately, for the same reason. */
     private void lookUp(TokenState state, TokenMessage.LookUp it, Requester.InSession session) {
-        if (!leader.defers(taken -> taken.isShownBySearch(session.application()), later -> answer(later, it))) {
-            reader.lookUp(state, it, session).ifPresentOrElse(it.replyTo()::tell, () -> keys(it.plain()));
+        Optional<TokenReader.Read> found = reader.lookUp(state, it, session);
+        if (found.isEmpty()) {
+            keys(it.plain());
+        } else if (!defers(session.application(), found.get(), later -> answer(later, it))) {
+            it.replyTo().tell(found.get().reply());
         }
     }
 
     private void keys(TokenMessage.AskAboutKeys it) {
-        Optional<ApplicationId> application = it.by().session().map(Requester.InSession::application);
-        leader.read(
-                taken -> it.query() instanceof KeyQuestion.ReadState(ObjectHandle key)
-                        ? taken.concerns(key)
-                        : application.filter(taken::isShownBySearch).isPresent(),
-                now -> it.replyTo().tell(reader.keys(now, it)));
+        Consumer<TokenState> tell =
+                now -> it.replyTo().tell(reader.keys(now, it).reply());
+        if (it.query() instanceof KeyQuestion.ReadState(ObjectHandle key)) {
+            leader.read(taken -> taken.concerns(key), tell);
+        } else if (it.by().session().isPresent()) {
+            read(
+                    it.by().session().get().application(),
+                    now -> reader.keys(now, it),
+                    (_, reply) -> it.replyTo().tell(reply));
+        } else {
+            leader.whileLeading(tell);
+        }
+    }
+
+    /** Like {@link TokenLeader#read}, for a search or lookup. Only its result shows which revocations it reveals. */
+    private void read(
+            ApplicationId application,
+            Function<TokenState, TokenReader.Read> search,
+            BiConsumer<TokenState, TokenReply> then) {
+        leader.whileLeading(now -> onceSettled(now, application, search, then));
+    }
+
+    private void onceSettled(
+            TokenState state,
+            ApplicationId application,
+            Function<TokenState, TokenReader.Read> search,
+            BiConsumer<TokenState, TokenReply> then) {
+        TokenReader.Read result = search.apply(state);
+        if (!defers(application, result, later -> onceSettled(later, application, search, then))) {
+            then.accept(state, result.reply());
+        }
+    }
+
+    private boolean defers(ApplicationId application, TokenReader.Read result, Consumer<TokenState> again) {
+        return leader.defers(revocations.shownBy(result.readSet(), application), again);
     }
 
     private void lease(TokenMessage.LeaseKeyState it) {
@@ -142,11 +178,15 @@ final class ReadHandler {
      * ends. A refusal and a new lease need a leadership check.
      */
     private void search(TokenState state, TokenMessage.LeaseSearch it) {
-        Predicate<Revocation> shown = taken -> taken.isShownBySearch(it.application());
+        TokenMessage.FindObjects first = new TokenMessage.FindObjects(
+                it.application(), it.session(), it.wanted(), FoundObjects.START, it.limit(), it.replyTo());
         if (it.needsLease() || !searches.mayGrant() || !state.hasSession(it.application(), it.session())) {
-            leader.read(shown, now -> it.replyTo().tell(searched(now, it, true)));
-        } else if (!leader.defers(shown, later -> answer(later, it))) {
-            it.replyTo().tell(searched(state, it, false));
+            read(it.application(), now -> reader.find(now, first), (now, reply) -> searched(now, it, reply, true));
+            return;
+        }
+        TokenReader.Read found = reader.find(state, first);
+        if (!defers(it.application(), found, later -> answer(later, it))) {
+            searched(state, it, found.reply(), false);
         }
     }
 
@@ -173,14 +213,12 @@ final class ReadHandler {
         }
     }
 
-    private TokenReply searched(TokenState state, TokenMessage.LeaseSearch it, boolean isConfirmed) {
-        TokenReply reply = reader.find(
-                state,
-                new TokenMessage.FindObjects(
-                        it.application(), it.session(), it.wanted(), FoundObjects.START, it.limit(), it.replyTo()));
-        return reply instanceof TokenReply.Found found && searches.mayGrant()
-                ? searches.grant(it, found.objects(), isConfirmed, () -> reader.expires(state, found.objects()))
-                : reply;
+    private void searched(TokenState state, TokenMessage.LeaseSearch it, TokenReply reply, boolean isConfirmed) {
+        if (reply instanceof TokenReply.Found(List<ObjectHandle> objects) && searches.mayGrant()) {
+            it.replyTo().tell(searches.grant(it, objects, isConfirmed, () -> reader.expires(state, objects)));
+        } else {
+            it.replyTo().tell(reply);
+        }
     }
 
     /**

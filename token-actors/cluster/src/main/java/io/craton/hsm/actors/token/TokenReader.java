@@ -33,6 +33,7 @@ import io.craton.hsm.core.token.EncryptionLedger;
 import io.craton.hsm.core.token.KeyCommand;
 import io.craton.hsm.core.token.KeyViews;
 import io.craton.hsm.core.token.PinRecord;
+import io.craton.hsm.core.token.ReadSet;
 import io.craton.hsm.core.token.Requester;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.StoredObject;
@@ -57,6 +58,9 @@ import org.slf4j.LoggerFactory;
  */
 final class TokenReader {
     private static final Logger LOG = LoggerFactory.getLogger(TokenReader.class);
+
+    /** A reply that must wait if it reveals a revocation. */
+    record Read(TokenReply reply, ReadSet readSet) {}
 
     private final long term;
     private final ObjectVault vault;
@@ -179,15 +183,17 @@ final class TokenReader {
         };
     }
 
-    TokenReply find(TokenState state, TokenMessage.FindObjects it) {
-        return find(state, it, false, _ -> true);
+    Read find(TokenState state, TokenMessage.FindObjects it) {
+        ReadSet readSet = ReadSet.of(vault.keys(state), it.wanted());
+        return new Read(find(readSet.keys(), it, false, _ -> true), readSet);
     }
 
-    TokenReply findGranted(TokenState state, TokenMessage.FindGranted it) {
+    Read findGranted(TokenState state, TokenMessage.FindGranted it) {
         AccessPolicy policy = Requester.policyOf(it.grants());
-        TokenKeys keys = vault.keys(state);
-        return find(
-                state,
+        ReadSet readSet = ReadSet.of(vault.keys(state), it.search().wanted());
+        TokenKeys keys = readSet.keys();
+        TokenReply reply = find(
+                keys,
                 it.search(),
                 it.showsRetired(),
                 object -> PartGrants.maySearch(
@@ -202,14 +208,15 @@ final class TokenReader {
                                 () -> keys.holdersOf(object.handle()).stream()
                                         .flatMap(key -> seenBy(it.search().application(), key, state).stream())
                                         .toList()));
+        return new Read(reply, readSet);
     }
 
     private TokenReply find(
-            TokenState state, TokenMessage.FindObjects it, boolean showsRetired, Predicate<Key.Part> isGranted) {
+            TokenKeys keys, TokenMessage.FindObjects it, boolean showsRetired, Predicate<Key.Part> isGranted) {
+        TokenState state = keys.state();
         if (!state.hasSession(it.application(), it.session())) {
             return new TokenReply.Refusal(Fault.SESSION_HANDLE_INVALID);
         }
-        TokenKeys keys = vault.keys(state);
         long now = clock().millis();
 
         Predicate<ObjectHandle> isOffered =
@@ -241,8 +248,10 @@ final class TokenReader {
         return clock.get();
     }
 
-    TokenReply keys(TokenState state, TokenMessage.AskAboutKeys it) {
-        return new TokenReply.KeysRead(new KeyViews(vault.keys(state), it.by(), clock()).answer(it.query()));
+    Read keys(TokenState state, TokenMessage.AskAboutKeys it) {
+        ReadSet readSet = ReadSet.of(vault.keys(state), it.query());
+        KeyQuestion.Answer answer = new KeyViews(readSet.keys(), it.by(), clock()).answer(it.query());
+        return new Read(new TokenReply.KeysRead(answer), readSet);
     }
 
     /** See {@link DueScan#step}. */
@@ -253,13 +262,15 @@ final class TokenReader {
     }
 
     /** Empty unless exactly one key is found. */
-    Optional<TokenReply> lookUp(TokenState state, TokenMessage.LookUp it, Requester.InSession by) {
-        KeyQuestion.Answer answer = new KeyViews(vault.keys(state), it.by(), clock()).answer(it.query());
+    Optional<Read> lookUp(TokenState state, TokenMessage.LookUp it, Requester.InSession by) {
+        Read plain = keys(state, it.plain());
+        KeyQuestion.Answer answer = ((TokenReply.KeysRead) plain.reply()).answer();
         return onlyKey(answer)
                 .map(key ->
                         object(state, by.application(), by.handle(), key.selected(), false, TokenReader::isLeasable))
                 .filter(TokenReply.LeasedObject.class::isInstance)
-                .map(object -> new TokenReply.LookedUp(answer, (TokenReply.LeasedObject) object));
+                .map(object ->
+                        new Read(new TokenReply.LookedUp(answer, (TokenReply.LeasedObject) object), plain.readSet()));
     }
 
     private static Optional<Key> onlyKey(KeyQuestion.Answer answer) {

@@ -19,12 +19,18 @@ import io.craton.hsm.core.lease.LeaseTerms;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters.None;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
 import java.time.Duration;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Once a revocation is acknowledged, no node uses the revoked access. The owner is on n2, the lease holder on n3. */
 @ExtendWith(FakeCluster.Shared.class)
@@ -158,9 +164,7 @@ class RevocationTest {
             boolean usable = true;
             while (usable) {
                 boolean before = told.get();
-                usable = holder.at()
-                        .ask(holder.call(Duration.ofMillis(100)), new HsmRequest.Sign(holding, hmac(), Input.of(DATA)))
-                        .isDone();
+                usable = signsAtOnce();
                 if (before && usable) {
                     usedAfterwards.set(true);
                 }
@@ -182,6 +186,53 @@ class RevocationTest {
                 Fault.OBJECT_HANDLE_INVALID);
         await().until(() -> !signing.isAlive() && !destroying.isAlive());
         assertThat(usedAfterwards).isFalse();
+    }
+
+    /** Private objects are indexed by other terms than public ones. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void delaysOnlyTheSearchesThatWouldHaveFoundADestroyedObject(boolean isPrivate) throws Exception {
+        String keptLabel = "kept " + isPrivate;
+        String goneLabel = "gone " + isPrivate;
+        ObjectHandle kept = owner.create(owning, TestApplication.data(keptLabel, true, isPrivate));
+        TestApplication reader = new TestApplication(cluster, "n1");
+        SessionHandle reading = reader.openLoggedIn(slot);
+
+        try (ExecutorService background = Executors.newSingleThreadExecutor()) {
+            Waiting.assertDoesNotWaitFor(LeaseTerms.DURATION.dividedBy(2), () -> {
+                cluster.heal("n3");
+                ObjectHandle gone = background
+                        .submit(() -> owner.create(owning, TestApplication.data(goneLabel, true, isPrivate)))
+                        .get();
+                done(sign(reader, reading));
+                done(sign(holder, holding));
+                long stamp = reader.at().stamp(slot);
+                cluster.cut("n3");
+                background.execute(
+                        () -> done(owner.at().ask(owner.call(), new HsmRequest.DestroyObject(owning, gone))));
+                await().pollInterval(Duration.ofMillis(1))
+                        .until(() -> reader.at().stamp(slot) > stamp);
+                return () ->
+                        assertThat(reader.find(reading, labelled(keptLabel))).containsExactly(kept);
+            });
+
+            assertThat(reader.find(reading, labelled(goneLabel))).isEmpty();
+            assertThat(signsAtOnce())
+                    .as("the isolated node still has its lease")
+                    .isFalse();
+        }
+    }
+
+    private static Attributes labelled(String label) {
+        return Attributes.builder()
+                .put(AttributeType.LABEL, TestApplication.text(label))
+                .build();
+    }
+
+    private boolean signsAtOnce() {
+        return holder.at()
+                .ask(holder.call(Duration.ofMillis(100)), new HsmRequest.Sign(holding, hmac(), Input.of(DATA)))
+                .isDone();
     }
 
     /** A new leader of the shared cluster is busy for seconds, because it loads the tokens of all earlier tests. */

@@ -1,0 +1,112 @@
+package io.craton.hsm.core.token;
+
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.KeyQuestion;
+import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.PartRecord;
+import io.craton.hsm.core.key.VersionRecord;
+import io.craton.hsm.core.lifecycle.KeyCopies;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.SearchTerms;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * What one search or lookup has read: the search terms that it asked the index for, and the keys that it came across. A
+ * change can alter the answer only if it concerns one of these keys, or an object with one of these terms. An answer that
+ * does not come from the index depends on every object. Not thread-safe.
+ */
+public final class ReadSet {
+    private final TokenKeys keys;
+    private final boolean isIndexed;
+    private final Set<Long> terms = new HashSet<>();
+    private final Set<ObjectHandle> objects = new HashSet<>();
+
+    private ReadSet(TokenKeys keys, boolean isIndexed) {
+        this.keys = keys;
+        this.isIndexed = isIndexed;
+    }
+
+    /** For a search for the objects with these attributes. */
+    public static ReadSet of(TokenKeys keys, Attributes wanted) {
+        return new ReadSet(keys, !SearchTerms.choices(wanted).isEmpty());
+    }
+
+    public static ReadSet of(TokenKeys keys, KeyQuestion question) {
+        ReadSet readSet = new ReadSet(
+                keys,
+                question instanceof KeyQuestion.Find
+                        || (question instanceof KeyQuestion.Search it
+                                && !it.term().isEmpty()));
+        if (question instanceof KeyQuestion.Find(KeySelector.WithHandle(ObjectHandle handle))) {
+            readSet.objects.add(handle);
+        }
+        return readSet;
+    }
+
+    /** The keys that the answer must be computed from. Whatever is read from them is recorded. */
+    public TokenKeys keys() {
+        return new TokenKeys(keys.state(), new Recorder());
+    }
+
+    /**
+     * The numbers that stand for an object in this state: its terms, its handle and its key. If two of them happen to be
+     * equal, {@link #overlaps} only errs on the safe side.
+     */
+    public static Stream<Long> marksOf(ObjectHandle object, TokenState state) {
+        return Stream.concat(
+                handlesOf(object, state),
+                state.object(object).stream().flatMap(it -> SearchTerms.decode(it.terms()).stream()));
+    }
+
+    /**
+     * Whether the answer may show a change.
+     *
+     * @param changed the {@linkplain #marksOf marks} of the changed objects, before and after the change
+     */
+    public boolean overlaps(Set<Long> changed) {
+        return !changed.isEmpty()
+                && (!isIndexed
+                        || terms.stream().anyMatch(changed::contains)
+                        || objects.stream()
+                                .flatMap(object -> handlesOf(object, keys.state()))
+                                .anyMatch(changed::contains));
+    }
+
+    /** The object's own handle, and the one that all parts and versions of its key have in common. */
+    private static Stream<Long> handlesOf(ObjectHandle object, TokenState state) {
+        ObjectHandle main =
+                state.lifecycles().parts().of(object).map(PartRecord::main).orElse(object);
+        ObjectHandle series = state.lifecycles()
+                .versions()
+                .of(main)
+                .map(VersionRecord::series)
+                .orElse(main);
+        return Stream.of(object.value(), series.value());
+    }
+
+    private final class Recorder implements ObjectReader {
+        /** A copy follows the state of its originals. */
+        @Override
+        public Optional<Attributes> read(StoredObject object) {
+            Optional<Attributes> attributes = keys.reader().read(object);
+            objects.add(object.handle());
+            attributes.map(KeyCopies::originals).ifPresent(objects::addAll);
+            return attributes;
+        }
+
+        @Override
+        public Stream<ObjectHandle> candidates(List<Long> wanted, ObjectHandle after) {
+            terms.addAll(keys.reader().storedForms(wanted));
+            return keys.reader().candidates(wanted, after).peek(objects::add);
+        }
+
+        @Override
+        public StoredObject withAttributes(StoredObject object, Attributes attributes) {
+            return keys.reader().withAttributes(object, attributes);
+        }
+    }
+}
