@@ -14,9 +14,13 @@ import org.jspecify.annotations.Nullable;
  * <p>RMI finds this class as a service. Threads that serve no client get its default behaviour. Thread-safe.
  */
 public final class AllowedClasses extends RMIClassLoaderSpi {
+    /** What RMI, operations and listeners need, in the notation of a deserialization filter. */
+    static final String PATTERNS = "java.lang.*;java.util.*;javax.management.*;javax.management.openmbean.*;"
+            + "javax.management.remote.*;javax.security.auth.Subject;java.rmi.MarshalledObject;java.rmi.server.*;"
+            + "java.rmi.dgc.*";
+
     private static final String CLASS =
-            "(java\\.(lang|util|rmi|rmi\\.dgc|rmi\\.server)|javax\\.management(\\.openmbean|\\.remote)?"
-                    + "|javax\\.security\\.auth)\\.[\\w$]{1,64}";
+            "(" + PATTERNS.replace(".", "\\.").replace("*", "[\\w$]{1,64}").replace(';', '|') + ")";
 
     /** Also arrays of these and of primitive types, as {@link Class#getName} writes them. */
     private static final Pattern ALLOWED = Pattern.compile(CLASS + "|\\[{1,2}(L" + CLASS + ";|[BCDFIJSZ])");

@@ -32,11 +32,8 @@ public final class JmxServer implements AutoCloseable {
     /** Allows a name, a password and a code. {@link PeerSocket} limits the length of the strings. */
     private static final String CREDENTIALS = "maxdepth=2;maxrefs=16;maxarray=3;java.lang.String;!*";
 
-    /** Allows the classes that operations and listeners need as arguments. */
     private static final String ARGUMENTS =
-            "maxdepth=8;maxrefs=200;maxbytes=65536;maxarray=65536;java.lang.*;java.util.*;"
-                    + "javax.management.*;javax.management.openmbean.*;javax.management.remote.*;"
-                    + "java.rmi.MarshalledObject;java.rmi.server.*;java.rmi.dgc.*;!*";
+            "maxdepth=8;maxrefs=200;maxbytes=65536;maxarray=65536;" + AllowedClasses.PATTERNS + ";!*";
 
     private static final Duration LEASE = Duration.ofMinutes(1);
 
