@@ -22,7 +22,7 @@ public interface KeyCaller {
     <T> T call(Function<Call, T> request);
 
     /** Present if the caller knows that the token still has this label and device. */
-    default Optional<TokenView> tokenAtLogin() {
+    default Optional<TokenView> knownToken() {
         return Optional.empty();
     }
 

@@ -125,7 +125,7 @@ final class ResidentSession {
             }
 
             @Override
-            public Optional<TokenView> tokenAtLogin() {
+            public Optional<TokenView> knownToken() {
                 return Optional.of(token);
             }
 

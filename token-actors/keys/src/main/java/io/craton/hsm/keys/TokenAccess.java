@@ -170,11 +170,11 @@ public final class TokenAccess {
     }
 
     String label() {
-        return caller.tokenAtLogin().orElseGet(this::view).label();
+        return caller.knownToken().orElseGet(this::view).label();
     }
 
     Optional<DeviceBinding> device() {
-        return caller.tokenAtLogin().orElseGet(this::view).device();
+        return caller.knownToken().orElseGet(this::view).device();
     }
 
     /** The label of the token in quotation marks. */

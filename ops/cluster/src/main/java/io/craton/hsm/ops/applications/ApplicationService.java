@@ -132,7 +132,7 @@ public final class ApplicationService implements AutoCloseable {
         this.follower = new RegistryFollower(
                 () -> registry.read(TIMEOUT), registry.local(consensus), () -> isCutOff(consensus), refused);
         this.revisions = new RevisionActor(system, KIND.name(), follower::reached);
-        this.unsubscribe = subscribe.apply(follower::mayHaveChanged);
+        this.unsubscribe = subscribe.apply(state.onlyOwnChanges(follower::mayHaveChanged));
         follower.start();
     }
 

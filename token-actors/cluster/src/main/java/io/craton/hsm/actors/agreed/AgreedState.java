@@ -13,6 +13,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -102,6 +103,17 @@ public final class AgreedState<S, E> {
         S state = read(timeout);
         followed = new Followed<>(state, change, System.nanoTime());
         return state;
+    }
+
+    /** Returns a listener for all changes of the local replica, which passes on only those of this state. */
+    public Runnable onlyOwnChanges(Runnable listener) {
+        AtomicLong passedOn = new AtomicLong(Long.MIN_VALUE);
+        return () -> {
+            long change = lastChange.getAsLong();
+            if (passedOn.getAndSet(change) != change) {
+                listener.run();
+            }
+        };
     }
 
     /**

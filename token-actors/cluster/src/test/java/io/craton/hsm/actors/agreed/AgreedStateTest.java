@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -139,6 +140,20 @@ class AgreedStateTest {
         assertThat(isKnownWithoutALeader(tally)).isTrue();
         assertThat(addOne("n2")).isEqualTo(before + 1);
         assertThat(tally.follow(PATIENCE).sum()).isEqualTo(before + 1);
+    }
+
+    @Test
+    void passesOnOnlyItsOwnChanges() throws Exception {
+        AtomicInteger told = new AtomicInteger();
+        Runnable listener = cluster.tally("n1").onlyOwnChanges(told::incrementAndGet);
+
+        listener.run();
+        listener.run();
+        assertThat(told).hasValue(1);
+
+        addOne("n1");
+        listener.run();
+        assertThat(told).hasValue(2);
     }
 
     @Test
