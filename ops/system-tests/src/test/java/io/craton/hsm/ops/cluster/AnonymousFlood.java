@@ -28,6 +28,9 @@ import javax.net.ssl.SSLSocket;
  * themselves. A quarter of them have the address of the test's applications. Thread-safe.
  */
 final class AnonymousFlood implements AutoCloseable {
+    /** Part of the malformed requests. */
+    static final String MALFORMED = "written-by-a-stranger";
+
     /** For each port. Within the deadline of a connection, this fills every port's budget. */
     private static final int CONNECTIONS_PER_SECOND = 20;
 
@@ -58,7 +61,9 @@ final class AnonymousFlood implements AutoCloseable {
             this::manyUnreadStreams,
             this::unfinishedBodies,
             this::endlessHeaders,
-            this::unreadResponses);
+            this::unreadResponses,
+            socket -> malformed(socket, "host: " + MALFORMED + ":port"),
+            socket -> malformed(socket, "host: a\r\nhost: " + MALFORMED));
 
     private final ScheduledExecutorService pace = Executors.newSingleThreadScheduledExecutor();
     private final Map<Socket, Integer> open = new ConcurrentHashMap<>();
@@ -159,6 +164,10 @@ final class AnonymousFlood implements AutoCloseable {
 
     private void unreadResponses(Socket socket) throws IOException {
         dribble(socket, "GET /api/v1/openapi.json HTTP/1.1\r\nhost: 127.0.0.1\r\n\r\n".repeat(20) + "GET /");
+    }
+
+    private void malformed(Socket socket, String headers) throws IOException {
+        dribble(socket, "GET /healthz HTTP/1.1\r\n" + headers + "\r\n\r\n");
     }
 
     /** Sends the text, and then one byte a second. It reads nothing. */

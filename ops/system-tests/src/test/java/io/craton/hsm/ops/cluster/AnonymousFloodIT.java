@@ -90,7 +90,7 @@ class AnonymousFloodIT {
             application.local.assertUndisturbed();
             assertThat(cluster.pid(NODE)).isEqualTo(pid);
             assertThat(cluster.log(NODE).substring(loggedBefore))
-                    .doesNotContain("OutOfMemoryError", "The heap is over", " ERROR ")
+                    .doesNotContain("OutOfMemoryError", "The heap is over", " ERROR ", AnonymousFlood.MALFORMED)
                     .hasSizeLessThan((int) duration.toSeconds() * 2_000);
         }
     }

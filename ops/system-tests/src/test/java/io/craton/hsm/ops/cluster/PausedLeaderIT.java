@@ -10,6 +10,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Creates two live copies of a token: the leader is paused until its successor is elected, then resumed. */
 @Tag("faults")
@@ -56,5 +57,33 @@ class PausedLeaderIT {
                         .operations())
                 .allMatch(Operation::succeeded, "succeeded");
         assertThat(cluster.keysOn(other)).contains("after-0").doesNotContain("doomed");
+    }
+
+    /** With its default settings, Ratis shuts down after such a pause. */
+    @Test
+    @Tag("long")
+    @Timeout(300)
+    void aLeaderStillVotesAfterAPauseOfMoreThanAMinute() throws InterruptedException {
+        String paused = cluster.settledLeader();
+        long pid = cluster.pid(paused);
+        cluster.signal(paused, "STOP");
+        Thread.sleep(Duration.ofSeconds(65));
+        cluster.run(Map.of(), Duration.ofSeconds(10), "kill", "-CONT", String.valueOf(pid));
+
+        cluster.signal(
+                cluster.nodes().stream()
+                        .filter(node -> !node.equals(paused))
+                        .findFirst()
+                        .orElseThrow(),
+                "STOP");
+
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .untilAsserted(
+                        () -> assertThat(cluster.loop(cluster.clientConfiguration(paused), "generate", "woken", 1)
+                                        .operations())
+                                .isNotEmpty()
+                                .allMatch(Operation::succeeded, "succeeded"));
+        assertThat(cluster.pid(paused)).isEqualTo(pid);
     }
 }
