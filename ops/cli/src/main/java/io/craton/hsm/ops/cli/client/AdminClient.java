@@ -36,11 +36,17 @@ public final class AdminClient {
     /** Longer than the API's own 15 s timeout. */
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(20);
 
+    private static final Duration SET_UP_TIMEOUT = Duration.ofSeconds(20);
+
+    /** For connecting while another node would do as well. The kernel still accepts connections for a node that hangs. */
+    private static final Duration FIRST_SET_UP_TIMEOUT = Duration.ofSeconds(5);
+
     private static final Duration PATIENT_TIMEOUT = Duration.ofHours(2);
 
     private final List<String> endpoints;
     private final ApiTransport transport;
     private volatile int preferred;
+    private boolean hasHeardFromANode;
     private Duration readTimeout = READ_TIMEOUT;
 
     /** @param token bearer token of a saved sign-in */
@@ -195,8 +201,11 @@ public final class AdminClient {
         CliException refusal = null;
         while (reasons.size() < endpoints.size()) {
             String endpoint = endpoints.get(preferred);
+            boolean hasChoice = !hasHeardFromANode && reasons.size() + 1 < endpoints.size();
             try {
-                return reader.read(atNode(endpoint, request));
+                ApiReply reply = atNode(endpoint, request, hasChoice ? FIRST_SET_UP_TIMEOUT : SET_UP_TIMEOUT);
+                hasHeardFromANode = true;
+                return reader.read(reply);
             } catch (NoAnswerException e) {
                 reasons.add(endpoint + " (" + e.getMessage() + ")");
             } catch (CliException e) {
@@ -220,11 +229,13 @@ public final class AdminClient {
     }
 
     /** @throws NoAnswerException only if the request has certainly changed nothing */
-    private ApiReply atNode(String endpoint, Request request) throws CliException, NoAnswerException {
+    private ApiReply atNode(String endpoint, Request request, Duration setUpTimeout)
+            throws CliException, NoAnswerException {
         String key = UUID.randomUUID().toString();
         for (int connections = 1; ; connections++) {
             try {
-                return transport.exchange(endpoint, request, request.changes() ? idempotency(key, 1) : Map.of());
+                return transport.exchange(
+                        endpoint, request, request.changes() ? idempotency(key, 1) : Map.of(), setUpTimeout);
             } catch (NoAnswerException e) {
                 if (request.changes() && e.wasSent()) {
                     Optional<ApiReply> reply = e.isBroken() ? lostReply(endpoint, request, key) : Optional.empty();
@@ -252,7 +263,7 @@ public final class AdminClient {
         int connections = 1;
         for (int attempt = 2; System.nanoTime() - start < request.timeout().toNanos(); attempt++) {
             try {
-                ApiReply reply = transport.exchange(endpoint, request, idempotency(key, attempt));
+                ApiReply reply = transport.exchange(endpoint, request, idempotency(key, attempt), SET_UP_TIMEOUT);
                 if (reply.hasHeader("Idempotency-Replayed")) {
                     return Optional.of(reply);
                 }

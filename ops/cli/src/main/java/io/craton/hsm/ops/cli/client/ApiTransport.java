@@ -41,9 +41,6 @@ final class ApiTransport {
     /** For TCP alone, so that a machine that is off is passed quickly. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
-    /** For connecting with TLS, even if the request itself may take hours. */
-    private static final Duration SET_UP_TIMEOUT = Duration.ofSeconds(20);
-
     /** How long to wait for a TLS alert that rejects the client certificate. */
     private static final Duration ALERT_TIMEOUT = Duration.ofSeconds(3);
 
@@ -100,8 +97,11 @@ final class ApiTransport {
         this.token = token;
     }
 
-    /** @throws CliException if either side rejects the other's certificate, or the peer is not a node */
-    ApiReply exchange(String endpoint, Request request, Map<String, String> headers)
+    /**
+     * @param setUpTimeout for connecting with TLS, even if the request itself may take hours
+     * @throws CliException if either side rejects the other's certificate, or the peer is not a node
+     */
+    ApiReply exchange(String endpoint, Request request, Map<String, String> headers, Duration setUpTimeout)
             throws CliException, NoAnswerException {
         boolean isConnected = false;
         HttpsURLConnection connection;
@@ -112,7 +112,7 @@ final class ApiTransport {
         }
         try (Deadline deadline = Deadline.after(request.timeout())) {
             headers.forEach(connection::setRequestProperty);
-            Duration setUp = Collections.min(List.of(request.timeout(), SET_UP_TIMEOUT));
+            Duration setUp = Collections.min(List.of(request.timeout(), setUpTimeout));
             var _ = Deadline.within(setUp, it -> it.call(() -> connect(connection)));
             requireUnrevoked(connection, endpoint);
             isConnected = true;

@@ -145,6 +145,15 @@ class AdminClientTest {
     }
 
     @Test
+    void soonTriesTheNextEndpointIfTheFirstOneHangs() throws Exception {
+        try (SlowPeer hanging = new SlowPeer(SlowPeer.Stall.SILENT, SlowPeer.HTTP)) {
+            assertThatThrownBy(() -> change(client(hanging.url().toString(), DOWN)))
+                    .hasMessageContainingAll(
+                            hanging.url() + " (no answer within 5000 ms)", DOWN + " (Connection refused");
+        }
+    }
+
+    @Test
     void givesUpOnASlowNodeAndKnowsWhetherAChangeWasSent() throws Exception {
         SlowPeer.assertGivesUp(SlowPeer.HTTP, peer -> {
             String endpoint = peer.url().toString();
@@ -153,7 +162,7 @@ class AdminClientTest {
             ApiTransport transport = new ApiTransport(settings, Optional.empty());
             ApiTransport.Request change = new ApiTransport.Request("POST", "/", new byte[1], SlowPeer.LIMIT);
 
-            assertThatThrownBy(() -> transport.exchange(endpoint, change, Map.of()))
+            assertThatThrownBy(() -> transport.exchange(endpoint, change, Map.of(), SlowPeer.LIMIT))
                     .hasMessage("no answer within 300 ms")
                     .isInstanceOfSatisfying(
                             ApiTransport.NoAnswerException.class,
