@@ -32,6 +32,11 @@ public interface NodeAccess {
 
     Optional<HsmService> hsm();
 
+    /** Why the node does not serve applications. Anyone may read this, so it names no other node. */
+    default Optional<String> whyNotServing() {
+        return Optional.empty();
+    }
+
     /** The operator sign-in service. */
     Optional<OperatorSignInService> operators();
 

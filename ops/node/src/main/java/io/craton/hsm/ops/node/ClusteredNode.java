@@ -370,6 +370,10 @@ public final class ClusteredNode implements NodeAssembly.Running {
 
     private NodeAccess access() {
         return new NodeAccess() {
+            @Override
+            public Optional<String> whyNotServing() {
+                return ClusteredNode.this.whyNotServing();
+            }
 
             @Override
             public String authorities() {
@@ -575,14 +579,24 @@ public final class ClusteredNode implements NodeAssembly.Running {
 
     @Override
     public boolean serving() {
+        return whyNotServing().isEmpty();
+    }
+
+    /** Causes come before their effects. */
+    private Optional<String> whyNotServing() {
         ServingParts parts = serving;
-        return parts != null
-                && parts.isGatewayOpen()
-                && parts.node().time().isAgreed()
-                && tokens.isAnswering()
-                && groups.ready()
-                && health.fault().isEmpty()
-                && audit.isWritable();
+        if (health.fault().isPresent()) {
+            return Optional.of("it is unhealthy; the alerts of the other nodes give the symptom");
+        } else if (!audit.isWritable()) {
+            return Optional.of("its audit log cannot be written");
+        } else if (!groups.ready()) {
+            return Optional.of("a group has no leader, or its replica here is not ready");
+        } else if (parts == null || !parts.isGatewayOpen()) {
+            return Optional.of("it is starting or stopping");
+        } else if (!parts.node().time().isAgreed()) {
+            return Optional.of("it does not know the cluster time");
+        }
+        return tokens.isAnswering() ? Optional.empty() : Optional.of("a token does not answer it");
     }
 
     /** Reacts to changes in this node's membership. */

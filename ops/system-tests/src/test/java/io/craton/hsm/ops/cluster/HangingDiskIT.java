@@ -36,6 +36,10 @@ class HangingDiskIT {
                             .anyMatch(it -> it.succeeded() && it.startNanos() > hangsSince));
             client.stop();
             cluster.awaitKmsHealth(SICK, 503);
+            try (ApiClient api = ApiClient.demo(cluster.home(), SICK)) {
+                await().atMost(Duration.ofMinutes(1))
+                        .until(() -> api.get("/health/ready").at("/words").asText(), it -> it.contains("is unhealthy"));
+            }
         } finally {
             faults.diskHangs(false);
             client.kill();

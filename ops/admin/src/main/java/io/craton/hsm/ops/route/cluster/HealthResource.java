@@ -8,6 +8,7 @@ import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -46,7 +47,7 @@ public final class HealthResource {
 
     /** An orchestrator restarts the next node as soon as this one is ready, so it must have caught up by then. */
     private Health readyAndCaughtUp(NodeDescription node) {
-        Health health = ready(node);
+        Health health = ready(node, access.whyNotServing());
         if (!health.ok() || caughtUpOnce) {
             return health;
         }
@@ -81,7 +82,7 @@ public final class HealthResource {
         return new Route<>(operation, Nothing.class, Health.class, _ -> check.apply(access.self()));
     }
 
-    static Health ready(NodeDescription node) {
+    static Health ready(NodeDescription node, Optional<String> reason) {
         if (node.draining()) {
             return new Health(false, "the node is draining");
         }
@@ -89,7 +90,8 @@ public final class HealthResource {
                 ? new Health(true, "the node is serving applications")
                 : new Health(
                         false,
-                        "the node is not serving applications: it is starting or unhealthy, a group has no leader, or its audit log cannot be written");
+                        "the node is not serving applications"
+                                + reason.map(": "::concat).orElse(""));
     }
 
     static Health quorum(NodeDescription node) {

@@ -13,9 +13,12 @@ import org.junit.jupiter.api.Test;
 class HealthResourceTest {
     @Test
     void isReadyWhileItServesAndDoesNotDrain() {
-        assertThat(HealthResource.ready(node(true, false)).ok()).isTrue();
-        assertThat(HealthResource.ready(node(true, true)).words()).isEqualTo("the node is draining");
-        assertThat(HealthResource.ready(node(false, false)).ok()).isFalse();
+        assertThat(HealthResource.ready(node(true, false), Optional.empty()).ok())
+                .isTrue();
+        assertThat(HealthResource.ready(node(true, true), Optional.empty()).words())
+                .isEqualTo("the node is draining");
+        assertThat(HealthResource.ready(node(false, false), Optional.of("it is starting")))
+                .isEqualTo(new HealthResource.Health(false, "the node is not serving applications: it is starting"));
     }
 
     @Test
