@@ -400,6 +400,10 @@ public final class GroupReplica implements AutoCloseable {
         if (recovering()) {
             return CompletableFuture.failedFuture(new NotLeaderException(group, Optional.empty()));
         }
+        // Ratis would refuse it too, but the attempt would count as support, and delay the next leader's revocations.
+        if (!division.getInfo().isLeader()) {
+            return CompletableFuture.failedFuture(notLeader());
+        }
         support.give(division.getInfo().getCurrentTerm(), System.nanoTime());
         RaftClientRequest request = RaftClientRequest.newBuilder()
                 .setClientId(client)
@@ -432,10 +436,14 @@ public final class GroupReplica implements AutoCloseable {
         if (reply.getNotLeaderException() != null
                 || reason instanceof LeaderNotReadyException
                 || reason instanceof LeaderSteppingDownException) {
-            return new NotLeaderException(group, leader().filter(l -> !l.equals(self.toString())));
+            return notLeader();
         }
         return new JournalException.Unavailable(
                 group + ": " + (reason == null ? "refused without a reason" : reason.getMessage()));
+    }
+
+    private NotLeaderException notLeader() {
+        return new NotLeaderException(group, leader().filter(l -> !l.equals(self.toString())));
     }
 
     @Override

@@ -100,8 +100,13 @@ final class LeadershipChecks {
         if (!round.report(voter.name(), reported)) {
             return TermRound.Verdict.OPEN;
         }
-        if (round.verdict() == TermRound.Verdict.CONFIRMED && earlier.belowTerm() != term) {
-            earlier = new EarlierTerms(term, System.nanoTime() - round.sinceEarlierTermsNanos());
+        if (round.verdict() == TermRound.Verdict.CONFIRMED) {
+            // Each round proves a bound, which is too late by as long as the answers took. The first is often the
+            // slowest.
+            long endedNanos = System.nanoTime() - round.sinceEarlierTermsNanos();
+            if (earlier.belowTerm() != term || endedNanos - earlier.endedNanos() < 0) {
+                earlier = new EarlierTerms(term, endedNanos);
+            }
         }
         return round.verdict();
     }

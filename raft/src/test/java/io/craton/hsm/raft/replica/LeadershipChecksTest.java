@@ -56,6 +56,21 @@ class LeadershipChecksTest {
     }
 
     @Test
+    void keepsTheEarliestBoundThatARoundHasProved() {
+        long minute = TimeUnit.MINUTES.toNanos(1);
+        long before = System.nanoTime();
+
+        for (long minutes : new long[] {1, 3, 2}) {
+            asked.clear();
+            var _ = checks.confirmedTerm();
+            asked.forEach(voter -> voter.accept(new TermRound.Answer(TERM, minutes * minute)));
+        }
+
+        assertThat(checks.earlierTermsEndedNanos(TERM).orElseThrow() + 3 * minute)
+                .isBetween(before, System.nanoTime());
+    }
+
+    @Test
     void confirmsNothingWithoutAMajority() {
         CompletableFuture<Long> result = checks.confirmedTerm();
         asked.get(0).accept(new TermRound.Answer(TERM, 0));
