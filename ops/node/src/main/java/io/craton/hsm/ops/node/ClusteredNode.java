@@ -541,11 +541,12 @@ public final class ClusteredNode implements NodeAssembly.Running {
             restart.complete(String.join("; ", storage.faults()));
             return;
         }
-        Optional.ofNullable(serving).ifPresent(ServingParts::closeGateway);
+        // The other nodes come first, because closing waits for running requests.
         if (!handedOver) {
             handedOver = true;
             handOver.all();
         }
+        Optional.ofNullable(serving).ifPresent(ServingParts::closeGateway);
     }
 
     @Override
