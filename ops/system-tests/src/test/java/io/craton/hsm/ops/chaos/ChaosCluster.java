@@ -240,6 +240,11 @@ final class ChaosCluster implements AutoCloseable {
         return roundTrip;
     }
 
+    /** The process of each node, which changes with a restart. */
+    List<Process> processes() {
+        return List.copyOf(processes.values());
+    }
+
     boolean runs(int node) {
         Process process = processes.get(node);
         return process != null && process.isAlive();

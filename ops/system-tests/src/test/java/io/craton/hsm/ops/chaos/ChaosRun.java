@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -93,7 +94,7 @@ final class ChaosRun {
         try (RoamingClient roaming =
                 RoamingClient.start(cluster, plan.seed(), plan.pause().multipliedBy(3))) {
             try {
-                ChaosCluster.sleep(probes == null ? CALM : WARM_UP);
+                ChaosCluster.sleep(warmUp());
                 injectFaults();
             } catch (AssertionError e) {
                 stuck = e;
@@ -172,6 +173,11 @@ final class ChaosRun {
         return recoveries;
     }
 
+    /** The pause after all nodes have started. */
+    private Duration warmUp() {
+        return probes == null ? CALM : WARM_UP;
+    }
+
     private void inject(Fault fault, Injection.Target target, Random random) {
         if (probes != null) {
             Symptoms.awaitNone(probes, cluster.all());
@@ -180,10 +186,11 @@ final class ChaosRun {
         String name = (injected.size() + 1) + ". " + fault.option();
         System.out.printf("%s (%s), aimed at %s%n", name, fault.words(), target);
         Injection injection = new Injection(cluster, random, target, probes);
+        List<Process> before = cluster.processes();
         long start = System.nanoTime();
         fault.inject(injection);
         cluster.awaitServing();
-        ChaosCluster.sleep(CALM);
+        ChaosCluster.sleep(Collections.disjoint(before, cluster.processes()) ? warmUp() : CALM);
         // The first scrub of a node may have found damage meanwhile.
         cluster.awaitServing();
         injected.add(new InjectedFault(fault, start, System.nanoTime()));
