@@ -131,7 +131,8 @@ public final class ClusterHealth {
         return found;
     }
 
-    private Optional<String> stall(String node) {
+    /** The symptom of the node's work that has made no progress for too long, if any. */
+    public Optional<String> stall(String node) {
         return fresh(node).stream()
                 .flatMap(report -> report.stalls().stream())
                 .filter(stall -> stall.rounds() >= patience)

@@ -329,10 +329,16 @@ public final class GroupReplica implements AutoCloseable {
         }
     }
 
-    /** The entries that wait to be synced, committed or applied. */
+    /**
+     * The entries that wait to be synced, committed or applied. A stopped replica makes no progress either: if it counted
+     * as healthy, the others could depose a leader although they cannot elect another.
+     */
     List<Backlog> backlogs() {
+        if (!isAlive()) {
+            return List.of(new Backlog(Backlog.Work.REPLICA, group, 0));
+        }
         RaftLog log = division.getRaftLog();
-        TermIndex last = isAlive() ? log.getLastEntryTermIndex() : null;
+        TermIndex last = log.getLastEntryTermIndex();
         if (last == null) {
             return List.of();
         }

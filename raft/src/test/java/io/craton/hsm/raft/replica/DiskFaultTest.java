@@ -5,6 +5,7 @@ import static io.craton.hsm.raft.replica.TestCluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.craton.hsm.core.health.Backlog;
 import io.craton.hsm.raft.PersistenceIds;
 import io.craton.hsm.raft.storage.Disk;
 import io.craton.hsm.raft.storage.JournalMachineTest;
@@ -67,6 +68,7 @@ class DiskFaultTest {
         leader.replica(G1).machine().notifyLogFailed(new IOException("No space left on device"), null);
 
         await().atMost(PATIENCE).until(() -> !leader.status(G1).alive());
+        assertThat(leader.backlogs()).contains(new Backlog(Backlog.Work.REPLICA, G1, 0));
         writer.write(5);
         cluster.stop(leader.name());
         assertComesBack(leader.name());

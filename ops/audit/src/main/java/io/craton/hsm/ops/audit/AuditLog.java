@@ -175,7 +175,7 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
     /** Present during a write. */
     public Optional<Backlog> backlog() {
         long since = writingSinceNanos;
-        return since == 0 ? Optional.empty() : Optional.of(new Backlog(Backlog.Work.DISK, this, since));
+        return since == 0 ? Optional.empty() : Optional.of(new Backlog(Backlog.Work.DISK, "audit", since));
     }
 
     private boolean isWorking() {

@@ -58,13 +58,14 @@ final class HealthMonitor implements AutoCloseable {
         try {
             Optional<HealthExchange> others = exchange.get();
             Verdict before = verdict;
-            Verdict now = tracker.round(observe(others));
+            Observation seen = observe(others);
+            Verdict now = tracker.round(seen);
             verdict = now;
             endedNanos = System.nanoTime();
             others.ifPresent(it -> it.send(now.report()));
             raft.depose(now.cluster().unhealthy());
             now.successor().ifPresent(handOver);
-            log(before, now);
+            log(before, now, seen);
         } catch (RuntimeException e) {
             // An uncaught exception would end the rounds.
             LOG.warn("cannot check the health of the nodes: {}", e.toString());
@@ -86,7 +87,15 @@ final class HealthMonitor implements AutoCloseable {
                 raft.silenceLimit());
     }
 
-    private static void log(Verdict before, Verdict now) {
+    private void log(Verdict before, Verdict now, Observation seen) {
+        if (before.cluster().stall(raft.name()).isEmpty()
+                && now.cluster().stall(raft.name()).isPresent()) {
+            LOG.warn(
+                    "work on this node has stalled; waiting now: {}",
+                    seen.backlogs().stream()
+                            .map(it -> it.work() + " " + it.source())
+                            .collect(Collectors.joining("; ")));
+        }
         for (String node : now.cluster().unhealthy()) {
             if (!before.cluster().unhealthy().contains(node)) {
                 LOG.info(

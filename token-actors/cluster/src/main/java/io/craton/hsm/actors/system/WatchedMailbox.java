@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.typed.MailboxSelector;
@@ -25,6 +26,7 @@ import scala.Option;
  */
 public final class WatchedMailbox implements MailboxType, ProducesMessageQueue<WatchedMailbox.Messages> {
     private static final String SETTINGS = "craton.watched-mailbox";
+    private static final int SHOWN_FRAMES = 20;
 
     /** Gives an actor this mailbox. Its node is unhealthy while such an actor is stuck. */
     public static final Props PROPS = MailboxSelector.fromConfig(SETTINGS);
@@ -46,7 +48,7 @@ public final class WatchedMailbox implements MailboxType, ProducesMessageQueue<W
 
     @Override
     public MessageQueue create(Option<ActorRef> owner, Option<ActorSystem> system) {
-        Messages messages = new Messages();
+        Messages messages = new Messages(owner.isDefined() ? owner.get().path().toStringWithoutAddress() : "an actor");
         open.add(messages);
         return messages;
     }
@@ -56,8 +58,14 @@ public final class WatchedMailbox implements MailboxType, ProducesMessageQueue<W
         private final Queue<Envelope> queue = new ConcurrentLinkedQueue<>();
         private final AtomicLong taken = new AtomicLong();
 
-        /** Whether the actor may still be handling the message that it took last. */
-        private volatile boolean isHandling;
+        private final String actor;
+
+        /** Set while the actor may still be handling the message that it took last. */
+        private volatile @Nullable Thread handler;
+
+        private Messages(String actor) {
+            this.actor = actor;
+        }
 
         @Override
         public void enqueue(ActorRef receiver, Envelope message) {
@@ -68,7 +76,7 @@ public final class WatchedMailbox implements MailboxType, ProducesMessageQueue<W
         public @Nullable Envelope dequeue() {
             Envelope next = queue.poll();
             taken.incrementAndGet();
-            isHandling = next != null;
+            handler = next == null ? null : Thread.currentThread();
             return next;
         }
 
@@ -80,7 +88,7 @@ public final class WatchedMailbox implements MailboxType, ProducesMessageQueue<W
         /** Also true until the actor has asked for another message, which makes Pekko let it ask. */
         @Override
         public boolean hasMessages() {
-            return isHandling || !queue.isEmpty();
+            return handler != null || !queue.isEmpty();
         }
 
         @Override
@@ -89,6 +97,17 @@ public final class WatchedMailbox implements MailboxType, ProducesMessageQueue<W
             for (Envelope left = queue.poll(); left != null; left = queue.poll()) {
                 deadLetters.enqueue(owner, left);
             }
+        }
+
+        /** The actor, and where its thread is now. It shows no message. */
+        @Override
+        public String toString() {
+            return handler instanceof Thread thread
+                    ? actor + " at "
+                            + Stream.of(thread.getStackTrace())
+                                    .limit(SHOWN_FRAMES)
+                                    .toList()
+                    : actor;
         }
     }
 }

@@ -42,6 +42,9 @@ class WatchedMailboxTest {
             List<Backlog> stuck = WatchedMailbox.backlogs(system);
             actor.tell("second");
             assertThat(WatchedMailbox.backlogs(system)).hasSize(1).isEqualTo(stuck);
+            await().until(
+                            () -> stuck.getFirst().source().toString(),
+                            it -> it.matches(".*/stuck at .*CountDownLatch.*"));
 
             released.countDown();
             await().until(() -> WatchedMailbox.backlogs(system).isEmpty());
