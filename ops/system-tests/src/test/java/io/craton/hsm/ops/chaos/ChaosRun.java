@@ -132,8 +132,15 @@ final class ChaosRun {
             int first = 1 + client % cluster.all().size();
             histories.add(clients.start("work", Token.SHARED, client, first, work));
         }
-        for (String task : List.of("sign", "session", "leaves")) {
+        for (String task : List.of("sign", "session")) {
             cluster.all().forEach(node -> histories.add(clients.start(task, Token.SHARED, node - 1, node, work)));
+        }
+        // A node's first HSS signature takes a processor for a second. If times count, it must not fall into a fault.
+        for (int node : cluster.all()) {
+            histories.add(
+                    probes == null
+                            ? clients.start("leaves", Token.SHARED, node - 1, node, work)
+                            : clients.start("leaves", Token.SHARED, node - 1, List.of(node), work));
         }
         histories.add(clients.start("login", Token.LOGINS, 0, 1, work));
         return histories;
