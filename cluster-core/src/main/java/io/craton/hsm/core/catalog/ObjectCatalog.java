@@ -2,12 +2,13 @@ package io.craton.hsm.core.catalog;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
-import io.craton.hsm.core.object.SearchTerms;
+import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the objects of a token by their search terms, which have 8 bytes each. Immutable. */
@@ -18,8 +19,8 @@ public record ObjectCatalog(Salt salt, HandleIndex byTerm) {
 
     /** Replaces the terms of an object. One that does not exist has none. */
     public ObjectCatalog with(ObjectHandle object, Octets before, Octets after) {
-        List<Long> had = SearchTerms.decode(before);
-        List<Long> has = SearchTerms.decode(after);
+        List<Long> had = decode(before);
+        List<Long> has = decode(after);
         HandleIndex next = byTerm;
         for (long term : had) {
             next = has.contains(term) ? next : next.minus(salt.hide(term), object);
@@ -48,5 +49,14 @@ public record ObjectCatalog(Salt salt, HandleIndex byTerm) {
                 return;
             }
         }
+    }
+
+    /** The distinct terms of an object. */
+    public static List<Long> decode(Octets terms) {
+        ByteBuffer all = ByteBuffer.wrap(terms.toByteArray());
+        return IntStream.range(0, terms.length() / Long.BYTES)
+                .mapToObj(i -> all.getLong(i * Long.BYTES))
+                .distinct()
+                .toList();
     }
 }

@@ -5,7 +5,6 @@ import io.craton.hsm.core.lease.LateHolders;
 import io.craton.hsm.core.lease.LeaseLedger;
 import io.craton.hsm.core.lease.Revocation;
 import io.craton.hsm.core.lease.Settlement;
-import io.craton.hsm.core.token.ReadSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.NavigableMap;

@@ -3,7 +3,6 @@ package io.craton.hsm.core.leader;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lease.Revocation;
-import io.craton.hsm.core.token.ReadSet;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenState;

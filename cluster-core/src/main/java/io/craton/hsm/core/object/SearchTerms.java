@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -58,15 +57,6 @@ public final class SearchTerms {
         ByteBuffer all = ByteBuffer.allocate(terms.length * Long.BYTES);
         all.asLongBuffer().put(terms);
         return Octets.wrap(all.array());
-    }
-
-    /** The distinct terms in the result of {@link #of}. */
-    public static List<Long> decode(Octets terms) {
-        ByteBuffer all = ByteBuffer.wrap(terms.toByteArray());
-        return IntStream.range(0, terms.length() / Long.BYTES)
-                .mapToObj(i -> all.getLong(i * Long.BYTES))
-                .distinct()
-                .toList();
     }
 
     /** The ways to search for a template, the most selective first. Every match has a term of each of these lists. */

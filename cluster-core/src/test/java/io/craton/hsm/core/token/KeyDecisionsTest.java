@@ -30,6 +30,7 @@ import io.craton.hsm.core.key.PartRecord;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.VersionTerms;
+import io.craton.hsm.core.leader.ReadSet;
 import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;

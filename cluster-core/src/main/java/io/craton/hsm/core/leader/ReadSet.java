@@ -1,5 +1,6 @@
-package io.craton.hsm.core.token;
+package io.craton.hsm.core.leader;
 
+import io.craton.hsm.core.catalog.ObjectCatalog;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeySelector;
@@ -8,6 +9,10 @@ import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.SearchTerms;
+import io.craton.hsm.core.token.ObjectReader;
+import io.craton.hsm.core.token.StoredObject;
+import io.craton.hsm.core.token.TokenKeys;
+import io.craton.hsm.core.token.TokenState;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +64,7 @@ public final class ReadSet {
     public static Stream<Long> marksOf(ObjectHandle object, TokenState state) {
         return Stream.concat(
                 handlesOf(object, state),
-                state.object(object).stream().flatMap(it -> SearchTerms.decode(it.terms()).stream()));
+                state.object(object).stream().flatMap(it -> ObjectCatalog.decode(it.terms()).stream()));
     }
 
     /**
