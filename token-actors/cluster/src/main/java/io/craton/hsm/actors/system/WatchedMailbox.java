@@ -26,7 +26,7 @@ import scala.Option;
  */
 public final class WatchedMailbox implements MailboxType, ProducesMessageQueue<WatchedMailbox.Messages> {
     private static final String SETTINGS = "craton.watched-mailbox";
-    private static final int SHOWN_FRAMES = 20;
+    private static final int SHOWN_FRAMES = 50;
 
     /** Gives an actor this mailbox. Its node is unhealthy while such an actor is stuck. */
     public static final Props PROPS = MailboxSelector.fromConfig(SETTINGS);
