@@ -8,6 +8,7 @@ import io.craton.hsm.core.lease.Settlement;
 import java.time.Duration;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -115,7 +116,8 @@ public final class Revocations {
 
     /** Selects the unsettled revocations that a search or lookup by the application may reveal. */
     public Predicate<Revocation> shownBy(ReadSet read, ApplicationId application) {
-        return taken -> taken.isShownTo(application) || read.overlaps(marks.get(taken.toStamp()));
+        return taken ->
+                taken.isShownTo(application) || read.overlaps(Objects.requireNonNull(marks.get(taken.toStamp())));
     }
 
     /** Runs {@code answer} once all revocations up to {@code stamp} have taken effect. */
