@@ -72,8 +72,10 @@ public final class ClusterHealth {
         return voters.stream().filter(this::isUnhealthy).toList();
     }
 
+    /** Only nodes that could elect another leader count. */
     boolean isUnhealthy(String node) {
         return isMajority(witnesses.stream()
+                .filter(witness -> fresh(witness).filter(HealthReport::canVote).isPresent())
                 .filter(witness -> !witness.equals(node) && (isStalled(node) || isBroken(witness, node)))
                 .count());
     }

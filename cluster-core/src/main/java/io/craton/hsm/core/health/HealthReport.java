@@ -14,9 +14,10 @@ import java.util.stream.Stream;
  *     not get the reports of that voter itself.
  * @param stalls the longest for each kind of work that is waiting
  * @param patience the rounds without progress that the sender would tolerate, given how slow it has been itself
+ * @param canVote false while the sender rebuilds a replica
  */
 public record HealthReport(
-        String node, List<Silence> silences, List<Silence> unheard, List<Stall> stalls, int patience) {
+        String node, List<Silence> silences, List<Silence> unheard, List<Stall> stalls, int patience, boolean canVote) {
     public HealthReport {
         silences = List.copyOf(silences);
         unheard = List.copyOf(unheard);

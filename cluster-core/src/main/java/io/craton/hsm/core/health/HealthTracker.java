@@ -50,6 +50,7 @@ public final class HealthTracker {
      * @param backlogs the work that is waiting now
      * @param leaders the leaders of all groups, as far as they are known
      * @param silenceLimit how long the followers on this node wait for a silent leader; it grows under load
+     * @param canVote false while this node rebuilds a replica
      */
     public record Observation(
             List<String> voters,
@@ -57,7 +58,8 @@ public final class HealthTracker {
             Set<String> raftSenders,
             Collection<Backlog> backlogs,
             Set<String> leaders,
-            Duration silenceLimit) {}
+            Duration silenceLimit,
+            boolean canVote) {}
 
     /**
      * The result of a round.
@@ -96,7 +98,8 @@ public final class HealthTracker {
         reports.keySet().retainAll(seen.voters());
         countSilences(seen);
         adaptPatience(countStalls(seen.backlogs()), seen);
-        HealthReport report = new HealthReport(self, List.copyOf(silences.values()), unheard(), stalls(), ownPatience);
+        HealthReport report = new HealthReport(
+                self, List.copyOf(silences.values()), unheard(), stalls(), ownPatience, seen.canVote());
         ClusterHealth cluster = new ClusterHealth(report, reports.values(), seen.voters());
         sharedPatience = cluster.patience();
         return new Verdict(

@@ -119,30 +119,23 @@ public final class RequestQueue {
         }
     }
 
-    /** Runs all steps that are not reads. They are short. */
-    void runOrdered() {
-        while (!ordered.isEmpty()) {
-            Step step = ordered.remove();
-            run(step.ticket(), step.task());
-        }
+    /** Runs one step, of which there must be one. Reads come last, because the other steps are short. */
+    void runNext() {
+        Step step = ordered.isEmpty() ? nextRead() : ordered.remove();
+        run(step.ticket(), step.task());
     }
 
-    boolean hasReads() {
-        return !reads.isEmpty();
-    }
-
-    /** Runs one step of the sender whose turn it is. There must be one. */
-    void runRead() {
+    private Step nextRead() {
         Map.Entry<Object, Deque<Step>> turn = reads.pollFirstEntry();
         Step step = turn.getValue().remove();
         if (!turn.getValue().isEmpty()) {
             reads.putLast(turn.getKey(), turn.getValue());
         }
-        run(step.ticket(), step.task());
+        return step;
     }
 
     boolean hasSteps() {
-        return !ordered.isEmpty() || hasReads();
+        return !ordered.isEmpty() || !reads.isEmpty();
     }
 
     int admitted() {

@@ -35,8 +35,8 @@ public final class TokenLeader {
     /** {@link #work} begins nothing new after this time, so that the host can admit or refuse what has arrived. */
     private static final long SLICE_NANOS = Duration.ofMillis(1).toNanos();
 
-    /** Reads may delay a write by this much, or by as long as the previous write took. */
-    static final long MIN_READ_NANOS = Duration.ofMillis(5).toNanos();
+    /** Steps may delay a write by this much, or by as long as the previous write took. */
+    static final long MIN_DELAY_NANOS = Duration.ofMillis(5).toNanos();
 
     private static final Duration CHECK_AGAIN = Duration.ofMillis(500);
 
@@ -96,8 +96,8 @@ public final class TokenLeader {
     private boolean isWoken;
     private long lastWriteNanos;
 
-    /** How long reads have delayed the waiting changes. */
-    private long readNanos;
+    /** How long steps have delayed the waiting changes. */
+    private long delayNanos;
 
     public TokenLeader(Host host, Revocations revocations, RequestQueue.Limits limits) {
         this.host = host;
@@ -222,13 +222,11 @@ public final class TokenLeader {
     public void work() {
         long startNanos = host.nanoTime();
         for (long nowNanos = startNanos; hasWork() && nowNanos - startNanos < SLICE_NANOS; nowNanos = host.nanoTime()) {
-            queue.runOrdered();
-            if (!changes.isEmpty() && (!queue.hasReads() || readNanos >= Math.max(MIN_READ_NANOS, lastWriteNanos))) {
+            if (!queue.hasSteps() || delayNanos >= Math.max(MIN_DELAY_NANOS, lastWriteNanos)) {
                 flush();
-            } else if (queue.hasReads()) {
-                long fromNanos = host.nanoTime();
-                queue.runRead();
-                readNanos += changes.isEmpty() ? 0 : host.nanoTime() - fromNanos;
+            } else {
+                queue.runNext();
+                delayNanos += changes.isEmpty() ? 0 : host.nanoTime() - nowNanos;
             }
         }
         isWoken = false;
@@ -248,7 +246,7 @@ public final class TokenLeader {
 
     /** Decides the waiting changes in order, each on the state left by the previous one, and writes all their events. */
     private void flush() {
-        readNanos = 0;
+        delayNanos = 0;
         Batch batch = new Batch(state());
         for (int taken = 0; taken < MAX_BATCH && batch.bytes < MAX_BATCH_BYTES && !changes.isEmpty(); taken++) {
             decide(changes.remove(), batch);

@@ -35,6 +35,7 @@ class HealthTrackerTest {
     private BiPredicate<String, String> lostOnRaftPort = NOTHING;
     private Duration silenceLimit = Duration.ofMillis(650);
     private String leader = "n1";
+    private Set<String> rebuilding = Set.of();
 
     /** Every node that any round has found unhealthy, or has chosen as a successor. */
     private final Set<String> everUnhealthy = new TreeSet<>();
@@ -197,6 +198,21 @@ class HealthTrackerTest {
     }
 
     @Test
+    void keepsAStalledLeaderUntilTheOthersCanElectAnother() {
+        rebuilding = Set.of("n2");
+        run(FOUND);
+        backlogs.put("n1", new Backlog(Work.DISK, "g1", 7));
+
+        run(MINUTE);
+        assertThat(everUnhealthy).isEmpty();
+        assertThat(verdict("n3").cluster().symptoms()).containsOnlyKeys("n1");
+
+        rebuilding = Set.of();
+        run(2);
+        assertOnlyUnhealthy("n1", Work.DISK.symptom());
+    }
+
+    @Test
     void toleratesLongerStallsWhenSeveralDisksAreSlow() {
         run(FOUND);
         stall(2, "n1", "n2");
@@ -327,6 +343,7 @@ class HealthTrackerTest {
                                 .collect(Collectors.toSet()),
                         Stream.ofNullable(backlogs.get(node)).toList(),
                         Set.of(leader),
-                        silenceLimit));
+                        silenceLimit,
+                        !rebuilding.contains(node)));
     }
 }

@@ -148,6 +148,22 @@ class TokenLeaderTest {
     }
 
     @Test
+    void returnsToItsMailboxBetweenSlowSteps() {
+        leader.recovered(STATE);
+        IntStream.range(0, 100)
+                .forEach(_ -> leader.execute(_ -> {
+                    nowNanos += MILLI;
+                    done.add("own");
+                }));
+
+        mailbox.remove().run();
+        assertThat(done).hasSize(1);
+
+        run();
+        assertThat(done).hasSize(100);
+    }
+
+    @Test
     void dropsAReadButRepeatsTheCheckOfAChangeIfLeadershipIsNotConfirmed() {
         leader.recovered(STATE);
         leads = false;

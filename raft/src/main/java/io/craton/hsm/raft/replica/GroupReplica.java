@@ -194,7 +194,7 @@ public final class GroupReplica implements AutoCloseable {
     public CompletableFuture<EntryWriter.Done> writeAsLeader(JournalOp op) {
         OptionalLong term = tracker.announced().readyTerm();
         if (term.isEmpty()) {
-            return CompletableFuture.failedFuture(new NotLeaderException(group, leader()));
+            return CompletableFuture.failedFuture(notLeader());
         }
         return write(op.inTerm(term.getAsLong()));
     }
@@ -220,7 +220,7 @@ public final class GroupReplica implements AutoCloseable {
     CompletableFuture<Void> confirm(long term) {
         OptionalLong ready = tracker.announced().readyTerm();
         if (ready.isEmpty() || ready.getAsLong() != term) {
-            return CompletableFuture.failedFuture(new NotLeaderException(group, leader()));
+            return CompletableFuture.failedFuture(notLeader());
         }
         return checks.confirmedTerm()
                 .thenCompose(confirmed -> confirmed == term
@@ -403,11 +403,8 @@ public final class GroupReplica implements AutoCloseable {
 
     /** Submits a complete entry to Raft, bypassing the write queue. */
     CompletableFuture<EntryWriter.Committed> submit(byte[] entry) {
-        if (recovering()) {
-            return CompletableFuture.failedFuture(new NotLeaderException(group, Optional.empty()));
-        }
-        // Ratis would refuse it too, but the attempt would count as support, and delay the next leader's revocations.
-        if (!division.getInfo().isLeader()) {
+        // Ratis would refuse a follower too, but the attempt would count as support, and delay later revocations.
+        if (recovering() || !division.getInfo().isLeader()) {
             return CompletableFuture.failedFuture(notLeader());
         }
         support.give(division.getInfo().getCurrentTerm(), System.nanoTime());
@@ -448,7 +445,8 @@ public final class GroupReplica implements AutoCloseable {
                 group + ": " + (reason == null ? "refused without a reason" : reason.getMessage()));
     }
 
-    private NotLeaderException notLeader() {
+    /** Names the leader only if it is another node. */
+    NotLeaderException notLeader() {
         return new NotLeaderException(group, leader().filter(l -> !l.equals(self.toString())));
     }
 

@@ -2,7 +2,6 @@ package io.craton.hsm.raft.replica;
 
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.JournalException;
-import io.craton.hsm.raft.NotLeaderException;
 import io.craton.hsm.raft.membership.MembershipStep;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
@@ -32,7 +31,7 @@ record MembershipLeader(GroupReplica replica) implements MembershipStep.Leader {
     @Override
     public void require() {
         if (replica.tracker().announced().readyTerm().isEmpty()) {
-            throw new NotLeaderException(group(), replica.leader().filter(l -> !l.equals(self())));
+            throw replica.notLeader();
         }
     }
 

@@ -223,6 +223,11 @@ public final class RaftNode implements AutoCloseable {
         server.watch().depose(unhealthy);
     }
 
+    /** False until every replica that started empty counts towards its quorum. */
+    public boolean canVote() {
+        return replicas.values().stream().noneMatch(GroupReplica::recovering);
+    }
+
     /** The work that is waiting in the running replicas. */
     public List<Backlog> backlogs() {
         return replicas.values().stream()
@@ -367,7 +372,7 @@ public final class RaftNode implements AutoCloseable {
     public GroupProgress progress(GroupId group) {
         GroupReplica replica = replica(group);
         if (replica.tracker().announced().readyTerm().isEmpty()) {
-            throw new NotLeaderException(group, replica.leader());
+            throw replica.notLeader();
         }
         return replica.members().progress();
     }

@@ -84,7 +84,8 @@ final class HealthMonitor implements AutoCloseable {
                 raft.groups().stream()
                         .flatMap(group -> raft.leader(group).stream())
                         .collect(Collectors.toSet()),
-                raft.silenceLimit());
+                raft.silenceLimit(),
+                raft.canVote());
     }
 
     private void log(Verdict before, Verdict now, Observation seen) {

@@ -27,6 +27,7 @@ import io.craton.hsm.crypto.custody.OpenKey;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,7 @@ public final class EdgeObject implements AutoCloseable {
     private final boolean isAlwaysActive;
     private final KeyLimits limits;
     private final Footprint footprint;
+    private final AtomicReference<@Nullable OpenKey> unclosed = new AtomicReference<>();
     private @Nullable Outcome<OpenKey> loaded;
     private volatile @Nullable EncryptionAllowance allowance;
     private volatile @Nullable Octets fingerprint;
@@ -207,8 +209,11 @@ public final class EdgeObject implements AutoCloseable {
     public synchronized Outcome<OpenKey> key(KeyCustodian custodian) {
         if (loaded == null) {
             loaded = load(custodian);
-            if (!live && loaded instanceof Outcome.Done<OpenKey>(OpenKey key)) {
-                key.close();
+            if (loaded instanceof Outcome.Done<OpenKey>(OpenKey key)) {
+                unclosed.set(key);
+            }
+            if (!live) {
+                close();
             }
         }
         return loaded;
@@ -242,15 +247,14 @@ public final class EdgeObject implements AutoCloseable {
         }
     }
 
-    /** Drops the key. Running operations either fail or produce a result that their caller discards. */
+    /**
+     * Drops the key. Running operations either fail or produce a result that their caller discards. Does not wait for a
+     * thread that is opening the key; that thread closes it.
+     */
     @Override
     public void close() {
         live = false;
-        synchronized (this) {
-            if (loaded instanceof Outcome.Done<OpenKey>(OpenKey key)) {
-                key.close();
-            }
-        }
+        Optional.ofNullable(unclosed.getAndSet(null)).ifPresent(OpenKey::close);
     }
 
     /** Whether applications can read the value of this secret key. */
