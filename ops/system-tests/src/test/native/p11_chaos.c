@@ -23,7 +23,7 @@
  * seconds, and says on standard error how far it got. In "lease", client 0 creates the key labelled "leased" and signs
  * with it until it is gone, and client 1 destroys it. "probe" slowly creates a key, signs with it twice and destroys it,
  * and repeats each call until it is answered. SIGTERM ends the time of a task early. The environment
- * variable PAUSE_MILLIS sets the pause between the calls of the other tasks.
+ * variable PAUSE_MILLIS sets the pause between the calls.
  * Output:
  *
  *   START END OPERATION LABEL VALUE RESULT
@@ -50,7 +50,6 @@
 #define DEFAULT_PAUSE_MILLIS 15
 #define LOGIN_PAUSE_NANOS 670000000L
 /* The same as in Probe.java. */
-#define PROBE_PAUSE_NANOS 2000000000L
 #define RETRY_PAUSE_NANOS 100000000L
 #define MOST_TRIES 4
 #define MAX_CLIENTS 16
@@ -445,7 +444,7 @@ static void probe(const char *token, double seconds) {
             is_answered = rv == CKR_OK || is_absent(rv);
         }
         step = (step + is_answered) % 4;
-        rest_for(is_answered ? PROBE_PAUSE_NANOS : RETRY_PAUSE_NANOS);
+        rest_for(is_answered ? pause_nanos : RETRY_PAUSE_NANOS);
     }
 }
 

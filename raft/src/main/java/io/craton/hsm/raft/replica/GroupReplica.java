@@ -145,6 +145,10 @@ public final class GroupReplica implements AutoCloseable {
         return checks;
     }
 
+    LeaderSupport support() {
+        return support;
+    }
+
     ReplicaHealth health() {
         return health;
     }

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.craton.hsm.core.lease.TermRound;
 import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.membership.MembershipChange;
+import io.craton.hsm.raft.storage.JournalOp;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +40,22 @@ class ConfirmLeadershipTest {
         assertThat(leader.earlierTermsEndedNanos(G1, term).orElseThrow() - asked)
                 .isPositive();
         assertThat(leader.earlierTermsEndedNanos(G1, term - 1)).isEmpty();
+    }
+
+    @Test
+    void doesNotCountAWriteThatAFollowerRefusesAsSupportOfItsLeader() {
+        RaftNode follower = cluster.follower(G1);
+        followers(follower).forEach(cluster::stop);
+        GroupReplica replica = follower.replica(G1);
+        await().atMost(PATIENCE).until(() -> replica.leader().isEmpty());
+
+        long before = System.nanoTime();
+        assertThat(replica.write(new JournalOp.Barrier(JournalOp.ANY_TERM))).failsWithin(PATIENCE);
+
+        long nextTerm = follower.status(G1).term() + 1;
+        long now = System.nanoTime();
+        assertThat(replica.support().answer(() -> nextTerm, now).sinceEarlierTermsNanos())
+                .isGreaterThan(now - before);
     }
 
     @Test

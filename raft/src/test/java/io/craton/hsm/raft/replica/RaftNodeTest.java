@@ -69,21 +69,6 @@ class RaftNodeTest {
     }
 
     @Test
-    void doesNotCountAWriteThatAFollowerRefusesAsSupportOfTheLeader() {
-        RaftNode follower = cluster.follower(G1);
-        long before = System.nanoTime();
-        await().pollDelay(Duration.ofMillis(100)).until(() -> true);
-        JournalOp op = JournalMachineTest.write(newId(), UUID.randomUUID(), 1, "a");
-        assertThat(follower.replica(G1).write(op)).failsWithin(PATIENCE);
-
-        cluster.transferLeadership(G1, follower.name());
-        await().atMost(PATIENCE).until(() -> cluster.leader(G1) == follower);
-
-        long elapsed = System.nanoTime() - before;
-        assertThat(follower.replica(G1).reportedTerm().sinceEarlierTermsNanos()).isGreaterThan(elapsed);
-    }
-
-    @Test
     void confirmsLeadershipOnlyInItsOwnTerm() {
         RaftNode leader = cluster.leader(G1);
         long term = leader.status(G1).term();

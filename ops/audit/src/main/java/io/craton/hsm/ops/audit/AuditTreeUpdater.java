@@ -57,6 +57,10 @@ public final class AuditTreeUpdater implements AutoCloseable {
     /** Longer than the running nodes need to sign a checkpoint. */
     private static final Duration NEXT_CHECKPOINT = Duration.ofSeconds(10);
 
+    private static final Duration MIN_PAUSE = Duration.ofSeconds(1);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(3);
+    private static final int PAUSE_PER_STEP = 20;
+
     /** A node without new records reads the tree only once in this many steps. */
     private static final int QUIET_STEPS = 5;
 
@@ -108,6 +112,14 @@ public final class AuditTreeUpdater implements AutoCloseable {
                 TreeCopy.open(directory),
                 NodeKeyFile.open(keyFile, origin, node),
                 clock);
+    }
+
+    /**
+     * How long to wait after a step that took this long. A step starts again if another node changes the tree meanwhile,
+     * so slow or distant nodes that kept the usual pace would mostly repeat each other's work.
+     */
+    public static Duration pauseAfter(Duration step) {
+        return Duration.ofNanos(Math.clamp(PAUSE_PER_STEP * step.toNanos(), MIN_PAUSE.toNanos(), MAX_PAUSE.toNanos()));
     }
 
     /** Reads the cluster's tree and submits this node's updates. */

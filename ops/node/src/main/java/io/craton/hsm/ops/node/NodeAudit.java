@@ -35,6 +35,7 @@ import io.craton.hsm.ops.program.ProgramVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +53,6 @@ import org.slf4j.LoggerFactory;
  */
 final class NodeAudit implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeAudit.class);
-    private static final long STEP_MILLIS = 1_000;
     private static final long RETENTION_MILLIS = 10_000;
 
     private final AuditLog log;
@@ -184,9 +184,19 @@ final class NodeAudit implements AutoCloseable {
      * @param state empty while this node has not joined the cluster or the cluster has no tree yet
      */
     void follow(Supplier<Optional<AgreedState<AuditTree, AuditTreeEvent>>> state) {
-        var _ = steps.scheduleWithFixedDelay(() -> step(state), STEP_MILLIS, STEP_MILLIS, TimeUnit.MILLISECONDS);
+        stepAfter(Duration.ZERO, state);
         var _ = retentionExecutor.scheduleWithFixedDelay(
                 this::housekeeping, RETENTION_MILLIS, RETENTION_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Once the executor is shut down, it rejects the next step, which ends the chain. */
+    private void stepAfter(Duration previous, Supplier<Optional<AgreedState<AuditTree, AuditTreeEvent>>> state) {
+        Runnable next = () -> {
+            long startNanos = System.nanoTime();
+            step(state);
+            stepAfter(Duration.ofNanos(System.nanoTime() - startNanos), state);
+        };
+        var _ = steps.schedule(next, AuditTreeUpdater.pauseAfter(previous).toNanos(), TimeUnit.NANOSECONDS);
     }
 
     private void step(Supplier<Optional<AgreedState<AuditTree, AuditTreeEvent>>> state) {

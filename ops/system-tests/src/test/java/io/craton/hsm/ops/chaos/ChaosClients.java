@@ -182,7 +182,7 @@ final class ChaosClients implements AutoCloseable {
     Path start(String task, Token token, int client, List<Integer> inOrder, Work work) {
         Path lines = directory.resolve(task + client + ".history");
         working.add(start(
-                List.of("env", "PAUSE_MILLIS=" + work.pause().toMillis()),
+                pausing(work.pause()),
                 token,
                 inOrder,
                 lines,
@@ -200,8 +200,13 @@ final class ChaosClients implements AutoCloseable {
         Path lines = directory.resolve("probe" + number + ".history");
         List<Integer> known = client == Step.Client.MOVING_PKCS11 ? preferring(node) : List.of(node);
         String seconds = String.valueOf(UNTIL_STOPPED.toSeconds());
-        Process process = start(List.of(), Token.PROBED, known, lines, "probe", "0", "1", number, seconds);
+        Process process =
+                start(pausing(Probe.pause(cluster)), Token.PROBED, known, lines, "probe", "0", "1", number, seconds);
         return new Pkcs11Probe(node, client, process, lines);
+    }
+
+    private static List<String> pausing(Duration pause) {
+        return List.of("env", "PAUSE_MILLIS=" + pause.toMillis());
     }
 
     /** Searches for the keys of all rounds through a single node. */

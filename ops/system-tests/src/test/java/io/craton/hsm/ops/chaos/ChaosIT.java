@@ -45,6 +45,7 @@ class ChaosIT {
     private static final long SEED = Long.getLong("craton.chaos.seed", System.nanoTime() & 0xffff);
     private static final Duration TIME =
             Duration.ofSeconds(Integer.getInteger("craton.chaos.seconds", Boolean.getBoolean("craton.long") ? 60 : 20));
+    private static final int NODES = Integer.getInteger("craton.chaos.nodes", 3);
     private static final @Nullable Integer COUNT = Integer.getInteger("craton.chaos.count");
     private static final Duration DELAY = Duration.ofMillis(Integer.getInteger("craton.chaos.delay", 0));
     private static final List<Condition> STEADY = chosen("steady", Condition.class, List.of());
@@ -53,8 +54,9 @@ class ChaosIT {
     private static final boolean IS_REQUESTED = COUNT != null || System.getProperty("craton.chaos.seconds") != null;
 
     /** Times can be checked only if the applications leave the nodes enough processor time to recover. */
-    private static final Duration PAUSE =
-            IS_REQUESTED ? Duration.ofMillis(Integer.getInteger("craton.chaos.pause", 3_000)) : Work.BUSY;
+    private static final Duration PAUSE = IS_REQUESTED
+            ? Probe.sharedAmong(NODES, Duration.ofMillis(Integer.getInteger("craton.chaos.pause", 3_000)))
+            : Work.BUSY;
 
     private static final boolean IS_STEADY = DELAY.isPositive() || !STEADY.isEmpty();
 
@@ -68,8 +70,6 @@ class ChaosIT {
     private static final int SHOWN = 5;
 
     private static final int RUNS_PER_MISTAKE = 5;
-
-    private static final int NODES = Integer.getInteger("craton.chaos.nodes", 3);
 
     /** Comma-separated {@link BrokenBuild.Mistake} names. If set, the run must detect these bugs. */
     private static final String BROKEN =

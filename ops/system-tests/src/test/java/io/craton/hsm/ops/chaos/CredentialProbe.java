@@ -17,7 +17,8 @@ import java.util.concurrent.TimeoutException;
  *
  * @param guest the KMS listener, for a client that presents the credential
  */
-record CredentialProbe(Probe probe, Endpoint admin, Endpoint guest, String application, String credential) {
+record CredentialProbe(
+        Probe probe, Endpoint admin, Endpoint guest, String application, String credential, Duration pause) {
     private static final Duration POLL = Duration.ofMillis(250);
 
     void cycle() throws InterruptedException {
@@ -39,7 +40,7 @@ record CredentialProbe(Probe probe, Endpoint admin, Endpoint guest, String appli
         } catch (ExecutionException e) {
             // The change has taken effect, so only its reply was lost.
         }
-        Thread.sleep(Probe.PAUSE);
+        Thread.sleep(pause);
     }
 
     private void awaitEffect(FutureTask<Reply> change, boolean admitted) throws IOException, InterruptedException {

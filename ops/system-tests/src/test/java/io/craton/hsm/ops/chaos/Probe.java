@@ -10,8 +10,8 @@ import java.util.function.BiConsumer;
 
 /** Runs the tasks of one client at one node, slowly, and records how long each took. Thread-safe. */
 final class Probe {
-    /** The same as in {@code p11_chaos.c}. With less, the probes alone keep two slow processors busy. */
-    static final Duration PAUSE = Duration.ofSeconds(2);
+    /** On three nodes. With less, the probes alone keep two slow processors busy. */
+    private static final Duration PAUSE = Duration.ofSeconds(2);
 
     static final Duration RETRY_PAUSE = Duration.ofMillis(100);
 
@@ -39,6 +39,16 @@ final class Probe {
         this.node = node;
         this.client = client;
         this.failures = failures;
+    }
+
+    /** The time between two steps. */
+    static Duration pause(ChaosCluster cluster) {
+        return sharedAmong(cluster.all().size(), PAUSE);
+    }
+
+    /** Stretches the pause of a client of three nodes, so that the clients of all nodes together make as many calls. */
+    static Duration sharedAmong(int nodes, Duration pause) {
+        return pause.multipliedBy(nodes).dividedBy(3);
     }
 
     /** Repeats the attempt until it succeeds. */

@@ -46,6 +46,7 @@ final class Probes implements AutoCloseable {
     private final ChaosCluster cluster;
     private final Operators operators;
     private final NodeLogs logs;
+    private final Duration pause;
     private final HttpClient anonymous;
     private final HttpClient officer;
     private final List<HttpClient> connections = new ArrayList<>();
@@ -66,6 +67,7 @@ final class Probes implements AutoCloseable {
         this.cluster = cluster;
         this.operators = cluster.operators();
         this.logs = cluster.logs();
+        this.pause = Probe.pause(cluster);
         this.anonymous = connect(null);
         this.officer = connect(operators.files("security-officer"));
     }
@@ -120,7 +122,7 @@ final class Probes implements AutoCloseable {
         Endpoint guest = new Endpoint(onboard(admin, name, "use"), kms(node).host(), Operators.KMS_PORT);
         JsonNode credentials = admin.json("application show " + name).findPath("credentials");
         String credential = credentials.required(0).required("text").asText();
-        return new CredentialProbe(probe(node, Client.OPERATOR), admin(node), guest, name, credential);
+        return new CredentialProbe(probe(node, Client.OPERATOR), admin(node), guest, name, credential, pause);
     }
 
     private Probe probe(int node, Client client) {
@@ -153,7 +155,7 @@ final class Probes implements AutoCloseable {
             note(probe.step(Task.USE, () -> client.encrypt(name)), Act.SIGN, name);
             for (Probe.Attempt write : client.writes(name)) {
                 probe.step(Task.OTHER_WRITE, write);
-                Thread.sleep(Probe.PAUSE);
+                Thread.sleep(pause);
             }
             long now = System.nanoTime();
             revoking.put(client, new Observation(now, now, Act.DESTROY, name, 0, Result.UNKNOWN));
@@ -164,19 +166,19 @@ final class Probes implements AutoCloseable {
     /** Records the call, and pauses. */
     private void note(Step step, Act act, String name) throws InterruptedException {
         observations.add(new Observation(step.start(), step.end(), act, name, 0, Result.OK));
-        Thread.sleep(Probe.PAUSE);
+        Thread.sleep(pause);
     }
 
     /** Uses a key of any interface and node until it is revoked, which must take effect on this node too. */
     private void useAnotherKey(KeyClient.Aws aws) throws InterruptedException {
-        Thread.sleep(Probe.PAUSE);
+        Thread.sleep(pause);
         List<String> names = List.copyOf(latest.values());
         if (names.isEmpty()) {
             return;
         }
         String name = names.get(ThreadLocalRandom.current().nextInt(names.size()));
         try {
-            for (Result result = Result.OK; result == Result.OK; Thread.sleep(Probe.PAUSE)) {
+            for (Result result = Result.OK; result == Result.OK; Thread.sleep(pause)) {
                 long start = System.nanoTime();
                 result = aws.isUsable(name) ? Result.OK : Result.ABSENT;
                 observations.add(new Observation(start, System.nanoTime(), Act.SIGN, name, 0, result));
