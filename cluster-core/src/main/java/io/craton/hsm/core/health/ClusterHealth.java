@@ -72,10 +72,22 @@ public final class ClusterHealth {
         return voters.stream().filter(this::isUnhealthy).toList();
     }
 
-    /** Only nodes that could elect another leader count. */
+    /** The {@link #unhealthy} nodes that the others can replace in a group. A node that rebuilds its replica has no vote. */
+    public List<String> replaceableIn(int group) {
+        List<String> electors = witnesses.stream()
+                .filter(witness -> fresh(witness)
+                        .filter(it -> !it.rebuilding().contains(group))
+                        .isPresent())
+                .toList();
+        return voters.stream().filter(node -> isUnhealthy(node, electors)).toList();
+    }
+
     boolean isUnhealthy(String node) {
-        return isMajority(witnesses.stream()
-                .filter(witness -> fresh(witness).filter(HealthReport::canVote).isPresent())
+        return isUnhealthy(node, witnesses);
+    }
+
+    private boolean isUnhealthy(String node, List<String> judges) {
+        return isMajority(judges.stream()
                 .filter(witness -> !witness.equals(node) && (isStalled(node) || isBroken(witness, node)))
                 .count());
     }
@@ -168,8 +180,12 @@ public final class ClusterHealth {
         return fresh(node).filter(it -> it.stalledRounds() < prompt()).isPresent();
     }
 
+    /** Over a flapping link, the node's own report may reach only some of the others. */
     private boolean isStalled(String node) {
-        return fresh(node).filter(it -> it.stalledRounds() >= patience).isPresent();
+        return fresh(node).filter(it -> it.stalledRounds() >= patience).isPresent()
+                || witnesses.stream()
+                        .flatMap(witness -> fresh(witness).stream())
+                        .anyMatch(it -> it.stalledPeers().contains(node));
     }
 
     /** Whether messages pass between two nodes, according to each of them that this node hears. */

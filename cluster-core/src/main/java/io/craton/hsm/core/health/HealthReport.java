@@ -13,15 +13,24 @@ import java.util.stream.Stream;
  * @param unheard for each voter that the sender hears, how long that voter has not heard the sender. A third node may
  *     not get the reports of that voter itself.
  * @param stalls the longest for each kind of work that is waiting
+ * @param stalledPeers the voters that have just reported too long a stall to the sender, which a third node may have missed
  * @param patience the rounds without progress that the sender would tolerate, given how slow it has been itself
- * @param canVote false while the sender rebuilds a replica
+ * @param rebuilding the numbers of the groups in which the sender cannot vote, because it rebuilds its replica
  */
 public record HealthReport(
-        String node, List<Silence> silences, List<Silence> unheard, List<Stall> stalls, int patience, boolean canVote) {
+        String node,
+        List<Silence> silences,
+        List<Silence> unheard,
+        List<Stall> stalls,
+        List<String> stalledPeers,
+        int patience,
+        List<Integer> rebuilding) {
     public HealthReport {
         silences = List.copyOf(silences);
         unheard = List.copyOf(unheard);
         stalls = List.copyOf(stalls);
+        stalledPeers = List.copyOf(stalledPeers);
+        rebuilding = List.copyOf(rebuilding);
     }
 
     /** The rounds since the sender last received anything from {@code peer}, on each of its two ports. */

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Counts the stalls and silences that one node observes, and turns them and the reports of the other nodes into a
@@ -50,7 +51,7 @@ public final class HealthTracker {
      * @param backlogs the work that is waiting now
      * @param leaders the leaders of all groups, as far as they are known
      * @param silenceLimit how long the followers on this node wait for a silent leader; it grows under load
-     * @param canVote false while this node rebuilds a replica
+     * @param rebuilding see {@link HealthReport}
      */
     public record Observation(
             List<String> voters,
@@ -59,7 +60,7 @@ public final class HealthTracker {
             Collection<Backlog> backlogs,
             Set<String> leaders,
             Duration silenceLimit,
-            boolean canVote) {}
+            List<Integer> rebuilding) {}
 
     /**
      * The result of a round.
@@ -99,7 +100,13 @@ public final class HealthTracker {
         countSilences(seen);
         adaptPatience(countStalls(seen.backlogs()), seen);
         HealthReport report = new HealthReport(
-                self, List.copyOf(silences.values()), unheard(), stalls(), ownPatience, seen.canVote());
+                self,
+                List.copyOf(silences.values()),
+                unheard(),
+                stalls(),
+                stalledPeers(),
+                ownPatience,
+                seen.rebuilding());
         ClusterHealth cluster = new ClusterHealth(report, reports.values(), seen.voters());
         sharedPatience = cluster.patience();
         return new Verdict(
@@ -121,12 +128,23 @@ public final class HealthTracker {
     }
 
     /** Reports do not arrive in every round, so the one before counts too. */
-    private List<Silence> unheard() {
+    private Stream<HealthReport> justReceived() {
         return silences.values().stream()
                 .filter(peer -> peer.actorRounds() <= 1)
-                .flatMap(
-                        peer -> Optional.ofNullable(reports.get(peer.peer())).flatMap(it -> it.silenceOf(self)).stream()
-                                .map(it -> new Silence(peer.peer(), it.actorRounds(), it.raftRounds())))
+                .flatMap(peer -> Stream.ofNullable(reports.get(peer.peer())));
+    }
+
+    private List<Silence> unheard() {
+        return justReceived()
+                .flatMap(report -> report.silenceOf(self).stream()
+                        .map(it -> new Silence(report.node(), it.actorRounds(), it.raftRounds())))
+                .toList();
+    }
+
+    private List<String> stalledPeers() {
+        return justReceived()
+                .filter(report -> report.stalledRounds() >= sharedPatience)
+                .map(HealthReport::node)
                 .toList();
     }
 

@@ -35,7 +35,7 @@ class HealthTrackerTest {
     private BiPredicate<String, String> lostOnRaftPort = NOTHING;
     private Duration silenceLimit = Duration.ofMillis(650);
     private String leader = "n1";
-    private Set<String> rebuilding = Set.of();
+    private Map<String, List<Integer>> rebuilding = Map.of();
 
     /** Every node that any round has found unhealthy, or has chosen as a successor. */
     private final Set<String> everUnhealthy = new TreeSet<>();
@@ -198,18 +198,31 @@ class HealthTrackerTest {
     }
 
     @Test
-    void keepsAStalledLeaderUntilTheOthersCanElectAnother() {
-        rebuilding = Set.of("n2");
+    void keepsAStalledLeaderOnlyInTheGroupsWhereTheOthersCannotElectAnother() {
+        rebuilding = Map.of("n2", List.of(1));
         run(FOUND);
         backlogs.put("n1", new Backlog(Work.DISK, "g1", 7));
 
         run(MINUTE);
-        assertThat(everUnhealthy).isEmpty();
-        assertThat(verdict("n3").cluster().symptoms()).containsOnlyKeys("n1");
+        assertThat(verdict("n1").fault()).contains(Work.DISK.symptom());
+        assertThat(verdict("n3").cluster().replaceableIn(1)).isEmpty();
+        assertThat(verdict("n3").cluster().replaceableIn(2)).containsExactly("n1");
 
-        rebuilding = Set.of();
+        rebuilding = Map.of();
         run(2);
-        assertOnlyUnhealthy("n1", Work.DISK.symptom());
+        assertThat(verdict("n3").cluster().replaceableIn(1)).containsExactly("n1");
+    }
+
+    @Test
+    void learnsOfAStallFromAnotherNodeIfItMissesTheReports() {
+        run(FOUND);
+        backlogs.put("n1", new Backlog(Work.COMMIT, "g1", 7));
+        lostOnActorPort = (from, to) -> from.equals("n1") && to.equals("n2");
+
+        run(MIN_PATIENCE + 2);
+
+        assertThat(verdict("n2").cluster().unhealthy()).containsExactly("n1");
+        assertThat(verdict("n3").cluster().unhealthy()).containsExactly("n1");
     }
 
     @Test
@@ -344,6 +357,6 @@ class HealthTrackerTest {
                         Stream.ofNullable(backlogs.get(node)).toList(),
                         Set.of(leader),
                         silenceLimit,
-                        !rebuilding.contains(node)));
+                        rebuilding.getOrDefault(node, List.of())));
     }
 }

@@ -80,13 +80,12 @@ public final class LeaderWatch implements ServerInterceptor {
         }
     }
 
-    /** Replaces these nodes in the groups that they lead. Call again for as long as they are unhealthy. */
-    public void depose(Collection<String> unhealthy) {
-        for (Replica replica : replicas.values()) {
-            if (replica.division.getInfo().getLeaderId() instanceof RaftPeerId leader
-                    && unhealthy.contains(leader.toString())) {
-                replica.suspect(replica.deposes, suspect -> replica.depose(suspect, unhealthy));
-            }
+    /** Replaces the group's leader if it is one of these nodes. Call again for as long as they are unhealthy. */
+    public void depose(RaftGroupId group, Collection<String> unhealthy) {
+        if (replicas.get(group) instanceof Replica replica
+                && replica.division.getInfo().getLeaderId() instanceof RaftPeerId leader
+                && unhealthy.contains(leader.toString())) {
+            replica.suspect(replica.deposes, suspect -> replica.depose(suspect, unhealthy));
         }
     }
 

@@ -149,6 +149,13 @@ public final class GroupReplica implements AutoCloseable {
         return support;
     }
 
+    /** @throws NotLeaderException unless this replica leads, and has announced that it is ready */
+    void requireReadyLeader() {
+        if (tracker().announced().readyTerm().isEmpty()) {
+            throw notLeader();
+        }
+    }
+
     ReplicaHealth health() {
         return health;
     }

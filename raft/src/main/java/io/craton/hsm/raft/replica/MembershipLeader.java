@@ -30,9 +30,7 @@ record MembershipLeader(GroupReplica replica) implements MembershipStep.Leader {
 
     @Override
     public void require() {
-        if (replica.tracker().announced().readyTerm().isEmpty()) {
-            throw replica.notLeader();
-        }
+        replica.requireReadyLeader();
     }
 
     @Override

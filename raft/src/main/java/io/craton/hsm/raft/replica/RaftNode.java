@@ -216,16 +216,19 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * Replaces {@code unhealthy} nodes in the groups that they lead, if a majority of the nodes is told the same. Call
-     * again for as long as they are unhealthy. Does not block.
+     * Replaces the leader of {@code group} if it is one of the {@code unhealthy} nodes, and a majority of the nodes is
+     * told the same. Call again for as long as they are unhealthy. Does not block.
      */
-    public void depose(Collection<String> unhealthy) {
-        server.watch().depose(unhealthy);
+    public void depose(GroupId group, Collection<String> unhealthy) {
+        server.watch().depose(replica(group).raftGroup(), unhealthy);
     }
 
-    /** False until every replica that started empty counts towards its quorum. */
-    public boolean canVote() {
-        return replicas.values().stream().noneMatch(GroupReplica::recovering);
+    /** The groups whose replica started empty, and does not count towards its quorum yet. */
+    public List<GroupId> recovering() {
+        return replicas.values().stream()
+                .filter(GroupReplica::recovering)
+                .map(GroupReplica::group)
+                .toList();
     }
 
     /** The work that is waiting in the running replicas. */
@@ -371,9 +374,7 @@ public final class RaftNode implements AutoCloseable {
      */
     public GroupProgress progress(GroupId group) {
         GroupReplica replica = replica(group);
-        if (replica.tracker().announced().readyTerm().isEmpty()) {
-            throw replica.notLeader();
-        }
+        replica.requireReadyLeader();
         return replica.members().progress();
     }
 

@@ -11,6 +11,7 @@ import io.craton.hsm.raft.transport.RefusableCall;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +51,19 @@ final class RollbackGuard implements ServerInterceptor, AutoCloseable {
     /** A member that was silent for longer may have been rolled back, so its messages wait for its next report. */
     private static final Duration REPORT_LIFETIME = Duration.ofSeconds(10);
 
+    /**
+     * A call that hangs is joined by another one after this time. Each needs a new connection, and all their handshakes
+     * happen at once when a link returns.
+     */
+    private static final Duration HANGING = Duration.ofSeconds(3);
+
     private static final Logger LOG = LoggerFactory.getLogger(RollbackGuard.class);
+
+    private record Exchange(long startNanos, CompletableFuture<Void> end) {
+        boolean isUnderWay(long nowNanos) {
+            return !end.isDone() && nowNanos - startNanos < HANGING.toNanos();
+        }
+    }
 
     private final String self;
     private final Collection<GroupReplica> replicas;
@@ -60,6 +73,9 @@ final class RollbackGuard implements ServerInterceptor, AutoCloseable {
             Thread.ofPlatform().daemon().name("raft-history").factory());
     private final CompletableFuture<Void> firstRound = new CompletableFuture<>();
     private final Map<String, Long> reportedNanos = new ConcurrentHashMap<>();
+
+    /** The latest with each node. Only on the timer's thread. */
+    private final Map<RaftPeer, Exchange> exchanges = new HashMap<>();
 
     /** @param replicas a live view */
     RollbackGuard(String self, Collection<GroupReplica> replicas, PeerMemory memory, PeerChannels channels) {
@@ -78,14 +94,16 @@ final class RollbackGuard implements ServerInterceptor, AutoCloseable {
 
     private void round() {
         try {
-            CompletableFuture<?>[] exchanges = replicas.stream()
+            long now = System.nanoTime();
+            exchanges.values().removeIf(exchange -> !exchange.isUnderWay(now));
+            CompletableFuture<?>[] ends = replicas.stream()
                     .flatMap(replica -> replica.members().current().stream())
                     .map(RaftMember::peer)
                     .filter(peer -> !peer.name().equals(self))
                     .distinct()
-                    .map(peer -> CompletableFuture.runAsync(() -> exchange(peer), Thread::startVirtualThread))
+                    .map(peer -> exchanges.computeIfAbsent(peer, this::begin).end())
                     .toArray(CompletableFuture<?>[]::new);
-            var _ = CompletableFuture.allOf(exchanges).thenRun(() -> firstRound.complete(null));
+            var _ = CompletableFuture.allOf(ends).thenRun(() -> firstRound.complete(null));
             memory.save();
         } catch (RuntimeException e) {
             // An uncaught exception would end the rounds.
@@ -93,8 +111,9 @@ final class RollbackGuard implements ServerInterceptor, AutoCloseable {
         }
     }
 
-    private void exchange(RaftPeer peer) {
-        calls.exchange(peer, reportTo(peer.name())).ifPresent(this::compare);
+    private Exchange begin(RaftPeer peer) {
+        Runnable call = () -> calls.exchange(peer, reportTo(peer.name())).ifPresent(this::compare);
+        return new Exchange(System.nanoTime(), CompletableFuture.runAsync(call, Thread::startVirtualThread));
     }
 
     /** Answers a report whose sender {@link PeersOnly} has checked. */

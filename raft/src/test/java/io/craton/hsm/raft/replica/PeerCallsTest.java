@@ -20,9 +20,12 @@ import io.craton.hsm.raft.membership.MembershipChange;
 import io.craton.hsm.raft.transport.TermService;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
+import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -518,6 +521,29 @@ class PeerCallsTest {
     }
 
     /** Returns when the node has tried to reach the other member. */
+    /** When a link returns, all connections that were opened meanwhile make their handshakes at once. */
+    @Test
+    void opensFewConnectionsToAMemberThatStaysSilent() throws IOException {
+        TestCluster.found(directory.resolve("silent"));
+        RaftSettings settings = settings("silent");
+        List<Socket> accepted = new ArrayList<>();
+        try (ServerSocket silent =
+                        new ServerSocket(settings.peers().getLast().raftPort(), 50, InetAddress.getLoopbackAddress());
+                RaftNode _ = RaftNode.start(settings)) {
+            silent.setSoTimeout((int) TestCluster.PATIENCE.toMillis());
+            long start = System.nanoTime();
+            while (accepted.size() < 8) {
+                accepted.add(silent.accept());
+            }
+
+            assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(7));
+        } finally {
+            for (Socket connection : accepted) {
+                connection.close();
+            }
+        }
+    }
+
     private static RaftNode start(RaftSettings settings) {
         RaftNode node = RaftNode.start(settings);
         await().atMost(TestCluster.PATIENCE)

@@ -19,7 +19,7 @@ class UnhealthyLeaderTest {
                 cluster.nodes().stream().filter(node -> node != unhealthy).toList();
 
         await().atMost(PATIENCE).until(() -> {
-            others.forEach(node -> node.depose(List.of(unhealthy.name())));
+            others.forEach(node -> node.depose(G1, List.of(unhealthy.name())));
             return others.stream().anyMatch(node -> TestCluster.isReady(node, G1));
         });
 

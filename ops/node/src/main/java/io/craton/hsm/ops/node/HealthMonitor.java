@@ -63,7 +63,9 @@ final class HealthMonitor implements AutoCloseable {
             verdict = now;
             endedNanos = System.nanoTime();
             others.ifPresent(it -> it.send(now.report()));
-            raft.depose(now.cluster().unhealthy());
+            if (!now.cluster().unhealthy().isEmpty()) {
+                raft.groups().forEach(group -> raft.depose(group, now.cluster().replaceableIn(group.index())));
+            }
             now.successor().ifPresent(handOver);
             log(before, now, seen);
         } catch (RuntimeException e) {
@@ -85,7 +87,7 @@ final class HealthMonitor implements AutoCloseable {
                         .flatMap(group -> raft.leader(group).stream())
                         .collect(Collectors.toSet()),
                 raft.silenceLimit(),
-                raft.canVote());
+                raft.recovering().stream().map(GroupId::index).toList());
     }
 
     private void log(Verdict before, Verdict now, Observation seen) {

@@ -328,10 +328,16 @@ final class ChaosCluster implements AutoCloseable {
 
     boolean serves(int node) {
         boolean serves = report(node).filter(NodeReport::serving).isPresent();
-        if (serves && starting.remove(node) instanceof Process process) {
-            Shell.run("sh", "-c", "echo 0 2>/dev/null >/proc/" + process.pid() + "/autogroup || true");
+        if (serves) {
+            restorePriority(node);
         }
         return serves;
+    }
+
+    private void restorePriority(int node) {
+        if (starting.remove(node) instanceof Process process) {
+            Shell.run("sh", "-c", "echo 0 2>/dev/null >/proc/" + process.pid() + "/autogroup || true");
+        }
     }
 
     /**
@@ -366,6 +372,7 @@ final class ChaosCluster implements AutoCloseable {
                         .filter(it -> !it.state().equals("starting"))
                         .isPresent(),
                 "n" + joining + " does not start");
+        restorePriority(joining);
         String add = "add n%d --host %s --raft-port %d --actor-port %d"
                 .formatted(joining, network.address(joining), Namespaces.RAFT_PORT, Namespaces.ACTOR_PORT);
         operators().changeNodes(joining, asked, add.split(" "));
