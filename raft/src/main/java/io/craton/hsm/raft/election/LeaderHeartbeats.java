@@ -1,6 +1,7 @@
 package io.craton.hsm.raft.election;
 
 import io.craton.hsm.core.lease.LeaderSupport;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
@@ -52,6 +53,11 @@ public final class LeaderHeartbeats implements ServerInterceptor {
     /** @param group one of this node's groups */
     public LeaderSupport support(RaftGroupId group) {
         return support.computeIfAbsent(group, _ -> new LeaderSupport(System.nanoTime()));
+    }
+
+    /** Unlike the election timer, this does not count the candidates that a cut-off minority keeps sending. */
+    boolean hasHeardWithin(RaftGroupId group, Duration time, long nowNanos) {
+        return latest.get(group) instanceof Heartbeat last && nowNanos - last.atNanos() < time.toNanos();
     }
 
     void add(RaftGroupId group, LongSupplier currentTerm) {

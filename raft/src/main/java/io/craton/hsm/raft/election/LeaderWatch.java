@@ -241,7 +241,9 @@ public final class LeaderWatch implements ServerInterceptor {
 
         boolean hadContactWithin(Duration limit) {
             if (!division.getInfo().isLeader()) {
-                return division.getInfo().getLeaderId() != null && !RatisElections.isIdleFor(division, limit);
+                return division.getInfo().getLeaderId() != null
+                        && timeouts.leaders()
+                                .hasHeardWithin(division.getMemberId().getGroupId(), limit, System.nanoTime());
             }
             Collection<RaftPeer> voters = division.getRaftConf().getCurrentPeers();
             long answering = division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()

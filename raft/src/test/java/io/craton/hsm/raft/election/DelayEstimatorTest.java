@@ -99,6 +99,21 @@ class DelayEstimatorTest {
     }
 
     @Test
+    void showContactOnlyWithALeaderOfTheCurrentTerm() {
+        LeaderHeartbeats leaders = new LeaderHeartbeats(delays, 150 * MILLI);
+        RaftGroupId group = RaftGroupId.randomId();
+        Duration limit = Duration.ofMillis(650);
+        leaders.add(group, () -> 7);
+        assertThat(leaders.hasHeardWithin(group, limit, now)).isFalse();
+
+        leaders.onHeartbeat(group, 7, now);
+        leaders.onHeartbeat(group, 6, now + 600 * MILLI);
+
+        assertThat(leaders.hasHeardWithin(group, limit, now + 649 * MILLI)).isTrue();
+        assertThat(leaders.hasHeardWithin(group, limit, now + 650 * MILLI)).isFalse();
+    }
+
+    @Test
     void countOnlyAPartOfTheGapsOfABadLink() {
         delays.recordMessageDelay(2_000 * MILLI, now);
 

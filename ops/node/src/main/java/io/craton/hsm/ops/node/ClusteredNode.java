@@ -186,8 +186,9 @@ public final class ClusteredNode implements NodeAssembly.Running {
         return parts == null ? List.of() : parts.admin().lastKnown();
     }
 
+    /** A stopped replica counts at once, because it no longer learns who leads its group. */
     private boolean isCutOff() {
-        return raft.isCutOff() || health.fault().isPresent();
+        return raft.isCutOff() || groups.dead().isPresent() || health.fault().isPresent();
     }
 
     private boolean isDraining() {

@@ -19,9 +19,6 @@ record AvailabilityCheck(Duration recovery, List<String> misses) {
     /** A node that answers faster than this counts as serving. */
     static final Duration SLOW = Duration.ofSeconds(1);
 
-    /** A request to a healthy cluster can take this long. */
-    private static final Duration USUAL = Duration.ofMillis(200);
-
     /** The longest wait after the recovery. A revocation may have to wait 1.7 s for the lease of a sick node. */
     static final Duration LATER_WAIT = Duration.ofSeconds(3);
 
@@ -60,7 +57,7 @@ record AvailabilityCheck(Duration recovery, List<String> misses) {
 
     /**
      * A node can serve from its cache for a while before it stalls. So a slow step that begins within the limit counts
-     * from the start of the outage, and not from its own, unless it had only just begun when the outage ended.
+     * from the start of the outage, and not from its own, unless it became slow only after the next outage began.
      */
     private static Wait wait(Outage outage, Step step) {
         Duration limit = outage.limit();
@@ -69,7 +66,8 @@ record AvailabilityCheck(Duration recovery, List<String> misses) {
         if (step.start() - outage.start() >= limit.toNanos()) {
             return new Wait(step, waited, travel.plus(limit.compareTo(LATER_WAIT) < 0 ? limit : LATER_WAIT));
         }
-        boolean isSlow = waited.compareTo(SLOW.plus(travel)) > 0 && outage.end() - step.start() > USUAL.toNanos();
+        long waitedInOutage = Math.min(waited.toNanos(), outage.end() - step.start());
+        boolean isSlow = waitedInOutage > SLOW.plus(travel).toNanos();
         return new Wait(step, isSlow ? Duration.ofNanos(step.end() - outage.start()) : waited, limit.plus(travel));
     }
 

@@ -44,7 +44,7 @@ class AvailabilityCheckTest {
     void doesNotBlameACutForTheWaitThatTheNextOneCauses() {
         Outage cut = outage(2_060, 2_000, 2, 3);
 
-        assertThat(check(cut, step(2, 1_980, 3_900)).misses()).isEmpty();
+        assertThat(check(cut, step(2, 1_400, 3_300)).misses()).isEmpty();
         assertThat(check(cut, step(2, 1_980, 4_000)).misses()).hasSize(1);
         assertThat(check(cut, step(2, 1_000, 2_100)).misses()).hasSize(1);
     }
@@ -101,7 +101,7 @@ class AvailabilityCheckTest {
 
     @Test
     void aShortFlapDoesNotHideALongWait() {
-        assertThat(check(outage(700, 2_000, 2, 3), step(2, 300, 2_100)).misses())
+        assertThat(check(outage(700, 2_000, 2, 3), step(2, 300, 2_301)).misses())
                 .hasSize(1);
     }
 

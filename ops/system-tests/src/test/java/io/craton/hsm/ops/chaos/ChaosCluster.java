@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -108,8 +107,7 @@ final class ChaosCluster implements AutoCloseable {
         BrokenBuild.Mistake mistake = setup.mistake();
         try {
             Path directory = Files.createTempDirectory(Path.of("/tmp"), "chaos");
-            Namespaces network = Namespaces.create(
-                    ThreadLocalRandom.current().nextInt(1, 251), setup.nodes(), setup.roundTrip(), directory);
+            Namespaces network = Namespaces.create(setup.nodes(), setup.roundTrip(), directory);
             ChaosCluster cluster = new ChaosCluster(directory, setup, network);
             try {
                 if (mistake != null) {

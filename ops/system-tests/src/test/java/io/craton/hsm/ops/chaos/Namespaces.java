@@ -4,11 +4,13 @@ import io.craton.hsm.core.Shell;
 import io.craton.hsm.ops.NativeProgram;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -41,18 +43,17 @@ final class Namespaces implements AutoCloseable {
     private int nodes;
 
     private Namespaces(int subnet, int founders) {
-        this.prefix = "chaos" + subnet;
+        this.prefix = prefix(subnet);
         this.subnet = subnet;
         this.nodesPerSite = Math.ceilDiv(founders, SITES);
     }
 
     /**
-     * @param subnet 1 to 250, not in use by another run
      * @param roundTrip between two sites; zero for no delay
      * @param directory for programs
      */
-    static Namespaces create(int subnet, int nodes, Duration roundTrip, Path directory) throws IOException {
-        Namespaces made = new Namespaces(subnet, nodes);
+    static Namespaces create(int nodes, Duration roundTrip, Path directory) throws IOException {
+        Namespaces made = new Namespaces(freeSubnet(), nodes);
         try {
             Shell.run("ip", "link", "add", made.prefix, "type", "bridge");
             // Otherwise the bridge takes the lowest address of its ports, which changes when a node joins.
@@ -69,6 +70,19 @@ final class Namespaces implements AutoCloseable {
             made.close();
             throw e;
         }
+    }
+
+    private static String prefix(int subnet) {
+        return "chaos" + subnet;
+    }
+
+    /** A run that was killed leaves its bridge behind. */
+    private static int freeSubnet() {
+        return ThreadLocalRandom.current()
+                .ints(1_000, 1, 251)
+                .filter(subnet -> Files.notExists(Path.of("/sys/class/net", prefix(subnet))))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** In a session of its own, it gets its own share of the processors, so that load adds little to the delay. */
