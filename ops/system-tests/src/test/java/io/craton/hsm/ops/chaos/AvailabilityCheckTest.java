@@ -100,6 +100,18 @@ class AvailabilityCheckTest {
     }
 
     @Test
+    void doesNotCountThePauseOfAProbeAsAWait() {
+        Step unfinished = new Step(2, Client.VAULT, Task.UNFINISHED, nanos(10_000), nanos(17_000));
+
+        assertThat(check(N1_IS_SICK, unfinished.withoutPause(Duration.ofSeconds(4)))
+                        .misses())
+                .isEmpty();
+        assertThat(check(N1_IS_SICK, unfinished.withoutPause(Duration.ofSeconds(3)))
+                        .misses())
+                .hasSize(1);
+    }
+
+    @Test
     void aShortFlapDoesNotHideALongWait() {
         assertThat(check(outage(700, 2_000, 2, 3), step(2, 300, 2_301)).misses())
                 .hasSize(1);

@@ -237,6 +237,7 @@ final class Probes implements AutoCloseable {
     List<Step> steps() {
         return Stream.concat(probes.stream().map(Probe::steps), running.stream().map(Pkcs11Probe::steps))
                 .flatMap(List::stream)
+                .map(step -> step.withoutPause(pause))
                 .toList();
     }
 

@@ -32,6 +32,13 @@ record Step(int node, Client client, Task task, long start, long end) {
         UNFINISHED
     }
 
+    /** An unfinished step is recorded from the last success, but the probe does not wait during its own pause. */
+    Step withoutPause(Duration pause) {
+        return task == Task.UNFINISHED
+                ? new Step(node, client, task, Math.min(start + pause.toNanos(), end), end)
+                : this;
+    }
+
     Duration duration() {
         return Duration.ofNanos(end - start);
     }
