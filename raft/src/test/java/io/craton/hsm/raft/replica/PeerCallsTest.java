@@ -520,7 +520,6 @@ class PeerCallsTest {
         R on(RaftServerProtocolServiceBlockingStub stub);
     }
 
-    /** Returns when the node has tried to reach the other member. */
     /** When a link returns, all connections that were opened meanwhile make their handshakes at once. */
     @Test
     void opensFewConnectionsToAMemberThatStaysSilent() throws IOException {
@@ -544,6 +543,7 @@ class PeerCallsTest {
         }
     }
 
+    /** Returns when the node has tried to reach the other member. */
     private static RaftNode start(RaftSettings settings) {
         RaftNode node = RaftNode.start(settings);
         await().atMost(TestCluster.PATIENCE)
