@@ -47,7 +47,7 @@ public final class AdmissionControl {
         void enforce(AllowList list);
     }
 
-    private final BooleanSupplier isCutOff;
+    private final BooleanSupplier isWithoutMajority;
     private final Runnable connected;
     private final Consumer<String> refused;
     private volatile AllowList list;
@@ -58,14 +58,13 @@ public final class AdmissionControl {
     /**
      * Starts with an unconfirmed list.
      *
-     * @param isCutOff whether the node has lost the majority, and with it all private and secret keys. The gateway then
-     *     serves from a list of any age, and the KMS listener does not wait for a newer one; must not block
+     * @param isWithoutMajority see {@link #isWithoutMajority}; must not block
      * @param connected called when a client may need a confirmation; must not block
      * @param refused called with the name of an application when one of its former credentials is refused
      */
-    public AdmissionControl(AllowList list, BooleanSupplier isCutOff, Runnable connected, Consumer<String> refused) {
+    public AdmissionControl(AllowList list, BooleanSupplier isWithoutMajority, Runnable connected, Consumer<String> refused) {
         this.list = list;
-        this.isCutOff = isCutOff;
+        this.isWithoutMajority = isWithoutMajority;
         this.connected = connected;
         this.refused = refused;
     }
@@ -107,6 +106,14 @@ public final class AdmissionControl {
         return list;
     }
 
+    /**
+     * Whether the node has lost the majority, and with it all private and secret keys. The gateway then serves from a list
+     * of any age, and the KMS listener does not wait for a newer one.
+     */
+    public boolean isWithoutMajority() {
+        return isWithoutMajority.getAsBoolean();
+    }
+
     /** Whether the list may be used. Waits briefly if it is too old. */
     public boolean awaitUsable() {
         return isUsable() || await(this::isUsable, WAIT_NANOS);
@@ -123,7 +130,7 @@ public final class AdmissionControl {
             connected.run();
         }
         if (!isConfirmedFor(now)) {
-            var _ = await(() -> isConfirmedFor(now) || isCutOff.getAsBoolean(), REQUEST_WAIT_NANOS);
+            var _ = await(() -> isConfirmedFor(now) || isWithoutMajority(), REQUEST_WAIT_NANOS);
         }
         return isConfirmedFor(now);
     }
@@ -133,7 +140,7 @@ public final class AdmissionControl {
     }
 
     private boolean isUsable() {
-        return System.nanoTime() - confirmedNanos < VALIDITY_NANOS || isCutOff.getAsBoolean();
+        return System.nanoTime() - confirmedNanos < VALIDITY_NANOS || isWithoutMajority();
     }
 
     private synchronized boolean await(BooleanSupplier condition, long waitNanos) {

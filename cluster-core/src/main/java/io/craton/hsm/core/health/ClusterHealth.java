@@ -34,6 +34,8 @@ public final class ClusterHealth {
     /** The voters that make progress and exchange messages with this node. */
     private final List<String> witnesses;
 
+    private final List<String> unhealthy;
+
     ClusterHealth(HealthReport own, Collection<HealthReport> others, List<String> voters) {
         Map<String, HealthReport> byNode = new HashMap<>();
         others.forEach(report -> byNode.put(report.node(), report));
@@ -45,6 +47,8 @@ public final class ClusterHealth {
         this.witnesses = voters.stream()
                 .filter(node -> isWorking(node) && isLinked(own.node(), node))
                 .toList();
+        this.unhealthy =
+                voters.stream().filter(node -> isUnhealthy(node, witnesses)).toList();
     }
 
     /** The second highest, so that no single node can make the others tolerate more. */
@@ -69,7 +73,7 @@ public final class ClusterHealth {
 
     /** The voters that must not lead. They include those that are not running. */
     public List<String> unhealthy() {
-        return voters.stream().filter(this::isUnhealthy).toList();
+        return unhealthy;
     }
 
     /** The {@link #unhealthy} nodes that the others can replace in a group. A node that rebuilds its replica has no vote. */
@@ -79,11 +83,7 @@ public final class ClusterHealth {
                         .filter(it -> !it.rebuilding().contains(group))
                         .isPresent())
                 .toList();
-        return voters.stream().filter(node -> isUnhealthy(node, electors)).toList();
-    }
-
-    boolean isUnhealthy(String node) {
-        return isUnhealthy(node, witnesses);
+        return unhealthy.stream().filter(node -> isUnhealthy(node, electors)).toList();
     }
 
     private boolean isUnhealthy(String node, List<String> judges) {
@@ -180,8 +180,14 @@ public final class ClusterHealth {
         return fresh(node).filter(it -> it.stalledRounds() < prompt()).isPresent();
     }
 
-    /** Over a flapping link, the node's own report may reach only some of the others. */
+    /**
+     * Over a flapping link, the node's own report may reach only some of the others. Their word counts only if the node
+     * has not just reported progress, so that no single node can depose a healthy leader.
+     */
     private boolean isStalled(String node) {
+        if (isWorking(node)) {
+            return false;
+        }
         return fresh(node).filter(it -> it.stalledRounds() >= patience).isPresent()
                 || witnesses.stream()
                         .flatMap(witness -> fresh(witness).stream())

@@ -226,6 +226,19 @@ class HealthTrackerTest {
     }
 
     @Test
+    void doesNotBelieveOneNodeThatAWorkingNodeHasStalled() {
+        run(FOUND);
+        HealthReport honest = verdict("n3").report();
+        HealthReport accusing = new HealthReport(
+                "n3", honest.silences(), honest.unheard(), List.of(), List.of("n1"), MIN_PATIENCE, List.of());
+
+        ClusterHealth atN2 =
+                new ClusterHealth(verdict("n2").report(), List.of(verdict("n1").report(), accusing), nodes);
+
+        assertThat(atN2.unhealthy()).isEmpty();
+    }
+
+    @Test
     void toleratesLongerStallsWhenSeveralDisksAreSlow() {
         run(FOUND);
         stall(2, "n1", "n2");

@@ -29,6 +29,12 @@ sealed interface ClientConnection {
     /** Identifies the client. Call after its first frame has arrived. */
     ClientIdentity identity() throws IOException;
 
+    /**
+     * Whether the client connected before the node knew the cluster time, so that its certificate may have expired. It is
+     * served only while the node has no majority, and therefore no private or secret keys.
+     */
+    boolean isProvisional();
+
     /** Whether the client's process may still be running after its connections have closed. */
     boolean mayRun(long process);
 
@@ -51,6 +57,11 @@ sealed interface ClientConnection {
         public ClientIdentity identity() throws IOException {
             LocalUser user = LocalUser.of(channel);
             return new ClientIdentity.Local(user, isOwnUser.test(user));
+        }
+
+        @Override
+        public boolean isProvisional() {
+            return false;
         }
 
         @Override
@@ -78,7 +89,7 @@ sealed interface ClientConnection {
     }
 
     /** A remote application, authenticated by its TLS certificate. */
-    record Remote(TlsChannel channel) implements ClientConnection {
+    record Remote(TlsChannel channel, boolean isProvisional) implements ClientConnection {
         @Override
         public ClientIdentity identity() throws IOException {
             return ClientIdentity.of(channel.peerCertificate(), channel.address());

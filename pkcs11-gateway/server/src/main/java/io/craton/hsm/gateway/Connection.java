@@ -172,7 +172,7 @@ final class Connection implements Runnable {
 
     private HandshakeHandler.Result handshake(Request.Handshake handshake, FrameReader frames) throws IOException {
         ClientIdentity identity = client.identity();
-        if (!service.isListUsable(client)) {
+        if (mustReconnect() || !service.isListUsable(client)) {
             return new HandshakeHandler.Result.Refusal(Ckr.DEVICE_ERROR, ReplyHeader.RETRY);
         }
         AllowList list = service.settings().admission().list();
@@ -252,7 +252,7 @@ final class Connection implements Runnable {
                 return true;
             }
             Request request = decoded.get();
-            if (service.isClosing()) {
+            if (service.isClosing() || mustReconnect()) {
                 send(header, GatewayService.RETRY, sender);
                 return false;
             }
@@ -272,6 +272,11 @@ final class Connection implements Runnable {
         } finally {
             frames.done();
         }
+    }
+
+    /** Whether the client's certificate must be checked again, this time with the cluster time. */
+    private boolean mustReconnect() {
+        return client.isProvisional() && !service.settings().admission().isWithoutMajority();
     }
 
     /** Leaves only the encoded reply in memory, because the client may take long to read it. */

@@ -216,10 +216,8 @@ public final class GatewayServer implements AutoCloseable {
      * another node.
      */
     private void acceptRemote(SocketChannel client, NetworkSettings network, OpenConnections open) throws IOException {
-        // A node that is cut off still answers probes, and gives access to no private or secret key.
-        boolean canCheckCertificates =
-                TimeOfDay.CLOCK.isAgreed() || service.settings().isCutOff().getAsBoolean();
-        if (open.isFull() || !canCheckCertificates) {
+        boolean isProvisional = !TimeOfDay.CLOCK.isAgreed();
+        if (open.isFull() || (isProvisional && !settings.admission().isWithoutMajority())) {
             service.counters().connectionsRefused.increment();
             client.close();
             return;
@@ -227,7 +225,7 @@ public final class GatewayServer implements AutoCloseable {
         try {
             TlsChannel channel = new TlsChannel(client, network.tls().context());
             Connection connection = new Connection(
-                    new ClientConnection.Remote(channel), service, new ConnectionPermit.Remote(open, client));
+                    new ClientConnection.Remote(channel, isProvisional), service, new ConnectionPermit.Remote(open, client));
             open.opened(client, client.socket().getInetAddress(), () -> {
                 service.counters().connectionsRefused.increment();
                 connection.close();

@@ -8,6 +8,8 @@ import io.craton.hsm.auth.application.AdmissionControl;
 import io.craton.hsm.auth.application.Application;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.SlotSet;
+import io.craton.hsm.core.time.ClusterTime;
+import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.SilentConnections;
 import io.craton.hsm.core.tls.TestAuthority;
@@ -35,6 +37,7 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -416,6 +419,43 @@ class GatewayTlsTest {
                 assertThat(probe(address)).containsExactly(0xFF);
             }
             assertThat(gateway.metrics().handshakesRefused()).isZero();
+        }
+    }
+
+    @Test
+    void trustsItsOwnClockForCertificatesOnlyWhileItHasNoMajority() throws IOException, GatewayStartException {
+        AtomicBoolean isWithoutMajority = new AtomicBoolean(true);
+        AdmissionControl admission =
+                new AdmissionControl(Registered.withLocalUsers(WEB).list(), isWithoutMajority::get, () -> {}, _ -> {});
+        NetworkSettings network = new NetworkSettings("127.0.0.1", 0, TestAuthority.foreign(node), 8);
+        TlsFiles web = cluster.issue("web");
+        TimeOfDay.CLOCK.follow(new UnknownTime());
+        try (RunningGateway gateway = RunningGateway.start(settings -> settings.withNetwork(Optional.of(network))
+                        .withAdmission(admission)
+                        .withCutOff(() -> true));
+                GatewayClient early = connect(gateway, web).enter(Identity.NONE)) {
+            assertThat(early.code(new Request.Ping())).isEqualTo(Ckr.OK);
+
+            admission.confirm(System.nanoTime());
+            isWithoutMajority.set(false);
+
+            assertThat(early.code(new Request.Ping())).isEqualTo(Ckr.DEVICE_ERROR);
+            assertThat(early.isClosedByGateway()).isTrue();
+            assertThatThrownBy(() -> connect(gateway, web).enter(Identity.NONE)).isInstanceOf(IOException.class);
+        } finally {
+            TimeOfDay.CLOCK.release();
+        }
+    }
+
+    private static final class UnknownTime implements ClusterTime {
+        @Override
+        public boolean isAgreed() {
+            return false;
+        }
+
+        @Override
+        public Instant instant() {
+            return Instant.now();
         }
     }
 

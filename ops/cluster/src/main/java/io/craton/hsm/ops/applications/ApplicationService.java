@@ -130,14 +130,14 @@ public final class ApplicationService implements AutoCloseable {
         RegistrySource registry = new RegistrySource(state, configured, consensus.self(), clock);
         this.source = registry;
         this.follower = new RegistryFollower(
-                () -> registry.read(TIMEOUT), registry.local(consensus), () -> isCutOff(consensus), refused);
+                () -> registry.read(TIMEOUT), registry.local(consensus), () -> isWithoutMajority(consensus), refused);
         this.revisions = new RevisionActor(system, KIND.name(), follower::reached);
         this.unsubscribe = subscribe.apply(state.onlyOwnChanges(follower::mayHaveChanged));
         follower.start();
     }
 
     /** Without a majority in any token group, all key leases have ended, and only public data can be served. */
-    private static boolean isCutOff(Consensus consensus) {
+    private static boolean isWithoutMajority(Consensus consensus) {
         return IntStream.rangeClosed(1, consensus.tokenGroups()).allMatch(consensus::isWithoutMajority);
     }
 

@@ -43,15 +43,15 @@ final class RegistryFollower implements AutoCloseable {
 
     /**
      * @param unconfirmed what this node knows at its start
-     * @param isCutOff whether the tokens refuse this node every private and secret key, so that an old list is harmless
+     * @param isWithoutMajority whether the tokens refuse this node every private and secret key, so that an old list is harmless
      */
     RegistryFollower(
-            Source source, ApplicationRegistry unconfirmed, BooleanSupplier isCutOff, Consumer<String> refused) {
+            Source source, ApplicationRegistry unconfirmed, BooleanSupplier isWithoutMajority, Consumer<String> refused) {
         this.source = source;
         this.current = unconfirmed;
         this.admission = new AdmissionControl(
                 new AllowList(unconfirmed.applications(), unconfirmed.issuers()),
-                isCutOff,
+                isWithoutMajority,
                 () -> LockSupport.unpark(thread),
                 refused);
     }

@@ -80,6 +80,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -468,11 +470,15 @@ final class ServingParts implements AutoCloseable {
         KmsListener listener = kms;
         gateway = null;
         kms = null;
-        if (listener != null) {
-            CloseStack.close(listener);
+        try (ExecutorService together = Executors.newVirtualThreadPerTaskExecutor()) {
+            if (listener != null) {
+                together.execute(() -> CloseStack.close(listener));
+            }
+            if (open != null) {
+                open.close();
+            }
         }
         if (open != null) {
-            open.close();
             crypto.serveApplications(false);
         }
     }

@@ -163,6 +163,9 @@ final class ChaosClients implements AutoCloseable {
         /** On two processors, such clients leave no time unused. */
         static final Duration BUSY = Duration.ofMillis(15);
 
+        /** With a shorter pause, the clients of three nodes keep two slow processors busy. */
+        static final Duration LIGHT = Duration.ofMillis(Integer.getInteger("craton.chaos.pause", 3_000));
+
         Work(int clients, long seed, Duration time) {
             this(clients, seed, time, BUSY);
         }

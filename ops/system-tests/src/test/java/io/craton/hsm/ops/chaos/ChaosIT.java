@@ -54,7 +54,7 @@ class ChaosIT {
     private static final boolean IS_REQUESTED = COUNT != null || System.getProperty("craton.chaos.seconds") != null;
 
     /** Times can be checked only if the applications leave the nodes enough processor time to recover. */
-    private static final Duration PAUSE = IS_REQUESTED ? Probe.sharedAmong(NODES, Probe.APPLICATION_PAUSE) : Work.BUSY;
+    private static final Duration PAUSE = IS_REQUESTED ? Probe.sharedAmong(NODES, Work.LIGHT) : Work.BUSY;
 
     private static final boolean IS_STEADY = DELAY.isPositive() || !STEADY.isEmpty();
 

@@ -30,7 +30,7 @@ public final class FaultDescriptions {
         words.putLong(0, fails ? 1 : 0);
     }
 
-    void diskIsFull(boolean full) {
+    public void diskIsFull(boolean full) {
         words.putLong(Long.BYTES, full ? 1 : 0);
     }
 

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.chaos;
 
+import io.craton.hsm.ops.chaos.ChaosClients.Work;
 import io.craton.hsm.ops.chaos.Step.Client;
 import io.craton.hsm.ops.chaos.Step.Task;
 import java.io.IOException;
@@ -10,11 +11,8 @@ import java.util.function.BiConsumer;
 
 /** Runs the tasks of one client at one node, slowly, and records how long each took. Thread-safe. */
 final class Probe {
-    /** Between two calls of an application on three nodes. With less, the clients keep two slow processors busy. */
-    static final Duration APPLICATION_PAUSE = Duration.ofMillis(Integer.getInteger("craton.chaos.pause", 3_000));
-
-    /** The same for a probe. It only grows with that of the applications. */
-    private static final Duration PAUSE = Duration.ofMillis(Math.max(2_000, APPLICATION_PAUSE.toMillis() * 2 / 3));
+    /** The pause between two steps on three nodes. It only grows with that of the applications. */
+    private static final Duration PAUSE = Duration.ofMillis(Math.max(2_000, Work.LIGHT.toMillis() * 2 / 3));
 
     static final Duration RETRY_PAUSE = Duration.ofMillis(100);
 
