@@ -62,7 +62,8 @@ public final class AdmissionControl {
      * @param connected called when a client may need a confirmation; must not block
      * @param refused called with the name of an application when one of its former credentials is refused
      */
-    public AdmissionControl(AllowList list, BooleanSupplier isWithoutMajority, Runnable connected, Consumer<String> refused) {
+    public AdmissionControl(
+            AllowList list, BooleanSupplier isWithoutMajority, Runnable connected, Consumer<String> refused) {
         this.list = list;
         this.isWithoutMajority = isWithoutMajority;
         this.connected = connected;

@@ -186,7 +186,8 @@ public final class HealthTracker {
     /** A healthy node can lose its leader too, but only until another one is elected. */
     private Optional<String> fault(ClusterHealth cluster, Set<String> leaders) {
         faultyRounds = count(
-                faultyRounds, cluster.unhealthy().contains(self) || leaders.stream().anyMatch(cluster::hasLost));
+                faultyRounds,
+                cluster.unhealthy().contains(self) || leaders.stream().anyMatch(cluster::hasLost));
         return faultyRounds >= cluster.prompt()
                 ? cluster.symptom(self).or(() -> Optional.of("it has lost its connection to a leader"))
                 : Optional.empty();

@@ -225,7 +225,9 @@ public final class GatewayServer implements AutoCloseable {
         try {
             TlsChannel channel = new TlsChannel(client, network.tls().context());
             Connection connection = new Connection(
-                    new ClientConnection.Remote(channel, isProvisional), service, new ConnectionPermit.Remote(open, client));
+                    new ClientConnection.Remote(channel, isProvisional),
+                    service,
+                    new ConnectionPermit.Remote(open, client));
             open.opened(client, client.socket().getInetAddress(), () -> {
                 service.counters().connectionsRefused.increment();
                 connection.close();

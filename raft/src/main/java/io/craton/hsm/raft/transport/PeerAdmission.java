@@ -1,8 +1,10 @@
 package io.craton.hsm.raft.transport;
 
+import io.craton.hsm.core.tls.AddressBlock;
 import io.craton.hsm.core.tls.OpenConnections;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.thirdparty.io.grpc.Attributes;
 import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.ServerTransportFilter;
@@ -11,18 +13,23 @@ import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiator.Prot
 import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiators;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.netty.channel.Channel;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelConfig;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandler;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerAdapter;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
+import org.apache.ratis.thirdparty.io.netty.channel.EventLoop;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
 
 /**
- * Reports the connections of the Raft port to {@link OpenConnections}. It wraps the TLS negotiation, which is the only
- * place where gRPC shows a connection before its handshake. Thread-safe.
+ * Reports the connections of the Raft port to {@link OpenConnections}, and queues their handshakes. It wraps the TLS
+ * negotiation, which is the only place where gRPC shows a connection before its handshake. Thread-safe.
  */
 public final class PeerAdmission extends ServerTransportFilter implements ProtocolNegotiator {
     private final OpenConnections open = OpenConnections.ofMembers();
+    private final HandshakeQueue handshakes = new HandshakeQueue();
+    private final AtomicBoolean isFirstConnection = new AtomicBoolean(true);
     private final ProtocolNegotiator tls;
 
     private PeerAdmission(SslContext tls) {
@@ -47,12 +54,18 @@ public final class PeerAdmission extends ServerTransportFilter implements Protoc
     }
 
     private void opened(Channel connection) {
+        // gRPC does not show the listening channel in any other way.
+        if (isFirstConnection.getAndSet(false)) {
+            connection.parent().pipeline().addFirst(new AcceptThrottle());
+        }
         // The address is missing if the connection is already closed.
         if (connection.remoteAddress() instanceof InetSocketAddress peer) {
             Runnable ended = open.opened(peer, peer.getAddress(), () -> {
                 var _ = connection.close();
             });
             var _ = connection.closeFuture().addListener(_ -> ended.run());
+            String source = AddressBlock.ofClient(peer.getAddress());
+            connection.pipeline().addFirst(new HandshakeGate(connection, source, handshakes));
         }
     }
 
@@ -73,5 +86,19 @@ public final class PeerAdmission extends ServerTransportFilter implements Protoc
     @Override
     public void close() {
         tls.close();
+    }
+
+    /**
+     * Accepts the next connection only after an event loop has taken over the previous one. Otherwise connections that
+     * nobody has counted yet would pile up and use all file descriptors.
+     */
+    private static final class AcceptThrottle extends ChannelInboundHandlerAdapter {
+        @Override
+        public void channelRead(ChannelHandlerContext listener, Object accepted) {
+            listener.fireChannelRead(accepted);
+            EventLoop eventLoop = ((Channel) accepted).eventLoop();
+            ChannelConfig settings = listener.channel().config().setAutoRead(false);
+            eventLoop.execute(() -> listener.executor().execute(() -> settings.setAutoRead(true)));
+        }
     }
 }

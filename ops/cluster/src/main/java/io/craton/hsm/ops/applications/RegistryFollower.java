@@ -46,7 +46,10 @@ final class RegistryFollower implements AutoCloseable {
      * @param isWithoutMajority whether the tokens refuse this node every private and secret key, so that an old list is harmless
      */
     RegistryFollower(
-            Source source, ApplicationRegistry unconfirmed, BooleanSupplier isWithoutMajority, Consumer<String> refused) {
+            Source source,
+            ApplicationRegistry unconfirmed,
+            BooleanSupplier isWithoutMajority,
+            Consumer<String> refused) {
         this.source = source;
         this.current = unconfirmed;
         this.admission = new AdmissionControl(

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.craton.hsm.core.FreePorts;
 import io.craton.hsm.core.tls.OpenConnections;
 import io.craton.hsm.kms.kmip.KmipClient;
+import io.craton.hsm.ops.setup.cluster.NodeConf;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.http.HttpClient;
@@ -15,10 +16,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -59,6 +62,25 @@ class AnonymousFloodIT {
     @Tag("long")
     void tenMinutesOfFloodsFailNoRequestOfAnApplication() throws Exception {
         flood(Duration.ofMinutes(10));
+    }
+
+    /** Only with several nodes do these ports carry messages that a flood can delay. */
+    @Test
+    void handshakesAtThePortsBetweenNodesFailNoRequestOfAnApplication() throws Exception {
+        try (TestCluster cluster = TestCluster.up(3);
+                Application application = new Application(KmsApplication.create(cluster, "flooded"))) {
+            List<Integer> ports = NodeConf.read(cluster.home().resolve(NODE).resolve("node.conf")).members().stream()
+                    .flatMap(member -> Stream.of(member.raftPort(), member.actorPort()))
+                    .toList();
+            Map<String, Call> calls = new HashMap<>(application.calls());
+            calls.put("Vault, new keys", application::createKey);
+            cluster.lead("n2");
+            try (HandshakeFlood flood = new HandshakeFlood(ports)) {
+                long endNanos = System.nanoTime() + Duration.ofSeconds(20).toNanos();
+                repeat(calls, () -> System.nanoTime() - endNanos > 0);
+                assertThat(flood.answered()).isGreaterThan(50L * ports.size());
+            }
+        }
     }
 
     private static void flood(Duration duration) throws Exception {
@@ -214,6 +236,10 @@ class AnonymousFloodIT {
             try (HttpClient _ = client.http()) {
                 encrypt(client, LONG_BYTES);
             }
+        }
+
+        private void createKey() throws Exception {
+            vault.post("/v1/TOKEN/keys/" + UUID.randomUUID(), Map.of());
         }
 
         private void encryptInNewProcess() throws Exception {

@@ -1,9 +1,11 @@
 package io.craton.hsm.actors.system;
 
+import io.craton.hsm.core.tls.HandshakeBudget;
 import io.craton.hsm.core.tls.OpenConnections;
 import java.net.InetAddress;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import javax.net.ssl.SSLEngine;
 import org.apache.pekko.actor.ActorCell;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.stream.StreamTcpException;
@@ -14,28 +16,40 @@ import scala.jdk.javaapi.CollectionConverters;
 /**
  * Reports the connections of the actor port to {@link OpenConnections}. Artery shows neither a connection nor its
  * address, but it creates each TLS engine in the constructor of the actor that serves the connection. So all
- * connections count as one source, and the oldest anonymous one is closed.
- * Thread-safe.
+ * connections count as one source, and the oldest anonymous one is closed. That actor cannot postpone a handshake, so one
+ * that exceeds the {@link HandshakeBudget} fails, and a member tries again. Thread-safe.
  */
 final class ActorPortAdmission {
     private final OpenConnections open = OpenConnections.ofMembers();
+    private final HandshakeBudget budget = new HandshakeBudget(System.nanoTime());
 
     /**
      * Counts the connection whose TLS engine this thread is creating.
      *
-     * @return {@code watch}, extended so that its first success identifies the peer
+     * @param watch its first success identifies the peer
      */
-    WatchedEngine.Watch opened(WatchedEngine.Watch watch) {
+    SSLEngine opened(SSLEngine engine, WatchedEngine.Watch watch) {
         ActorRef connection = actorUnderConstruction();
         open.opened(connection, InetAddress.getLoopbackAddress(), () -> abort(connection));
         AtomicBoolean isAnonymous = new AtomicBoolean(true);
-        return (session, decrypted) -> {
+        WatchedEngine.Watch identifying = (session, decrypted) -> {
             watch.inspect(session, decrypted);
             if (isAnonymous.getAndSet(false)) {
                 // Members have no limit, and the end of a connection is not reported, so it is forgotten now.
                 open.closed(connection);
             }
         };
+        AtomicBoolean hasBegun = new AtomicBoolean();
+        return new WatchedEngine(engine, identifying, step -> runWithinBudget(step, hasBegun.getAndSet(true)));
+    }
+
+    private void runWithinBudget(Runnable step, boolean hasBegun) {
+        long startNanos = System.nanoTime();
+        if (!budget.allows(hasBegun, startNanos)) {
+            throw new StreamTcpException("too many handshakes");
+        }
+        step.run();
+        budget.spend(startNanos, System.nanoTime());
     }
 
     /** Reports a failed transport. Stopping the actor would leave the socket open. */

@@ -47,14 +47,14 @@ final class NodeTlsEngines implements SSLEngineProvider {
         parameters.setNeedClientAuth(true);
         engine.setSSLParameters(parameters);
         FrameOrigins origins = new FrameOrigins(roster, tls::memberKeys, incarnations);
-        return new WatchedEngine(engine, admission.opened((session, decrypted) -> {
+        return admission.opened(engine, (session, decrypted) -> {
             try {
                 origins.inspect(session, decrypted);
             } catch (SSLException e) {
                 report(e);
                 throw e;
             }
-        }));
+        });
     }
 
     @Override

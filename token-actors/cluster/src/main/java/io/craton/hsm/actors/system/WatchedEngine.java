@@ -2,6 +2,7 @@ package io.craton.hsm.actors.system;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
@@ -9,6 +10,7 @@ import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An engine that passes decrypted data to a {@link Watch} first. Data that the watch rejects is not delivered and ends
@@ -17,6 +19,7 @@ import javax.net.ssl.SSLSession;
 final class WatchedEngine extends SSLEngine {
     private final SSLEngine engine;
     private final Watch watch;
+    private final Executor handshake;
 
     /** Called by one thread at a time. */
     @FunctionalInterface
@@ -25,10 +28,12 @@ final class WatchedEngine extends SSLEngine {
         void inspect(SSLSession session, ByteBuffer decrypted) throws SSLException;
     }
 
-    WatchedEngine(SSLEngine engine, Watch watch) {
+    /** @param handshake runs each computation of the handshake on the calling thread, or throws to end the connection */
+    WatchedEngine(SSLEngine engine, Watch watch, Executor handshake) {
         super(engine.getPeerHost(), engine.getPeerPort());
         this.engine = engine;
         this.watch = watch;
+        this.handshake = handshake;
     }
 
     @Override
@@ -55,8 +60,9 @@ final class WatchedEngine extends SSLEngine {
     }
 
     @Override
-    public Runnable getDelegatedTask() {
-        return engine.getDelegatedTask();
+    public @Nullable Runnable getDelegatedTask() {
+        Runnable task = engine.getDelegatedTask();
+        return task == null ? null : () -> handshake.execute(task);
     }
 
     @Override
