@@ -33,7 +33,7 @@ public final class HandshakeBudget {
     }
 
     /** How long the next step must wait; zero if the budget is not used up. */
-    public synchronized long waitNanos(long nowNanos) {
+    synchronized long waitNanos(long nowNanos) {
         return Math.max(0, fullNanos - nowNanos - REFILL_NANOS);
     }
 

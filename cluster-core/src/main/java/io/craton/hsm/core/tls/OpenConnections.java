@@ -1,6 +1,8 @@
 package io.craton.hsm.core.tls;
 
+import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +20,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
+import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +72,10 @@ public final class OpenConnections {
         /** Null if the client has a credential, and only lacks a place among the identified. */
         @Nullable
         Future<?> deadline;
+
+        /** The latest step of its handshake. */
+        @Nullable
+        HandshakeTask handshake;
 
         Entry(Object key, String source, Runnable close) {
             this.key = key;
@@ -174,7 +181,27 @@ public final class OpenConnections {
         }
     }
 
-    /** Charges memory that a connection holds, until all its requests are answered. This closes connections if a limit is
+    /**
+     * Runs the delegated tasks of a connection's engine when its address has its turn, and waits for them.
+     *
+     * @throws IOException if the connection is displaced, is closed or reaches its deadline first
+     */
+    public void continueHandshake(Object connection, SSLEngine engine) throws IOException {
+        queueHandshake(connection, () -> HandshakeTask.runDelegatedTasks(engine))
+                .await();
+    }
+
+    private synchronized HandshakeTask queueHandshake(Object connection, Runnable step) throws ClosedChannelException {
+        Entry it = anonymous.getOrDefault(connection, identified.get(connection));
+        if (it == null) {
+            throw new ClosedChannelException();
+        }
+        it.handshake = new HandshakeTask(step, List.of(this, it.source), it.handshake != null);
+        return it.handshake;
+    }
+
+    /**
+     * Charges memory that a connection holds, until all its requests are answered. This closes connections if a limit is
      * exceeded. It has no effect on a connection that is identified or closed.
      *
      * @param bytes negative for memory that was released
@@ -300,6 +327,7 @@ public final class OpenConnections {
     private Entry remove(Entry it) {
         anonymous.remove(it.key);
         countsBySource.computeIfPresent(it.source, (_, n) -> n == 1 ? null : n - 1);
+        Optional.ofNullable(it.handshake).ifPresent(HandshakeTask::cancel);
         resize(it, 0);
         cancelDeadline(it);
         return it;

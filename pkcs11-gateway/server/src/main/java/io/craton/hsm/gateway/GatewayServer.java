@@ -223,7 +223,7 @@ public final class GatewayServer implements AutoCloseable {
             return;
         }
         try {
-            TlsChannel channel = new TlsChannel(client, network.tls().context());
+            TlsChannel channel = new TlsChannel(client, network.tls().context(), open);
             Connection connection = new Connection(
                     new ClientConnection.Remote(channel, isProvisional),
                     service,

@@ -1,5 +1,6 @@
 package io.craton.hsm.gateway;
 
+import io.craton.hsm.core.tls.OpenConnections;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -33,6 +34,7 @@ final class TlsChannel implements ByteChannel {
     /** The engine rejects packets larger than this. */
     private static final byte[] ZEROS = new byte[64 * 1024];
 
+    private final OpenConnections open;
     private final SocketChannel socket;
     private final String address;
     private final SSLEngine engine;
@@ -43,7 +45,9 @@ final class TlsChannel implements ByteChannel {
     private ByteBuffer outgoing;
     private boolean handshakeDone;
 
-    TlsChannel(SocketChannel socket, SSLContext context) throws IOException {
+    /** @param open must know the connection by its socket before the first read */
+    TlsChannel(SocketChannel socket, SSLContext context, OpenConnections open) throws IOException {
+        this.open = open;
         this.socket = socket;
         this.address =
                 ((InetSocketAddress) socket.getRemoteAddress()).getAddress().getHostAddress();
@@ -126,11 +130,7 @@ final class TlsChannel implements ByteChannel {
     private void runPendingSteps() throws IOException {
         while (true) {
             switch (engine.getHandshakeStatus()) {
-                case NEED_TASK -> {
-                    for (Runnable task = engine.getDelegatedTask(); task != null; task = engine.getDelegatedTask()) {
-                        task.run();
-                    }
-                }
+                case NEED_TASK -> open.continueHandshake(socket, engine);
                 case NEED_WRAP -> {
                     if (encrypt(NOTHING).getStatus() == Status.CLOSED) {
                         return;

@@ -1,5 +1,6 @@
 package io.craton.hsm.raft.transport;
 
+import io.craton.hsm.core.tls.HandshakeQueue;
 import io.craton.hsm.core.tls.OpenConnections;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
 import org.apache.ratis.thirdparty.io.netty.buffer.Unpooled;
@@ -23,6 +24,8 @@ final class HandshakeGate extends SimpleChannelInboundHandler<ByteBuf> {
     /** A copy, because each byte could otherwise keep a whole receive buffer. */
     private final ByteBuf held = Unpooled.buffer(0, MAX_HELD_BYTES);
 
+    private boolean hasBegun;
+
     HandshakeGate(Channel connection, String source, HandshakeQueue queue) {
         super(ByteBuf.class);
         this.connection = connection;
@@ -36,7 +39,7 @@ final class HandshakeGate extends SimpleChannelInboundHandler<ByteBuf> {
             var _ = context.close();
         } else {
             held.writeBytes(input);
-            queue.add(step);
+            queue.add(step, hasBegun);
         }
     }
 
@@ -47,6 +50,7 @@ final class HandshakeGate extends SimpleChannelInboundHandler<ByteBuf> {
         }
         ByteBuf input = held.copy();
         held.clear();
+        hasBegun = true;
         context.fireChannelRead(input).fireChannelReadComplete();
         if (connection.pipeline().get(SslHandler.class) instanceof SslHandler tls
                 && tls.handshakeFuture().isSuccess()) {

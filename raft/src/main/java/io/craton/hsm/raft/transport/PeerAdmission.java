@@ -1,6 +1,7 @@
 package io.craton.hsm.raft.transport;
 
 import io.craton.hsm.core.tls.AddressBlock;
+import io.craton.hsm.core.tls.HandshakeQueue;
 import io.craton.hsm.core.tls.OpenConnections;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -28,7 +29,7 @@ import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
  */
 public final class PeerAdmission extends ServerTransportFilter implements ProtocolNegotiator {
     private final OpenConnections open = OpenConnections.ofMembers();
-    private final HandshakeQueue handshakes = new HandshakeQueue();
+    private final HandshakeQueue handshakes = HandshakeQueue.forEventLoops();
     private final AtomicBoolean isFirstConnection = new AtomicBoolean(true);
     private final ProtocolNegotiator tls;
 

@@ -2,6 +2,7 @@ package io.craton.hsm.raft.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.core.tls.HandshakeQueue;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
@@ -12,7 +13,7 @@ import org.apache.ratis.thirdparty.io.netty.channel.embedded.EmbeddedChannel;
 import org.junit.jupiter.api.Test;
 
 class HandshakeGateTest {
-    private final HandshakeQueue queue = new HandshakeQueue();
+    private final HandshakeQueue queue = HandshakeQueue.forEventLoops();
     private final List<EmbeddedChannel> connections = new ArrayList<>();
 
     /** The source and the length of each input that has passed. */

@@ -8,11 +8,14 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLEngine;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EofException;
 import org.eclipse.jetty.io.ManagedSelector;
 import org.eclipse.jetty.io.SocketChannelEndPoint;
+import org.eclipse.jetty.util.thread.Invocable;
 import org.eclipse.jetty.util.thread.Scheduler;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The socket of a client, below TLS. Until the client has shown a credential, it reports to {@link OpenConnections} what
@@ -82,6 +85,18 @@ public final class ClientEndPoint extends SocketChannelEndPoint {
         if (isAnonymous()) {
             open.discarded(this, (long) HELD_PER_BYTE_READ * bytes);
         }
+    }
+
+    /** See {@link OpenConnections#continueHandshake}. */
+    void continueHandshake(SSLEngine engine) throws IOException {
+        open.continueHandshake(this, engine);
+    }
+
+    /** A handshake waits for its turn, so it must not run on the selector's thread. */
+    @Override
+    public @Nullable Runnable onSelected() {
+        Runnable task = super.onSelected();
+        return task != null && isAnonymous() ? new Invocable.ReadyTask(Invocable.InvocationType.BLOCKING, task) : task;
     }
 
     RequestQueue requests() {

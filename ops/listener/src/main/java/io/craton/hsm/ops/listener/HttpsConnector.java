@@ -9,7 +9,6 @@ import org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.Server;
-import org.eclipse.jetty.server.SslConnectionFactory;
 
 /** The port of an HTTPS listener: TLS, HTTP/1.1 and HTTP/2, and limits on connections and headers. The server's first handler must be an {@link AnonymousRequestHandler}. Thread-safe. */
 public final class HttpsConnector extends TlsConnector {
@@ -30,10 +29,7 @@ public final class HttpsConnector extends TlsConnector {
         HTTP2ServerConnectionFactory http2 = new HTTP2ServerConnectionFactory(http);
         http2.setInitialSessionRecvWindow(Http2Watch.ANONYMOUS_WINDOW_BYTES);
         return new ConnectionFactory[] {
-            new SslConnectionFactory(new ListenerTls(settings.tls()), alpn.getProtocol()),
-            alpn,
-            http2,
-            new Http1Factory(http)
+            new TlsFactory(new ListenerTls(settings.tls()), alpn.getProtocol()), alpn, http2, new Http1Factory(http)
         };
     }
 

@@ -18,7 +18,6 @@ import org.eclipse.jetty.io.ssl.SslConnection;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
-import org.eclipse.jetty.server.SslConnectionFactory;
 
 /** A port with TLS, and with limits on anonymous connections. Thread-safe. */
 public class TlsConnector extends ServerConnector {
@@ -90,7 +89,7 @@ public class TlsConnector extends ServerConnector {
             // As in TLS 1.3: only forward secrecy and authenticated encryption.
             tls.setIncludeCipherSuites("TLS_(ECDHE_(ECDSA|RSA)_WITH_)?(AES_..._GCM|CHACHA20_POLY1305)_SHA...");
         }
-        return new SslConnectionFactory(tls, protocol);
+        return new TlsFactory(tls, protocol);
     }
 
     /** The client's verified chain, or an empty list if it presented none. */

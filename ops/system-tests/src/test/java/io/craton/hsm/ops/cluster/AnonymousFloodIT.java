@@ -9,6 +9,7 @@ import io.craton.hsm.kms.kmip.KmipClient;
 import io.craton.hsm.ops.setup.cluster.NodeConf;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -64,21 +65,28 @@ class AnonymousFloodIT {
         flood(Duration.ofMinutes(10));
     }
 
-    /** Only with several nodes do these ports carry messages that a flood can delay. */
+    /** Only with several nodes do the Raft and actor ports carry messages that a flood can delay. */
     @Test
-    void handshakesAtThePortsBetweenNodesFailNoRequestOfAnApplication() throws Exception {
+    void replayedHandshakesFailNoRequestOnThreeNodes() throws Exception {
         try (TestCluster cluster = TestCluster.up(3);
                 Application application = new Application(KmsApplication.create(cluster, "flooded"))) {
-            List<Integer> ports = NodeConf.read(cluster.home().resolve(NODE).resolve("node.conf")).members().stream()
+            NodeConf node = NodeConf.read(cluster.home().resolve(NODE).resolve("node.conf"));
+            List<Integer> betweenNodes = node.members().stream()
                     .flatMap(member -> Stream.of(member.raftPort(), member.actorPort()))
                     .toList();
+            List<Integer> ofApplications = List.of(
+                    cluster.kmsPort(NODE),
+                    cluster.kmipPort(NODE),
+                    URI.create(node.gatewayUrl().orElseThrow()).getPort());
             Map<String, Call> calls = new HashMap<>(application.calls());
             calls.put("Vault, new keys", application::createKey);
             cluster.lead("n2");
-            try (HandshakeFlood flood = new HandshakeFlood(ports)) {
-                long endNanos = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-                repeat(calls, () -> System.nanoTime() - endNanos > 0);
-                assertThat(flood.answered()).isGreaterThan(50L * ports.size());
+            for (List<Integer> ports : List.of(betweenNodes, ofApplications)) {
+                try (HandshakeFlood flood = new HandshakeFlood(ports)) {
+                    long endNanos = System.nanoTime() + Duration.ofSeconds(20).toNanos();
+                    repeat(calls, () -> System.nanoTime() - endNanos > 0);
+                    assertThat(flood.answered()).isGreaterThan(20L * ports.size());
+                }
             }
         }
     }

@@ -42,7 +42,8 @@ final class HandshakeFlood implements AutoCloseable {
         SSLEngine engine = SSLContext.getDefault().createSSLEngine();
         engine.setUseClientMode(true);
         SSLParameters parameters = engine.getSSLParameters();
-        parameters.setNamedGroups(new String[] {"secp521r1"});
+        // The key exchange uses the first. Without the second, the JDK would not accept the nodes' certificates.
+        parameters.setNamedGroups(new String[] {"secp521r1", "secp256r1"});
         parameters.setApplicationProtocols(new String[] {"h2"});
         engine.setSSLParameters(parameters);
         ByteBuffer record = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());

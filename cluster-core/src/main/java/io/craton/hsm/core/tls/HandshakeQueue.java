@@ -1,0 +1,89 @@
+package io.craton.hsm.core.tls;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs only a few steps of TLS handshakes at a time, so that a flood of them leaves processor time for the connections
+ * that exist. Sources take turns, so a client does not wait behind a flood from another address. Thread-safe; no method
+ * blocks.
+ */
+public final class HandshakeQueue {
+    /** A connection has at most one waiting step, which bounds the queue. Steps with equal sources share one turn. */
+    public record Step(Object source, ScheduledExecutorService executor, Runnable work) {}
+
+    private final int maxRunning;
+    private final @Nullable HandshakeBudget budget;
+
+    /** By source, in the order of their next turns. No set in it is empty. */
+    private final SequencedMap<Object, SequencedSet<Step>> waiting = new LinkedHashMap<>();
+
+    private int running;
+
+    private HandshakeQueue(int maxRunning, @Nullable HandshakeBudget budget) {
+        this.maxRunning = maxRunning;
+        this.budget = budget;
+    }
+
+    /** For threads that also have other work: one step at a time, within a {@link HandshakeBudget}. */
+    public static HandshakeQueue forEventLoops() {
+        return new HandshakeQueue(1, new HandshakeBudget(System.nanoTime()));
+    }
+
+    static HandshakeQueue forOwnThreads(int threads) {
+        return new HandshakeQueue(threads, null);
+    }
+
+    /** @param hasBegun whether an earlier step of the handshake has run; it then comes first among those of its source */
+    public synchronized void add(Step step, boolean hasBegun) {
+        SequencedSet<Step> steps = waiting.computeIfAbsent(step.source(), _ -> new LinkedHashSet<>());
+        if (hasBegun) {
+            steps.addFirst(step);
+        } else {
+            steps.add(step);
+        }
+        startNext();
+    }
+
+    /** The step still runs if its turn has already come. */
+    public synchronized void remove(Step step) {
+        waiting.computeIfPresent(step.source(), (_, steps) -> steps.remove(step) && steps.isEmpty() ? null : steps);
+    }
+
+    private void startNext() {
+        if (running == maxRunning || waiting.isEmpty()) {
+            return;
+        }
+        Map.Entry<Object, SequencedSet<Step>> turn = waiting.pollFirstEntry();
+        Step step = turn.getValue().removeFirst();
+        if (!turn.getValue().isEmpty()) {
+            waiting.putLast(turn.getKey(), turn.getValue());
+        }
+        long waitNanos = budget == null ? 0 : budget.waitNanos(System.nanoTime());
+        var _ = step.executor().schedule(() -> run(step), waitNanos, TimeUnit.NANOSECONDS);
+        running++;
+    }
+
+    private void run(Step step) {
+        long startNanos = System.nanoTime();
+        try {
+            step.work().run();
+        } finally {
+            ended(startNanos);
+        }
+    }
+
+    private synchronized void ended(long startNanos) {
+        if (budget != null) {
+            budget.spend(startNanos, System.nanoTime());
+        }
+        running--;
+        startNext();
+    }
+}
