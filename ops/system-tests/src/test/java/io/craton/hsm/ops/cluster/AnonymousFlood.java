@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
+import jdk.net.ExtendedSocketOptions;
 
 /**
  * Clients without a credential that connect to ports of this machine at a steady rate, and never close a connection
@@ -44,6 +45,7 @@ final class AnonymousFlood implements AutoCloseable {
     private static final int MAX_OPEN = 12_000;
     private static final int STREAMS = 127;
     private static final int PATIENCE_MILLIS = 15_000;
+    private static final int KEEP_ALIVE_SECONDS = 5;
 
     private interface Attack {
         /** Returns or throws when the node has closed the connection. */
@@ -99,6 +101,10 @@ final class AnonymousFlood implements AutoCloseable {
     private void run(Attack attack, Socket socket, InetAddress source, int port) {
         try (socket) {
 
+            // If a port's backlog overflows, the kernel forgets a connection without telling a silent client.
+            socket.setKeepAlive(true);
+            socket.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, KEEP_ALIVE_SECONDS);
+            socket.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, KEEP_ALIVE_SECONDS);
             socket.bind(new InetSocketAddress(source, 0));
             socket.connect(new InetSocketAddress("127.0.0.1", port), PATIENCE_MILLIS);
             connections.incrementAndGet();
