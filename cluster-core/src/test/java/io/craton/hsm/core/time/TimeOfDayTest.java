@@ -7,6 +7,8 @@ import io.craton.hsm.core.fault.Refusal;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
@@ -33,10 +35,21 @@ class TimeOfDayTest {
     void judgesNoCredentialUntilTheTimeIsAgreed() {
         AtomicBoolean decided = new AtomicBoolean();
         clock.follow(new Vote(decided));
-        Clock forCredentials = TimeOfDay.agreedOnly(clock);
+        Clock forCredentials = TimeOfDay.forRequests(clock, Duration.ZERO);
 
         assertThatThrownBy(forCredentials::millis).isInstanceOf(Refusal.class).hasMessageContaining("cluster time");
         decided.set(true);
+        assertThat(forCredentials.instant()).isEqualTo(RIGHT);
+    }
+
+    @Test
+    void letsARequestWaitForANodeThatHasJustStarted() {
+        AtomicBoolean decided = new AtomicBoolean();
+        clock.follow(new Vote(decided));
+        Clock forCredentials = TimeOfDay.forRequests(clock, Duration.ofMinutes(1));
+
+        CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS).execute(() -> decided.set(true));
+
         assertThat(forCredentials.instant()).isEqualTo(RIGHT);
     }
 

@@ -115,6 +115,6 @@ public final class KmsAccess {
 
     /** @throws Refusal UNAVAILABLE while this node does not know the cluster time */
     public Instant now() {
-        return TimeOfDay.agreedOnly(time).instant();
+        return TimeOfDay.forRequests(time).instant();
     }
 }
