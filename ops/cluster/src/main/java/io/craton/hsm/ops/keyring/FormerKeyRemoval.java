@@ -265,7 +265,15 @@ public final class FormerKeyRemoval {
     }
 
     private static String describe(String group, FormerKeys left) {
-        return left.records() + " records, " + left.snapshots() + " snapshots and " + left.logEntries()
-                + " log entries in " + group;
+        return Stream.of(
+                        count(left.records(), "record", "records"),
+                        count(left.snapshots(), "snapshot", "snapshots"),
+                        count(left.logEntries(), "log entry", "log entries"))
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining(" and ", "", " in " + group));
+    }
+
+    private static Optional<String> count(long number, String one, String several) {
+        return number == 0 ? Optional.empty() : Optional.of(number + " " + (number == 1 ? one : several));
     }
 }

@@ -49,9 +49,8 @@ class FormerKeyRemovalTest {
         NodeAnswer second = node("n2", Optional.of(new FormerKeys(0, 0, 7)), Optional.of(new FormerKeys(0, 1, 0)));
         assertThat(FormerKeyRemoval.remaining(MEMBERS, List.of(first, second)))
                 .containsExactly(
-                        "n1 has 3 records, 2 snapshots and 40 log entries in g1",
-                        "n2 has 0 records, 0 snapshots and 7 log entries in meta,"
-                                + " 0 records, 1 snapshots and 0 log entries in g1");
+                        "n1 has 3 records and 2 snapshots and 40 log entries in g1",
+                        "n2 has 7 log entries in meta, 1 snapshot in g1");
     }
 
     @Test
