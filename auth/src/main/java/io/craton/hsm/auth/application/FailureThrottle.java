@@ -47,13 +47,9 @@ final class FailureThrottle {
     }
 
     /** Counts a failure, and returns whether the address was throttled before it. */
-    boolean failed(String address) {
-        // Reading the clock can wait, so it must happen outside the lock.
-        return failed(source(address), clock.instant());
-    }
-
-    private synchronized boolean failed(String source, Instant now) {
-        Window window = current(source, now);
+    synchronized boolean failed(String address) {
+        String source = source(address);
+        Window window = current(source);
         windows.putLast(source, new Window(window.start(), Math.min(window.failures() + 1, MAX_FAILURES)));
         if (windows.size() > MAX_ADDRESSES) {
             windows.pollFirstEntry();
@@ -63,7 +59,7 @@ final class FailureThrottle {
 
     /** Runs an expensive check for a client. */
     boolean limited(String address, BooleanSupplier check) {
-        if (current(source(address), clock.instant()).failures() < MAX_FAILURES) {
+        if (current(source(address)).failures() < MAX_FAILURES) {
             return check.getAsBoolean();
         }
         try {
@@ -80,7 +76,8 @@ final class FailureThrottle {
         throw refusal();
     }
 
-    private synchronized Window current(String source, Instant now) {
+    private synchronized Window current(String source) {
+        Instant now = clock.instant();
         Window window = windows.get(source);
         return window == null || Duration.between(window.start(), now).abs().compareTo(WINDOW) >= 0
                 ? new Window(now, 0)

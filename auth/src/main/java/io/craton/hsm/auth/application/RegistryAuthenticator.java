@@ -8,10 +8,10 @@ import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.Peer;
+import io.craton.hsm.core.time.ClusterTime;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -35,7 +35,7 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
     private final JwtVerifier jwts;
     private final FailureThrottle throttle;
     private final BiConsumer<String, String> failures;
-    private final InstantSource clock;
+    private final ClusterTime clock;
 
     /**
      * @param clients has the current CAs and revocation lists of the listener
@@ -49,7 +49,7 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
             X509TrustManager clients,
             BiConsumer<String, String> failures,
             Consumer<String> warnings,
-            InstantSource clock) {
+            ClusterTime clock) {
         this.admission = admission;
         this.signInTokens = signInTokens;
         this.accessKeys = accessKeys;
@@ -81,6 +81,7 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
     }
 
     private Proven prove(Proof proof, String address) {
+        clock.requireAgreed();
         try {
             return switch (proof) {
                 case Proof.Certificate(List<X509Certificate> chain) -> ofCertificate(chain, address);

@@ -14,6 +14,7 @@ import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication.Author;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.time.ClusterTime;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -67,7 +68,13 @@ final class TestRegistry implements X509TrustManager {
                 message -> mac(clusterKey, message),
                 (message, tag) -> MessageDigest.isEqual(mac(clusterKey, message), tag));
         return new RegistryAuthenticator(
-                control, tokens, accessKeys, this, (_, reason) -> failures.add(reason), warnings::add, () -> now);
+                control,
+                tokens,
+                accessKeys,
+                this,
+                (_, reason) -> failures.add(reason),
+                warnings::add,
+                ClusterTime.of(() -> now));
     }
 
     private static byte[] mac(String key, byte[] message) {

@@ -1,11 +1,10 @@
 package io.craton.hsm.core.leader;
 
+import io.craton.hsm.core.RoundRobinQueue;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,9 +40,6 @@ public final class RequestQueue {
         }
     }
 
-    /** @param ticket null for the token's own work */
-    private record Step(@Nullable Ticket ticket, Runnable task) {}
-
     private record Usage(int requests, long bytes) {
         static final Usage NONE = new Usage(0, 0);
 
@@ -54,10 +50,9 @@ public final class RequestQueue {
 
     private final Limits limits;
     private final Map<Object, Usage> bySender = new HashMap<>();
-    private final Deque<Step> ordered = new ArrayDeque<>();
+    private final Deque<Runnable> ordered = new ArrayDeque<>();
 
-    /** By sender, in the order of their next turns. No queue in it is empty. */
-    private final SequencedMap<Object, Deque<Step>> reads = new LinkedHashMap<>();
+    private final RoundRobinQueue<Runnable> reads = new RoundRobinQueue<>();
 
     private Usage total = Usage.NONE;
     private @Nullable Ticket running;
@@ -102,10 +97,12 @@ public final class RequestQueue {
 
     /** Queues a step of the request that is held, or with null of the token's own work. */
     void add(@Nullable Ticket held, Runnable task) {
-        Deque<Step> steps = held != null && held.request.isRead()
-                ? reads.computeIfAbsent(held.request.sender(), _ -> new ArrayDeque<>())
-                : ordered;
-        steps.add(new Step(held, task));
+        Runnable step = () -> run(held, task);
+        if (held != null && held.request.isRead()) {
+            reads.add(held.request.sender(), step);
+        } else {
+            ordered.add(step);
+        }
     }
 
     /** Runs such a step at once. */
@@ -121,17 +118,8 @@ public final class RequestQueue {
 
     /** Runs one step, of which there must be one. Reads come last, because the other steps are short. */
     void runNext() {
-        Step step = ordered.isEmpty() ? nextRead() : ordered.remove();
-        run(step.ticket(), step.task());
-    }
-
-    private Step nextRead() {
-        Map.Entry<Object, Deque<Step>> turn = reads.pollFirstEntry();
-        Step step = turn.getValue().remove();
-        if (!turn.getValue().isEmpty()) {
-            reads.putLast(turn.getKey(), turn.getValue());
-        }
-        return step;
+        Runnable step = ordered.isEmpty() ? reads.next() : ordered.remove();
+        step.run();
     }
 
     boolean hasSteps() {

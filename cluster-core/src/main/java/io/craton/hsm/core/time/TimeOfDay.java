@@ -1,14 +1,10 @@
 package io.craton.hsm.core.time;
 
-import io.craton.hsm.core.fault.ProblemKind;
-import io.craton.hsm.core.fault.Refusal;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TimeOfDay extends Clock implements ClusterTime {
     private static final ClusterTime MACHINE = ClusterTime.of(InstantSource.system());
-    private static final Duration REQUEST_WAIT = Duration.ofSeconds(5);
-    private static final long POLL_NANOS = Duration.ofMillis(50).toNanos();
 
     public static final TimeOfDay CLOCK = new TimeOfDay();
 
@@ -65,27 +59,6 @@ public final class TimeOfDay extends Clock implements ClusterTime {
             return time.instant();
         };
         return checked.withZone(ZoneOffset.UTC);
-    }
-
-    /**
-     * As above, for the requests of applications. Many clients do not repeat a request, so a reading first waits up to
-     * five seconds, in which a node that has just started learns the time.
-     */
-    public static Clock forRequests(ClusterTime time) {
-        return forRequests(time, REQUEST_WAIT);
-    }
-
-    static Clock forRequests(ClusterTime time, Duration wait) {
-        InstantSource awaited = () -> {
-            for (long waited = 0; !time.isAgreed(); waited += POLL_NANOS) {
-                if (waited >= wait.toNanos()) {
-                    throw new Refusal(ProblemKind.UNAVAILABLE, "Try another node: " + UNKNOWN + ".");
-                }
-                LockSupport.parkNanos(POLL_NANOS);
-            }
-            return time.instant();
-        };
-        return awaited.withZone(ZoneOffset.UTC);
     }
 
     @Override

@@ -1,10 +1,6 @@
 package io.craton.hsm.core.tls;
 
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.Map;
-import java.util.SequencedMap;
-import java.util.SequencedSet;
+import io.craton.hsm.core.RoundRobinQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +17,7 @@ public final class HandshakeQueue {
     private final int maxRunning;
     private final @Nullable HandshakeBudget budget;
 
-    /** By source, in the order of their next turns. No set in it is empty. */
-    private final SequencedMap<Object, SequencedSet<Step>> waiting = new LinkedHashMap<>();
+    private final RoundRobinQueue<Step> waiting = new RoundRobinQueue<>();
 
     private int running;
 
@@ -42,29 +37,25 @@ public final class HandshakeQueue {
 
     /** @param hasBegun whether an earlier step of the handshake has run; it then comes first among those of its source */
     public synchronized void add(Step step, boolean hasBegun) {
-        SequencedSet<Step> steps = waiting.computeIfAbsent(step.source(), _ -> new LinkedHashSet<>());
+
         if (hasBegun) {
-            steps.addFirst(step);
+            waiting.addFirst(step.source(), step);
         } else {
-            steps.add(step);
+            waiting.add(step.source(), step);
         }
         startNext();
     }
 
     /** The step still runs if its turn has already come. */
     public synchronized void remove(Step step) {
-        waiting.computeIfPresent(step.source(), (_, steps) -> steps.remove(step) && steps.isEmpty() ? null : steps);
+        waiting.remove(step.source(), step);
     }
 
     private void startNext() {
         if (running == maxRunning || waiting.isEmpty()) {
             return;
         }
-        Map.Entry<Object, SequencedSet<Step>> turn = waiting.pollFirstEntry();
-        Step step = turn.getValue().removeFirst();
-        if (!turn.getValue().isEmpty()) {
-            waiting.putLast(turn.getKey(), turn.getValue());
-        }
+        Step step = waiting.next();
         long waitNanos = budget == null ? 0 : budget.waitNanos(System.nanoTime());
         var _ = step.executor().schedule(() -> run(step), waitNanos, TimeUnit.NANOSECONDS);
         running++;

@@ -3,7 +3,6 @@ package io.craton.hsm.core.time;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.craton.hsm.core.fault.Refusal;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,9 +34,10 @@ class TimeOfDayTest {
     void judgesNoCredentialUntilTheTimeIsAgreed() {
         AtomicBoolean decided = new AtomicBoolean();
         clock.follow(new Vote(decided));
-        Clock forCredentials = TimeOfDay.forRequests(clock, Duration.ZERO);
+        Clock forCredentials = TimeOfDay.agreedOnly(clock, IllegalStateException::new);
 
-        assertThatThrownBy(forCredentials::millis).isInstanceOf(Refusal.class).hasMessageContaining("cluster time");
+        assertThatThrownBy(forCredentials::millis).isInstanceOf(IllegalStateException.class);
+        assertThat(clock.awaitAgreed(Duration.ZERO)).isFalse();
         decided.set(true);
         assertThat(forCredentials.instant()).isEqualTo(RIGHT);
     }
@@ -46,11 +46,11 @@ class TimeOfDayTest {
     void letsARequestWaitForANodeThatHasJustStarted() {
         AtomicBoolean decided = new AtomicBoolean();
         clock.follow(new Vote(decided));
-        Clock forCredentials = TimeOfDay.forRequests(clock, Duration.ofMinutes(1));
 
         CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS).execute(() -> decided.set(true));
 
-        assertThat(forCredentials.instant()).isEqualTo(RIGHT);
+        assertThat(clock.awaitAgreed(Duration.ofMinutes(1))).isTrue();
+        assertThat(clock.instant()).isEqualTo(RIGHT);
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -24,10 +25,16 @@ class HandshakeTaskTest {
     private final Semaphore freed = new Semaphore(0);
 
     @BeforeEach
-    void occupyAllThreads() {
+    void occupyAllThreads() throws InterruptedException {
+        CountDownLatch busy = new CountDownLatch(HandshakeTask.THREADS);
+        Runnable work = () -> {
+            busy.countDown();
+            freed.acquireUninterruptibly();
+        };
         for (int i = 0; i < HandshakeTask.THREADS; i++) {
-            var _ = new HandshakeTask(freed::acquireUninterruptibly, "busy", false);
+            var _ = new HandshakeTask(work, "busy", false);
         }
+        busy.await();
     }
 
     @AfterEach

@@ -16,6 +16,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.craton.hsm.core.Repository;
+import io.craton.hsm.core.RoundRobinQueue;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.Principal;
@@ -265,6 +266,7 @@ class ArchitectureTest {
                 .onlyDependOnClassesThat(resideInAnyPackage(ROOT + "core.tls..", "java..", "javax..", "org.jspecify..")
                         // It only wraps the JDK's digest.
                         .or(equivalentTo(Sha256.class))
+                        .or(equivalentTo(RoundRobinQueue.class))
                         .or(equivalentTo(TimeOfDay.class)))
                 .check(classes);
     }

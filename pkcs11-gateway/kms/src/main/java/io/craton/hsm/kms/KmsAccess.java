@@ -8,7 +8,6 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.time.ClusterTime;
-import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.keys.KeyGrants;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.ResidentSessions;
@@ -115,6 +114,7 @@ public final class KmsAccess {
 
     /** @throws Refusal UNAVAILABLE while this node does not know the cluster time */
     public Instant now() {
-        return TimeOfDay.forRequests(time).instant();
+        time.requireAgreed();
+        return time.instant();
     }
 }

@@ -262,6 +262,12 @@ final class Connection implements Runnable {
                 return false;
             }
             encodeReply(header, request, isUsable, frames);
+            if (mustReconnect()) {
+                // The majority returned during the request, so the reply may come from a private key.
+                out.wipe();
+                send(header, GatewayService.RETRY, sender);
+                return false;
+            }
             flush(sender);
             service.counters().requests.increment();
             return true;
@@ -274,9 +280,8 @@ final class Connection implements Runnable {
         }
     }
 
-    /** Whether the client's certificate must be checked again, this time with the cluster time. */
     private boolean mustReconnect() {
-        return client.isProvisional() && !service.settings().admission().isWithoutMajority();
+        return service.mustCheckAgain(client.isProvisional());
     }
 
     /** Leaves only the encoded reply in memory, because the client may take long to read it. */

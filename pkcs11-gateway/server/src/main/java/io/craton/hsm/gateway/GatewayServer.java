@@ -217,7 +217,7 @@ public final class GatewayServer implements AutoCloseable {
      */
     private void acceptRemote(SocketChannel client, NetworkSettings network, OpenConnections open) throws IOException {
         boolean isProvisional = !TimeOfDay.CLOCK.isAgreed();
-        if (open.isFull() || (isProvisional && !settings.admission().isWithoutMajority())) {
+        if (open.isFull() || service.mustCheckAgain(isProvisional)) {
             service.counters().connectionsRefused.increment();
             client.close();
             return;

@@ -248,4 +248,13 @@ final class GatewayService {
     GatewayMetrics metrics() {
         return counters.snapshot(connections.size(), applications.count());
     }
+
+    /**
+     * Whether a certificate must be checked again with the cluster time.
+     *
+     * @param isProvisional it was checked with this node's own clock, which is enough only without a majority
+     */
+    boolean mustCheckAgain(boolean isProvisional) {
+        return isProvisional && !settings().admission().isWithoutMajority();
+    }
 }

@@ -43,6 +43,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -53,6 +54,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Remote applications: which are admitted, and which slots they see. */
 @Timeout(60)
@@ -422,11 +425,17 @@ class GatewayTlsTest {
         }
     }
 
-    @Test
-    void trustsItsOwnClockForCertificatesOnlyWhileItHasNoMajority() throws IOException, GatewayStartException {
-        AtomicBoolean isWithoutMajority = new AtomicBoolean(true);
-        AdmissionControl admission =
-                new AdmissionControl(Registered.withLocalUsers(WEB).list(), isWithoutMajority::get, () -> {}, _ -> {});
+    /** The majority returns before a request, or after the first check of that request. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void trustsItsOwnClockForCertificatesOnlyWhileItHasNoMajority(int checks)
+            throws IOException, GatewayStartException {
+        AtomicInteger checksWithoutMajority = new AtomicInteger(Integer.MAX_VALUE);
+        AdmissionControl admission = new AdmissionControl(
+                Registered.withLocalUsers(WEB).list(),
+                () -> checksWithoutMajority.getAndDecrement() > 0,
+                () -> {},
+                _ -> {});
         NetworkSettings network = new NetworkSettings("127.0.0.1", 0, TestAuthority.foreign(node), 8);
         TlsFiles web = cluster.issue("web");
         TimeOfDay.CLOCK.follow(new UnknownTime());
@@ -437,7 +446,7 @@ class GatewayTlsTest {
             assertThat(early.code(new Request.Ping())).isEqualTo(Ckr.OK);
 
             admission.confirm(System.nanoTime());
-            isWithoutMajority.set(false);
+            checksWithoutMajority.set(checks);
 
             assertThat(early.code(new Request.Ping())).isEqualTo(Ckr.DEVICE_ERROR);
             assertThat(early.isClosedByGateway()).isTrue();

@@ -2,6 +2,7 @@ package io.craton.hsm.raft.transport;
 
 import io.craton.hsm.core.tls.HandshakeQueue;
 import io.craton.hsm.core.tls.OpenConnections;
+import java.util.function.LongConsumer;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
 import org.apache.ratis.thirdparty.io.netty.buffer.Unpooled;
 import org.apache.ratis.thirdparty.io.netty.channel.Channel;
@@ -20,16 +21,19 @@ final class HandshakeGate extends SimpleChannelInboundHandler<ByteBuf> {
     private final Channel connection;
     private final HandshakeQueue queue;
     private final HandshakeQueue.Step step;
+    private final LongConsumer charge;
 
     /** A copy, because each byte could otherwise keep a whole receive buffer. */
     private final ByteBuf held = Unpooled.buffer(0, MAX_HELD_BYTES);
 
     private boolean hasBegun;
 
-    HandshakeGate(Channel connection, String source, HandshakeQueue queue) {
+    /** @param charge gets the bytes by which the buffer grows; it never shrinks */
+    HandshakeGate(Channel connection, String source, HandshakeQueue queue, LongConsumer charge) {
         super(ByteBuf.class);
         this.connection = connection;
         this.queue = queue;
+        this.charge = charge;
         this.step = new HandshakeQueue.Step(source, connection.eventLoop(), this::passOn);
     }
 
@@ -38,8 +42,10 @@ final class HandshakeGate extends SimpleChannelInboundHandler<ByteBuf> {
         if (input.readableBytes() > held.maxWritableBytes()) {
             var _ = context.close();
         } else {
+            int before = held.capacity();
             held.writeBytes(input);
             queue.add(step, hasBegun);
+            charge.accept(held.capacity() - before);
         }
     }
 

@@ -66,7 +66,9 @@ public final class PeerAdmission extends ServerTransportFilter implements Protoc
             });
             var _ = connection.closeFuture().addListener(_ -> ended.run());
             String source = AddressBlock.ofClient(peer.getAddress());
-            connection.pipeline().addFirst(new HandshakeGate(connection, source, handshakes));
+            connection
+                    .pipeline()
+                    .addFirst(new HandshakeGate(connection, source, handshakes, bytes -> open.charge(peer, bytes)));
         }
     }
 
@@ -93,7 +95,7 @@ public final class PeerAdmission extends ServerTransportFilter implements Protoc
      * Accepts the next connection only after an event loop has taken over the previous one. Otherwise connections that
      * nobody has counted yet would pile up and use all file descriptors.
      */
-    private static final class AcceptThrottle extends ChannelInboundHandlerAdapter {
+    static final class AcceptThrottle extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext listener, Object accepted) {
             listener.fireChannelRead(accepted);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.core.tls.HandshakeQueue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
 import org.apache.ratis.thirdparty.io.netty.buffer.Unpooled;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 class HandshakeGateTest {
     private final HandshakeQueue queue = HandshakeQueue.forEventLoops();
     private final List<EmbeddedChannel> connections = new ArrayList<>();
+    private final AtomicLong charged = new AtomicLong();
 
     /** The source and the length of each input that has passed. */
     private final List<String> passed = new ArrayList<>();
@@ -52,6 +54,7 @@ class HandshakeGateTest {
 
         send(connection, HandshakeGate.MAX_HELD_BYTES);
         assertThat(connection.isOpen()).isTrue();
+        assertThat(charged).hasValueGreaterThan(HandshakeGate.MAX_HELD_BYTES);
 
         send(connection, 1);
         assertThat(connection.isOpen()).isFalse();
@@ -64,7 +67,7 @@ class HandshakeGateTest {
                 passed.add(source + " " + input.readableBytes());
             }
         });
-        connection.pipeline().addFirst(new HandshakeGate(connection, source, queue));
+        connection.pipeline().addFirst(new HandshakeGate(connection, source, queue, charged::addAndGet));
         connections.add(connection);
         return connection;
     }

@@ -187,7 +187,7 @@ public final class ApplicationService implements AutoCloseable {
                 (address, reason) -> trail.refusedAnonymous(
                         address, Act.of("AuthenticateApplication"), "INVALID_CREDENTIAL", reason, ""),
                 LoggerFactory.getLogger(ApplicationService.class)::warn,
-                TimeOfDay.forRequests(TimeOfDay.CLOCK));
+                TimeOfDay.CLOCK);
     }
 
     /** The registry that is in effect on this node. Before the import, it has the entries of the file. Does not block. */

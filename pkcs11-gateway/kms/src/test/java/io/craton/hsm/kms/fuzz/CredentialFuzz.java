@@ -26,6 +26,7 @@ import io.craton.hsm.core.application.ResourceLimits;
 import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.time.ClusterTime;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.time.Instant;
@@ -110,7 +111,7 @@ public final class CredentialFuzz {
                 CLIENTS,
                 (_, _) -> {},
                 _ -> {},
-                CLOCK);
+                ClusterTime.of(CLOCK));
         try {
             authenticator.authenticate(new Proof.Bearer(token), "127.0.0.1");
             return true;

@@ -26,8 +26,6 @@ import io.craton.hsm.core.token.TokenCommand;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 /**
  * Decides whether the state and the constraints of a key allow a use. The recorded state arrives with the leased object, so a change of
@@ -37,8 +35,6 @@ import java.util.function.BooleanSupplier;
 public final class KeyStateGate {
     /** A node that has just started needs one round trip to learn the cluster time, and repeats a failed one. */
     private static final Duration START_WAIT = Duration.ofSeconds(2);
-
-    private static final Duration START_POLL = Duration.ofMillis(20);
 
     /** What a copy needs to know about a key that it descends from. */
     record Original(KeyValidity validity, boolean isLimited) {}
@@ -189,19 +185,13 @@ public final class KeyStateGate {
         for (ObjectHandle original : key.originals()) {
             all = all.flatMap(known -> original(call, slot, original).map(it -> known.and(it.validity())));
         }
-        return all.flatMap(known -> !known.dependsOnTime() || await(call, time::isAgreed)
-                ? Outcome.done(known)
-                : Outcome.refused(Fault.NO_MAJORITY));
+        return all.flatMap(known ->
+                !known.dependsOnTime() || awaitTime(call) ? Outcome.done(known) : Outcome.refused(Fault.NO_MAJORITY));
     }
 
-    private static boolean await(Call call, BooleanSupplier isKnown) {
-        for (long polls = 0; !isKnown.getAsBoolean(); polls++) {
-            if (polls == START_WAIT.dividedBy(START_POLL) || call.remainingNanos() == 0) {
-                return false;
-            }
-            LockSupport.parkNanos(START_POLL.toNanos());
-        }
-        return true;
+    private boolean awaitTime(Call call) {
+        return time.isAgreed()
+                || time.awaitAgreed(Duration.ofNanos(Math.min(START_WAIT.toNanos(), call.remainingNanos())));
     }
 
     private Outcome<Original> original(Call call, SlotId slot, ObjectHandle key) {
