@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 
 /**
@@ -18,9 +17,6 @@ import java.util.regex.Pattern;
  */
 public final class Documentation {
     public static final String PREFIX = "/help/";
-
-    /** Few of the listener's threads, so that slow readers of large files leave the others to operators. */
-    private static final int MAX_TRANSFERS = 32;
 
     /** No segment is empty or starts with a dot, and nothing is escaped, so the path cannot leave the site. */
     private static final Pattern FILE = Pattern.compile("(\\w[\\w.-]{0,99}/){0,8}\\w[\\w.-]{0,99}");
@@ -33,16 +29,14 @@ public final class Documentation {
             "svg", "image/svg+xml");
 
     private final Path site;
-    private final Semaphore transfers;
 
-    Documentation(Path site, int maxTransfers) {
+    Documentation(Path site) {
         this.site = site;
-        this.transfers = new Semaphore(maxTransfers);
     }
 
     /** The site in the directory that the launcher names. It may be built while the node runs. */
     public static Documentation installed() {
-        return new Documentation(Path.of(System.getProperty("craton.site", "/usr/lib/craton-hsm/site")), MAX_TRANSFERS);
+        return new Documentation(Path.of(System.getProperty("craton.site", "/usr/lib/craton-hsm/site")));
     }
 
     /** The URL path of a page, such as {@code docs/operate/backups.md}, which may have a fragment. */
@@ -87,19 +81,12 @@ public final class Documentation {
                 && !"navigate".equals(context.header("Sec-Fetch-Mode"));
     }
 
-    private void send(Context context, Path file) throws IOException {
-        if (!transfers.tryAcquire()) {
-            Response.text(context, 503, "Too many requests for the documentation. Try again.");
-            return;
-        }
-        try {
-            String extension = file.toString().substring(file.toString().lastIndexOf('.') + 1);
-            SecurityHeaders.OF_DOCUMENTATION.forEach(context::header);
-            context.contentType(TYPES.getOrDefault(extension, "text/plain; charset=utf-8"));
-            context.res().setContentLengthLong(Files.size(file));
-            Files.copy(file, context.res().getOutputStream());
-        } finally {
-            transfers.release();
-        }
+    /** A slow reader holds a thread. The listener's budget for anonymous connections limits how many. */
+    private static void send(Context context, Path file) throws IOException {
+        String extension = file.toString().substring(file.toString().lastIndexOf('.') + 1);
+        SecurityHeaders.OF_DOCUMENTATION.forEach(context::header);
+        context.contentType(TYPES.getOrDefault(extension, "text/plain; charset=utf-8"));
+        context.res().setContentLengthLong(Files.size(file));
+        Files.copy(file, context.res().getOutputStream());
     }
 }

@@ -2,8 +2,9 @@ package io.craton.hsm.ops.console.page;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import io.craton.hsm.core.outbound.Deadline;
+import io.craton.hsm.core.tls.OpenConnections;
 import io.javalin.Javalin;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -30,7 +31,7 @@ class DocumentationTest {
         Files.createDirectories(site.resolve("docs"));
         Files.writeString(directory.resolve("cluster.key"), "the secret");
         Files.writeString(site.resolve("index.html"), "the index");
-        server = Javalin.create(new Documentation(site, 2)::addTo).start("127.0.0.1", 0);
+        server = Javalin.create(new Documentation(site)::addTo).start("127.0.0.1", 0);
     }
 
     @AfterEach
@@ -80,17 +81,22 @@ class DocumentationTest {
     }
 
     @Test
-    void limitsTheThreadsThatSlowReadersHold() throws IOException {
+    void slowReadersDoNotBlockOthers() throws IOException {
         try (RandomAccessFile large = new RandomAccessFile(site.resolve("large").toFile(), "rw")) {
             large.setLength(1L << 30);
         }
-        try (Socket first = request("/help/large");
-                Socket second = request("/help/large")) {
-            assertThat(first.getInputStream().readNBytes(12)).asString().endsWith("200");
-            assertThat(second.getInputStream().readNBytes(12)).asString().endsWith("200");
-            assertThat(get("/help/index.html")).contains(" 503 ", "Too many");
+        List<Socket> slow = new ArrayList<>();
+        try {
+            for (int i = 0; i < OpenConnections.MAX_PER_SOURCE; i++) {
+                slow.add(request("/help/large"));
+                assertThat(slow.getLast().getInputStream().readNBytes(12))
+                        .asString()
+                        .endsWith("200");
+            }
+            assertThat(get("/help/index.html")).contains("the index");
+        } finally {
+            slow.forEach(Deadline::abort);
         }
-        await().until(() -> get("/help/index.html").contains("the index"));
     }
 
     private String get(String path) throws IOException {
