@@ -8,6 +8,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLEngine;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EofException;
@@ -19,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The socket of a client, below TLS. Until the client has shown a credential, it reports to {@link OpenConnections} what
- * the connection holds. Thread-safe.
+ * the connection holds.
+ *
+ * <p>It reads nothing from any client whose output is blocked. Jetty would queue an answer to each further ping, reset
+ * and request, without a limit. Thread-safe.
  */
 public final class ClientEndPoint extends SocketChannelEndPoint {
     /** A byte may be held in the buffer that it arrived in, and again decoded. */
@@ -34,6 +38,12 @@ public final class ClientEndPoint extends SocketChannelEndPoint {
 
     /** Set as soon as the connection is no longer counted, which is before it is closed. */
     private volatile boolean isDropped;
+
+    /** Whether the socket did not take all bytes of the latest write. */
+    private volatile boolean isOutputBlocked;
+
+    /** Whether Jetty waits for input, and the selector does not know that yet. */
+    private final AtomicBoolean wantsInput = new AtomicBoolean();
 
     ClientEndPoint(
             SocketChannel channel,
@@ -120,7 +130,30 @@ public final class ClientEndPoint extends SocketChannelEndPoint {
     }
 
     @Override
+    public boolean flush(ByteBuffer... buffers) throws IOException {
+        boolean isComplete = super.flush(buffers);
+        isOutputBlocked = !isComplete;
+        watchInput();
+        return isComplete;
+    }
+
+    @Override
+    protected void needsFillInterest() {
+        wantsInput.set(true);
+        watchInput();
+    }
+
+    private void watchInput() {
+        if (!isOutputBlocked && wantsInput.getAndSet(false)) {
+            super.needsFillInterest();
+        }
+    }
+
+    @Override
     public int fill(ByteBuffer buffer) throws IOException {
+        if (isOutputBlocked) {
+            return 0;
+        }
         if (!isAnonymous()) {
             return super.fill(buffer);
         }

@@ -28,6 +28,7 @@ public final class HttpsConnector extends TlsConnector {
         alpn.setDefaultProtocol("http/1.1");
         HTTP2ServerConnectionFactory http2 = new HTTP2ServerConnectionFactory(http);
         http2.setInitialSessionRecvWindow(Http2Watch.ANONYMOUS_WINDOW_BYTES);
+        http2.setFlowControlStrategyFactory(new UnreadFrames());
         return new ConnectionFactory[] {
             new TlsFactory(new ListenerTls(settings.tls()), alpn.getProtocol()), alpn, http2, new Http1Factory(http)
         };

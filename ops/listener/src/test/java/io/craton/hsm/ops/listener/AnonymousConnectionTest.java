@@ -101,7 +101,8 @@ class AnonymousConnectionTest {
             assertThat(client.ping()).isPositive();
             client.send(RawHttp2.request(1, 0, "POST", "/"), 1);
 
-            assertThat(client.isClosedForTinyFrames(1, 20_000)).isFalse();
+            assertThat(client.isClosedForTinyFrames(1, 1_000)).isFalse();
+            assertThat(open.anonymousBytes()).isZero();
         }
     }
 
