@@ -42,6 +42,11 @@ public final class RoundRobinQueue<E> {
         return element;
     }
 
+    /** Takes time in proportion to the number of sources. */
+    public int size() {
+        return waiting.values().stream().mapToInt(SequencedSet::size).sum();
+    }
+
     public boolean isEmpty() {
         return waiting.isEmpty();
     }

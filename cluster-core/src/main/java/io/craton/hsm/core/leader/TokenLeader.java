@@ -95,6 +95,7 @@ public final class TokenLeader {
     private @Nullable Batch writing;
     private boolean isWoken;
     private long lastWriteNanos;
+    private long refusedRequests;
 
     /** How long steps have delayed the waiting changes. */
     private long delayNanos;
@@ -115,6 +116,9 @@ public final class TokenLeader {
     /** Admits a request with its first step. Returns false if the sender must try again later. */
     public boolean offer(RequestQueue.Request request, Consumer<TokenState> first) {
         boolean isAdmitted = queue.offer(request, () -> first.accept(state()));
+        if (!isAdmitted) {
+            refusedRequests++;
+        }
         wake();
         return isAdmitted;
     }
@@ -307,6 +311,11 @@ public final class TokenLeader {
         batch.revoked.taken().ifPresent(taken -> revocations.announce(taken, batch.revoked.marks()));
         batch.continuations.forEach(Runnable::run);
         wake();
+    }
+
+    /** How often {@link #offer} has returned false. */
+    public long refusedRequests() {
+        return refusedRequests;
     }
 
     /** Whether no request is admitted, and no work is waiting. */

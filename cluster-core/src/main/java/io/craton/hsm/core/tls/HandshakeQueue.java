@@ -1,6 +1,9 @@
 package io.craton.hsm.core.tls;
 
 import io.craton.hsm.core.RoundRobinQueue;
+import java.util.Collections;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +17,8 @@ public final class HandshakeQueue {
     /** A connection has at most one waiting step, which bounds the queue. Steps with equal sources share one turn. */
     public record Step(Object source, ScheduledExecutorService executor, Runnable work) {}
 
+    private static final Set<HandshakeQueue> ALL = Collections.newSetFromMap(new WeakHashMap<>());
+
     private final int maxRunning;
     private final @Nullable HandshakeBudget budget;
 
@@ -24,11 +29,29 @@ public final class HandshakeQueue {
     private HandshakeQueue(int maxRunning, @Nullable HandshakeBudget budget) {
         this.maxRunning = maxRunning;
         this.budget = budget;
+        synchronized (ALL) {
+            ALL.add(this);
+        }
+    }
+
+    /** The handshakes that wait for their turn, at all ports of this process. */
+    public static int waitingInAll() {
+        synchronized (ALL) {
+            return ALL.stream().mapToInt(HandshakeQueue::size).sum();
+        }
+    }
+
+    private synchronized int size() {
+        return waiting.size();
     }
 
     /** For threads that also have other work: one step at a time, within a {@link HandshakeBudget}. */
     public static HandshakeQueue forEventLoops() {
-        return new HandshakeQueue(1, new HandshakeBudget(System.nanoTime()));
+        return within(new HandshakeBudget(System.nanoTime()));
+    }
+
+    static HandshakeQueue within(HandshakeBudget budget) {
+        return new HandshakeQueue(1, budget);
     }
 
     static HandshakeQueue forOwnThreads(int threads) {
@@ -37,7 +60,6 @@ public final class HandshakeQueue {
 
     /** @param hasBegun whether an earlier step of the handshake has run; it then comes first among those of its source */
     public synchronized void add(Step step, boolean hasBegun) {
-
         if (hasBegun) {
             waiting.addFirst(step.source(), step);
         } else {

@@ -53,7 +53,9 @@ public final class OpenConnections {
 
     private static final int MAX_KNOWN_SOURCES = 1_024;
 
-    private static final ScheduledExecutorService TIMER = timer();
+    /** Its tasks must not block. */
+    static final ScheduledExecutorService TIMER = timer();
+
     private static final LongAdder EVICTED = new LongAdder();
 
     private static final class Entry {

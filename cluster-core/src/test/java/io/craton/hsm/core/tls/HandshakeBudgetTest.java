@@ -13,7 +13,7 @@ class HandshakeBudgetTest {
 
     @Test
     void givesAFloodAQuarterOfTheTime() {
-        workWhileAllowed(false);
+        workWhileAllowed();
         for (int i = 0; i < 100; i++) {
             nowNanos += budget.waitNanos(nowNanos);
             step(STEP_NANOS);
@@ -26,14 +26,7 @@ class HandshakeBudgetTest {
     void savesOnlyOneBurstDuringAQuietTime() {
         nowNanos += Duration.ofDays(1).toNanos();
 
-        assertThat(workWhileAllowed(false)).isBetween(HandshakeBudget.BURST, Duration.ofMillis(700));
-    }
-
-    @Test
-    void letsHandshakesThatHaveBegunGoOnForAShortTime() {
-        workWhileAllowed(false);
-
-        assertThat(workWhileAllowed(true)).isBetween(Duration.ofMillis(250), Duration.ofMillis(350));
+        assertThat(workWhileAllowed()).isBetween(HandshakeBudget.BURST, Duration.ofMillis(700));
     }
 
     @Test
@@ -43,9 +36,9 @@ class HandshakeBudgetTest {
         assertThat(budget.waitNanos(nowNanos)).isZero();
     }
 
-    private Duration workWhileAllowed(boolean hasBegun) {
+    private Duration workWhileAllowed() {
         long startNanos = nowNanos;
-        for (int i = 0; i < 1_000 && budget.allows(hasBegun, nowNanos); i++) {
+        for (int i = 0; i < 1_000 && budget.waitNanos(nowNanos) == 0; i++) {
             step(STEP_NANOS);
         }
         return Duration.ofNanos(nowNanos - startNanos);

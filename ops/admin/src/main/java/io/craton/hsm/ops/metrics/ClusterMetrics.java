@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.metrics;
 
+import static io.craton.hsm.ops.metrics.Metric.counter;
 import static io.craton.hsm.ops.metrics.Metric.flag;
 import static io.craton.hsm.ops.metrics.Metric.gauge;
 import static io.craton.hsm.ops.metrics.Metric.gaugeBy;
@@ -171,6 +172,12 @@ public final class ClusterMetrics {
                             "Number of open sessions.",
                             it -> it.view().sessions()))
             .with(Slot::token, gauge("logged_in", "Number of logged-in applications.", TokenDescription::logins))
+            .with(
+                    Slot::token,
+                    counter(
+                            "busy_refusals",
+                            "Requests that had to be sent again because the token was overloaded. Starts at 0 with each leader.",
+                            TokenDescription::refusedRequests))
             .with(
                     Slot::token,
                     gauge(

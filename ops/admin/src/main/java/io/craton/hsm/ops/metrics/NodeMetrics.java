@@ -44,7 +44,10 @@ public final class NodeMetrics {
                     "uptime_seconds", Unit.SECONDS, "Time since the process started.", NodeDescription::uptimeSeconds))
             .with(gatewayCounter(
                     "anonymous_connections_closed",
-                    "Connections without a credential that were closed for a limit or their deadline, on all ports."));
+                    "Connections without a credential that were closed for a limit or their deadline, on all ports."))
+            .with(gatewayGauge(
+                    "handshakes_waiting",
+                    "TLS handshakes that wait for their turn, on all ports. Many are a sign of a flood."));
 
     static final MetricGroup<?> CRYPTO = group(
                     "crypto",

@@ -27,6 +27,7 @@ import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeEvent;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.time.TimeOfDay;
+import io.craton.hsm.core.tls.HandshakeQueue;
 import io.craton.hsm.core.tls.MemberKeys;
 import io.craton.hsm.core.tls.OpenConnections;
 import io.craton.hsm.core.tls.RenewableTls;
@@ -491,6 +492,7 @@ final class ServingParts implements AutoCloseable {
     List<Counter> gatewayCounts() {
         List<Counter> counts = new ArrayList<>();
         counts.add(new Counter("anonymousConnectionsClosed", OpenConnections.evicted()));
+        counts.add(new Counter("handshakesWaiting", HandshakeQueue.waitingInAll()));
         Optional.ofNullable(gateway)
                 .ifPresent(open -> counts.addAll(
                         GatewayCounts.of(open.metrics(), node.dispatcher().load())));

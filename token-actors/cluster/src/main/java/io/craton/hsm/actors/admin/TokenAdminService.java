@@ -53,7 +53,8 @@ final class TokenAdminService implements TokenManager {
                 it.logins(),
                 it.userPinFailures(),
                 it.soPinFailures(),
-                it.blockingSessions());
+                it.blockingSessions(),
+                it.refusedRequests());
     }
 
     @Override

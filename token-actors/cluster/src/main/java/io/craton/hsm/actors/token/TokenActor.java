@@ -64,8 +64,7 @@ public final class TokenActor extends AbstractBehavior<TokenMessage> {
     /** The requests since the last maintenance. The actor of an empty slot ends if there were none. */
     private long offered;
 
-    /** Those of them that did not fit into the queue. */
-    private long refused;
+    private long loggedRefusals;
 
     private boolean isDone;
 
@@ -138,7 +137,6 @@ public final class TokenActor extends AbstractBehavior<TokenMessage> {
     private void offer(TokenMessage.Asked request) {
         offered++;
         if (!leader.offer(Shares.of(request), state -> requests.begin(state, request))) {
-            refused++;
             Busy.tell(request.replyTo());
         }
     }
@@ -166,6 +164,8 @@ public final class TokenActor extends AbstractBehavior<TokenMessage> {
     }
 
     private void maintain(TokenState state) {
+        long refused = leader.refusedRequests() - loggedRefusals;
+        loggedRefusals += refused;
         if (refused > 0) {
             getContext()
                     .getLog()
@@ -177,7 +177,6 @@ public final class TokenActor extends AbstractBehavior<TokenMessage> {
         }
         isDone = offered == 0 && leader.isIdle() && TokenDirectory.isEmpty(state);
         offered = 0;
-        refused = 0;
         requests.maintain(state);
         leader.later(MAINTENANCE_INTERVAL, this::maintain);
     }

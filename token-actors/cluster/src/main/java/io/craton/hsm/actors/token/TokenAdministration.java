@@ -15,6 +15,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.leader.TokenLeader;
 import io.craton.hsm.core.limit.KeyName;
 import io.craton.hsm.core.limit.LimitWarnings;
 import io.craton.hsm.core.token.ApplicationState;
@@ -38,12 +39,15 @@ final class TokenAdministration {
     /** Maximum entries per reply, which must fit in one message between nodes. */
     static final int MAX_PAGE = 1_000;
 
+    private final TokenLeader leader;
     private final ObjectVault vault;
     private final TokenReader reader;
     private final PinBackOff backOff;
     private final int maxFailedLogins;
 
-    TokenAdministration(ObjectVault vault, TokenReader reader, PinBackOff backOff, int maxFailedLogins) {
+    TokenAdministration(
+            TokenLeader leader, ObjectVault vault, TokenReader reader, PinBackOff backOff, int maxFailedLogins) {
+        this.leader = leader;
         this.maxFailedLogins = maxFailedLogins;
         this.backOff = backOff;
         this.vault = vault;
@@ -142,7 +146,8 @@ final class TokenAdministration {
                         .count(),
                 identity.flatMap(Identity::userPin).map(PinRecord::tries).orElse(0),
                 identity.map(Identity::soPin).map(PinRecord::tries).orElse(0),
-                state.blockingSessionCount());
+                state.blockingSessionCount(),
+                leader.refusedRequests());
     }
 
     private static TokenReply applications(TokenState state, TokenMessage.ListApplications it) {

@@ -71,7 +71,7 @@ final class TokenRequests implements AutoCloseable {
                 leader,
                 revocations,
                 reader,
-                new TokenAdministration(vault, reader, pins.backOff(), environment.maxFailedLogins()),
+                new TokenAdministration(leader, vault, reader, pins.backOff(), environment.maxFailedLogins()),
                 parts.searches());
         this.limits = new LimitHandler(environment, slot, group, vault, leader);
         this.resealing = new TokenResealing(

@@ -9,6 +9,7 @@ import io.craton.hsm.core.hsm.TokenView;
  * @param logins applications that are logged in
  * @param userPinFailures failed attempts since the last correct PIN
  * @param blockingSessions those that prevent deleting the token
+ * @param refusedRequests how often the current leader's queue had no room for a request
  */
 public record TokenDescription(
         TokenView view,
@@ -18,4 +19,5 @@ public record TokenDescription(
         int logins,
         int userPinFailures,
         int soPinFailures,
-        int blockingSessions) {}
+        int blockingSessions,
+        long refusedRequests) {}

@@ -106,6 +106,10 @@ class OverloadedTokenTest {
         assertThat(other.find(loggedIn)).contains(first, second);
         assertThat(cluster.ask(slot, replyTo -> new TokenMessage.ReadBusiest(0, 10, replyTo)))
                 .isInstanceOf(TokenReply.Busiest.class);
+        assertThat(cluster.ask(slot, TokenMessage.DescribeToken::new))
+                .isInstanceOfSatisfying(
+                        TokenReply.Described.class,
+                        it -> assertThat(it.token().refusedRequests()).isGreaterThanOrEqualTo(busy.get()));
     }
 
     @Test

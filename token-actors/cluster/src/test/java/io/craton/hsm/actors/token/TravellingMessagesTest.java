@@ -502,9 +502,9 @@ class TravellingMessagesTest {
                         .status(9)),
                 new TokenReply.ReservedForAnyKey(256, List.of(Octets.wrap(new byte[16]))),
                 new TokenReply.Renewed(4, 21, -7, new TokenPolicy(KeyPolicy.COMPATIBLE, List.of(Exemption.values()))),
-                new TokenReply.Described(new TokenDescription(view, 9, 4, 2, 1, 3, 0, 1)),
+                new TokenReply.Described(new TokenDescription(view, 9, 4, 2, 1, 3, 0, 1, 5)),
                 new TokenReply.Inspected(new TokenDetails(
-                        new TokenDescription(view, 9, 4, 2, 1, 3, 0, 1),
+                        new TokenDescription(view, 9, 4, 2, 1, 3, 0, 1, 5),
                         4,
                         new TokenDetails.PinStatus(
                                 7, List.of(new TokenDetails.OwnerStatus(APPLICATION.owner(), 3, 2, 400))),

@@ -1,4 +1,4 @@
-package io.craton.hsm.ops.cluster;
+package io.craton.hsm.core.tls;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -17,7 +17,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 
 /** Replays one ClientHello with an expensive key exchange at ports of this machine, which costs the sender nothing. */
-final class HandshakeFlood implements AutoCloseable {
+public final class HandshakeFlood implements AutoCloseable {
     /** Not the address of the nodes. */
     private static final InetSocketAddress SOURCE = new InetSocketAddress("127.0.0.2", 0);
 
@@ -25,13 +25,14 @@ final class HandshakeFlood implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final int HANDSHAKE_RECORD = 22;
 
-    /** Leaves processor time to the nodes, which would otherwise have machines of their own. */
-    private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(1);
-
     private final ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor();
     private final LongAdder answered = new LongAdder();
+    private final Duration pauseAfterRefusal;
 
-    HandshakeFlood(List<Integer> ports) throws GeneralSecurityException, IOException {
+    /** @param pauseAfterRefusal leaves processor time to the nodes, which would otherwise have machines of their own */
+    public HandshakeFlood(List<Integer> ports, Duration pauseAfterRefusal)
+            throws GeneralSecurityException, IOException {
+        this.pauseAfterRefusal = pauseAfterRefusal;
         byte[] hello = clientHello();
         for (int i = 0; i < CONNECTIONS_PER_PORT; i++) {
             ports.forEach(port -> senders.execute(() -> replay(hello, port)));
@@ -56,7 +57,7 @@ final class HandshakeFlood implements AutoCloseable {
             if (isAnswered(hello, port)) {
                 answered.increment();
             } else {
-                LockSupport.parkNanos(PAUSE_AFTER_REFUSAL.toNanos());
+                LockSupport.parkNanos(pauseAfterRefusal.toNanos());
             }
         }
     }
@@ -74,7 +75,7 @@ final class HandshakeFlood implements AutoCloseable {
     }
 
     /** How many key exchanges the nodes have computed. */
-    long answered() {
+    public long answered() {
         return answered.sum();
     }
 
