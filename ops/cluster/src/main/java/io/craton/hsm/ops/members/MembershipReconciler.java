@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Moves the groups that this node leads towards the target membership, one change at a time, checking every second. It
- * keeps no state that the next leader needs: the target is the membership of {@code meta} and the replicated set of
- * pending removals. A node is removed from the token groups first and from {@code meta} last. {@link #reconcile} must
+ * keeps no state that the next leader needs: the target is the membership of {@code meta} and the {@link
+ * PendingMembers}. A node is added to {@code meta} first, and removed from it last. {@link #reconcile} must
  * run on one thread; the other methods are thread-safe.
  */
 public final class MembershipReconciler {
@@ -43,13 +43,13 @@ public final class MembershipReconciler {
 
     private static final Logger LOG = LoggerFactory.getLogger(MembershipReconciler.class);
 
-    /** The pending removals, as read by this node while it led {@code meta} in the given term. */
-    private record Read(long term, Leaving leaving) {}
+    /** The pending changes, as read by this node while it led {@code meta} in the given term. */
+    private record Read(long term, PendingMembers pending) {}
 
     private final RaftNode raft;
     private final MemberKeyService keys;
     private final Supplier<List<NodeAnswer>> nodes;
-    private final Supplier<Optional<AgreedState<Leaving, LeavingEvent>>> agreed;
+    private final Supplier<Optional<AgreedState<PendingMembers, MembershipEvent>>> agreed;
     private final Map<GroupId, LearnerTracker> caughtUp = new HashMap<>();
     private final Map<GroupId, String> blocked = new HashMap<>();
     private final Map<String, Long> leavingSince = new HashMap<>();
@@ -58,13 +58,13 @@ public final class MembershipReconciler {
 
     /**
      * @param nodes the last known status of all nodes
-     * @param agreed the replicated set of pending removals; empty while it is unavailable
+     * @param agreed the replicated set of pending additions and removals; empty while it is unavailable
      */
     public MembershipReconciler(
             RaftNode raft,
             MemberKeyService keys,
             Supplier<List<NodeAnswer>> nodes,
-            Supplier<Optional<AgreedState<Leaving, LeavingEvent>>> agreed) {
+            Supplier<Optional<AgreedState<PendingMembers, MembershipEvent>>> agreed) {
         this.raft = raft;
         this.keys = keys;
         this.nodes = nodes;
@@ -73,7 +73,7 @@ public final class MembershipReconciler {
 
     /** Runs the next step for every group that this node leads. Waits at most two seconds for a majority. */
     public void reconcile() {
-        read = leads(GroupId.META) ? readLeaving() : Optional.empty();
+        read = leads(GroupId.META) ? readPending() : Optional.empty();
         List<NodeAnswer> answers = nodes.get();
         Optional<TargetMembership> target = TargetMembership.of(answers);
         target.ifPresent(it -> trackLeaving(it, System.nanoTime()));
@@ -85,7 +85,7 @@ public final class MembershipReconciler {
                 wanted(group, target).ifPresent(it -> step(group, it, answers));
             }
         }
-        clear(answers);
+        agreed.get().ifPresent(state -> clear(state, answers));
     }
 
     /**
@@ -96,20 +96,20 @@ public final class MembershipReconciler {
         if (!group.equals(GroupId.META)) {
             return reported;
         }
-        return read.map(it -> new TargetMembership(
-                raft.members(group).stream().map(RaftMember::name).collect(Collectors.toUnmodifiableSet()),
-                it.leaving().nodes()));
+        return read.map(
+                it -> new TargetMembership(peers(group).keySet(), it.pending().leaving()));
     }
 
-    private Optional<Read> readLeaving() {
+    private Optional<Read> readPending() {
         try {
             long term = raft.status(GroupId.META).term();
-            Optional<AgreedState<Leaving, LeavingEvent>> state = agreed.get();
+            Optional<AgreedState<PendingMembers, MembershipEvent>> state = agreed.get();
             return state.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(new Read(term, state.get().follow(AGREEMENT_TIMEOUT)));
+                    : Optional.of(
+                            new Read(term, state.get().follow(AGREEMENT_TIMEOUT).inEpoch(raft.epoch(GroupId.META))));
         } catch (AgreedState.UnavailableException e) {
-            LOG.debug("cannot read the pending node removals: {}", e.getMessage());
+            LOG.debug("cannot read the pending changes of members: {}", e.getMessage());
             return Optional.empty();
         }
     }
@@ -132,7 +132,7 @@ public final class MembershipReconciler {
         NextStep next = new NextStep(
                 progress,
                 target,
-                peers(),
+                peers(group),
                 name -> learners.isCaughtUp(name, now),
                 name -> !name.equals(raft.name()) && isRemovable(group, name, answers, now));
         switch (next.answer()) {
@@ -170,8 +170,9 @@ public final class MembershipReconciler {
         };
     }
 
-    private Map<String, RaftPeer> peers() {
-        return raft.members(GroupId.META).stream().collect(Collectors.toMap(RaftMember::name, RaftMember::peer));
+    /** The nodes that may be added to a group. A token group takes only members of {@code meta}. */
+    private Map<String, RaftPeer> peers(GroupId group) {
+        return (group.equals(GroupId.META) ? pending() : PendingMembers.NONE).peers(raft.members(GroupId.META));
     }
 
     /**
@@ -201,30 +202,32 @@ public final class MembershipReconciler {
                         .isPresent());
     }
 
-    /** Completes each pending removal whose node has left all groups, and revokes its key. */
-    private void clear(List<NodeAnswer> answers) {
-        Set<String> members = names(GroupId.META);
-        for (String name : leaving().keySet()) {
-            if (!members.contains(name) && isOutOfTokenGroups(name, answers)) {
-                agree(new LeavingEvent.Gone(name));
+    /** Records the changes that are complete, and revokes the key of each node that has left all groups. */
+    private void clear(AgreedState<PendingMembers, MembershipEvent> state, List<NodeAnswer> answers) {
+        try {
+            for (String name : pending().joining().keySet()) {
+                // A learner is listed before its entry is committed, but is promoted only afterwards.
+                if (raft.voters(GroupId.META).contains(name)) {
+                    record(state, new MembershipEvent.Added(name));
+                }
             }
+            for (String name : pending().leaving().keySet()) {
+                if (!inProgress.contains(GroupId.META)
+                        && !names(GroupId.META).contains(name)
+                        && isOutOfTokenGroups(name, answers)) {
+                    keys.revoke(name);
+                    record(state, new MembershipEvent.Removed(name));
+                    LOG.info("node {} has been removed from all groups", name);
+                }
+            }
+        } catch (AgreedState.UnavailableException e) {
+            LOG.warn("cannot record a completed change of members, will retry: {}", e.getMessage());
         }
     }
 
-    private void agree(LeavingEvent event) {
-        try {
-            Optional<AgreedState<Leaving, LeavingEvent>> state = agreed.get();
-            if (state.isPresent()) {
-                keys.revoke(event.node());
-                state.get().change(AGREEMENT_TIMEOUT, now -> new AgreedState.Change<>(List.of(event), event));
-                LOG.info("node {} has been removed from all groups", event.node());
-            }
-        } catch (AgreedState.UnavailableException e) {
-            LOG.warn(
-                    "cannot record that node {} was removed from all groups, will retry: {}",
-                    event.node(),
-                    e.getMessage());
-        }
+    private static void record(AgreedState<PendingMembers, MembershipEvent> state, MembershipEvent event)
+            throws AgreedState.UnavailableException {
+        state.change(AGREEMENT_TIMEOUT, _ -> new AgreedState.Change<>(List.of(event), event));
     }
 
     private Set<String> names(GroupId group) {
@@ -235,8 +238,8 @@ public final class MembershipReconciler {
         return raft.status(group).role() == GroupStatus.Role.LEADER;
     }
 
-    private SortedMap<String, Boolean> leaving() {
-        return read.map(it -> it.leaving().nodes()).orElseGet(TreeMap::new);
+    private PendingMembers pending() {
+        return read.map(Read::pending).orElse(PendingMembers.NONE);
     }
 
     /** Whether the leader of {@code meta} reports that this node is being removed. */
@@ -253,21 +256,26 @@ public final class MembershipReconciler {
                 .isPresent();
     }
 
-    /** The members of a group for {@link NodeDescription}; empty unless this node leads the group. */
+    /** The members of a group for {@link NodeDescription}; empty unless this node leads the group. Those of {@code meta} include the nodes that are still copying its log. */
     public List<NodeDescription.Member> describe(GroupId group) {
         boolean meta = group.equals(GroupId.META);
         Optional<Read> now = read.filter(it -> it.term() == raft.status(group).term());
         if (!leads(group) || meta && now.isEmpty()) {
             return List.of();
         }
-        SortedMap<String, Boolean> leaves = meta ? now.orElseThrow().leaving().nodes() : new TreeMap<>();
+        PendingMembers pending = meta ? now.orElseThrow().pending() : PendingMembers.NONE;
         try {
             GroupProgress progress = raft.progress(group);
-            return progress.members().stream()
+            SortedMap<String, GroupProgress.Member> members = new TreeMap<>();
+            pending.joining()
+                    .forEach((name, peer) -> members.put(
+                            name, new GroupProgress.Member(new RaftMember(peer, RaftMember.Role.LEARNER), -1, -1)));
+            progress.members().forEach(it -> members.put(it.member().name(), it));
+            return members.values().stream()
                     .map(it -> new NodeDescription.Member(
                             it.member().name(),
                             it.member().role() == RaftMember.Role.VOTER,
-                            stay(leaves.get(it.member().name())),
+                            stay(pending.leaving().get(it.member().name())),
                             Math.max(0, progress.lastIndex() - it.matchIndex()),
                             it.lastContactMillis()))
                     .toList();

@@ -11,7 +11,6 @@ import io.craton.hsm.core.audit.AuditTreeEvent;
 import io.craton.hsm.ops.audit.AuditLogService;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.GroupProgress;
-import io.craton.hsm.raft.JournalException;
 import io.craton.hsm.raft.RaftMember;
 import io.craton.hsm.raft.RaftPeer;
 import io.craton.hsm.raft.membership.MembershipChange;
@@ -30,8 +29,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Handles requests to add or remove a node on the leader of {@code meta}. Each request is either recorded as one
@@ -40,7 +37,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class MembershipService {
     /** Shorter than the timeout of the node that forwards the request. */
-    private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(8);
+    private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(5);
 
     /** Total timeout for a removal request; shorter than the timeout of the node that forwards it. */
     private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(11);
@@ -50,14 +47,13 @@ public final class MembershipService {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-    private static final Logger LOG = LoggerFactory.getLogger(MembershipService.class);
     private static final Executor THREADS = Thread.ofVirtual().name("craton-members-", 0)::start;
 
     private final RaftNode raft;
     private final MemberKeyService keys;
     private final MembershipReconciler reconciler;
     private final Supplier<List<NodeAnswer>> nodes;
-    private final Supplier<Optional<AgreedState<Leaving, LeavingEvent>>> agreed;
+    private final Supplier<Optional<AgreedState<PendingMembers, MembershipEvent>>> agreed;
     private final Supplier<Optional<AgreedState<AuditTree, AuditTreeEvent>>> auditTree;
 
     /** See {@link MembershipReconciler} for the other parameters. */
@@ -66,7 +62,7 @@ public final class MembershipService {
             MemberKeyService keys,
             MembershipReconciler reconciler,
             Supplier<List<NodeAnswer>> nodes,
-            Supplier<Optional<AgreedState<Leaving, LeavingEvent>>> agreed,
+            Supplier<Optional<AgreedState<PendingMembers, MembershipEvent>>> agreed,
             Supplier<Optional<AgreedState<AuditTree, AuditTreeEvent>>> auditTree) {
         this.auditTree = auditTree;
         this.raft = raft;
@@ -83,82 +79,78 @@ public final class MembershipService {
         } catch (IllegalArgumentException e) {
             return CompletableFuture.completedStage(MembersAnswer.refused(String.valueOf(e.getMessage())));
         }
-        Optional<RaftMember> sameAddress = raft.members(GroupId.META).stream()
-                .filter(member -> !member.name().equals(peer.name()))
-                .filter(member -> member.peer().host().equals(peer.host()) && !disjoint(member.peer(), peer))
-                .findFirst();
-        if (sameAddress.isPresent()) {
-            return CompletableFuture.completedStage(
-                    MembersAnswer.refused(sameAddress.get().name() + " already uses that host and port"));
+        return answer(() -> added(peer));
+    }
+
+    private interface Request {
+        MembersAnswer run() throws AgreedState.UnavailableException;
+    }
+
+    private static CompletionStage<MembersAnswer> answer(Request request) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return request.run();
+                    } catch (AgreedState.UnavailableException e) {
+                        return MembersAnswer.unavailable(String.valueOf(e.getMessage()));
+                    }
+                },
+                THREADS);
+    }
+
+    private MembersAnswer added(RaftPeer peer) throws AgreedState.UnavailableException {
+        AgreedState<PendingMembers, MembershipEvent> state = available(agreed);
+        // Decided twice, so that a request that will be refused records no key.
+        AgreedState.Change<MembershipEvent, MembersAnswer> planned = addition(peer, state.read(CHANGE_TIMEOUT));
+        if (planned.events().isEmpty()) {
+            return planned.answer();
         }
-        boolean leaves = reconciler.describe(GroupId.META).stream()
-                .anyMatch(member ->
-                        member.name().equals(peer.name()) && member.stay() != NodeDescription.MemberStatus.STAYS);
-        if (leaves) {
-            return CompletableFuture.completedStage(
-                    MembersAnswer.refused(peer.name() + " is being removed; add it again after the removal completes"));
+        Optional<String> refusal = keys.admit(peer);
+        if (refusal.isPresent()) {
+            return MembersAnswer.refused(refusal.get());
         }
-        boolean isMember = raft.members(GroupId.META).stream()
-                .anyMatch(member -> member.name().equals(peer.name()));
-        return CompletableFuture.supplyAsync(() -> isMember ? Optional.<MembersAnswer>empty() : admit(peer), THREADS)
-                .thenCompose(refusal ->
-                        refusal.isPresent() ? CompletableFuture.completedStage(refusal.get()) : addLearner(peer));
+        // A new member brings a new log. The tree may know its name from before a restore or a removal.
+        var _ = AuditLogService.renew(available(auditTree), peer.name());
+        return state.change(CHANGE_TIMEOUT, pending -> addition(peer, pending));
     }
 
-    private Optional<MembersAnswer> admit(RaftPeer peer) {
-        try {
-            Optional<String> refusal = keys.admit(peer);
-            if (refusal.isEmpty()) {
-                // A new member brings a new log. The tree may know its name from before a restore or a removal.
-                var _ = AuditLogService.renew(
-                        auditTree
-                                .get()
-                                .orElseThrow(() -> new AgreedState.UnavailableException(
-                                        "this node is starting or rejoining the cluster")),
-                        peer.name());
-            }
-            return refusal.map(MembersAnswer::refused);
-        } catch (AgreedState.UnavailableException e) {
-            return Optional.of(MembersAnswer.unavailable(String.valueOf(e.getMessage())));
+    private AgreedState.Change<MembershipEvent, MembersAnswer> addition(RaftPeer peer, PendingMembers stored) {
+        PendingMembers pending = current(stored);
+        List<RaftMember> members = raft.members(GroupId.META);
+        Optional<String> objection = pending.objection(peer, members);
+        if (objection.isPresent()) {
+            return new AgreedState.Change<>(List.of(), MembersAnswer.refused(objection.get()));
         }
+        return new AgreedState.Change<>(
+                pending.peers(members).containsKey(peer.name())
+                        ? List.of()
+                        : List.of(new MembershipEvent.AdditionRequested(peer, pending.epoch())),
+                MembersAnswer.agreed(
+                        peer.name() + " is being added: it becomes a voter in each group once it has caught up"));
     }
 
-    private CompletionStage<MembersAnswer> addLearner(RaftPeer peer) {
-        return raft.change(GroupId.META, new MembershipChange.AddLearner(peer), CHANGE_TIMEOUT)
-                .handleAsync(
-                        (_, failure) -> failure == null
-                                ? MembersAnswer.agreed(peer.name()
-                                        + " is being added: it becomes a voter in each group once it has caught up")
-                                : failed(failure),
-                        THREADS);
+    private PendingMembers current(PendingMembers stored) {
+        return stored.inEpoch(raft.epoch(GroupId.META));
     }
 
-    private static boolean disjoint(RaftPeer one, RaftPeer other) {
-        Set<Integer> ports = Set.of(one.raftPort(), one.actorPort());
-        return !ports.contains(other.raftPort()) && !ports.contains(other.actorPort());
-    }
-
-    private static MembersAnswer failed(Throwable failure) {
-        Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-        LOG.warn("membership change failed: {}", cause.toString());
-        String words = String.valueOf(cause.getMessage());
-        return cause instanceof JournalException.Refused || cause instanceof JournalException.Invalid
-                ? MembersAnswer.refused(words)
-                : MembersAnswer.unavailable(words);
+    private static <T> T available(Supplier<Optional<T>> state) throws AgreedState.UnavailableException {
+        return state.get()
+                .orElseThrow(
+                        () -> new AgreedState.UnavailableException("this node is starting or rejoining the cluster"));
     }
 
     public CompletionStage<MembersAnswer> remove(String name, boolean force) {
-        return CompletableFuture.supplyAsync(() -> removed(name, force), THREADS);
+        return answer(() -> removed(name, force));
     }
 
     /**
      * Rejects the request at once if the obstacle is permanent, or after a short wait if another node is unresponsive.
      */
-    private MembersAnswer removed(String name, boolean force) {
-        if (raft.members(GroupId.META).stream().noneMatch(it -> it.name().equals(name))) {
+    private MembersAnswer removed(String name, boolean force) throws AgreedState.UnavailableException {
+        long begun = System.nanoTime();
+        if (!isKnown(name)) {
             return MembersAnswer.refused("no member is named " + name);
         }
-        long begun = System.nanoTime();
         while (true) {
             Map<GroupId, List<Member>> groups = groups();
             Optional<MembersAnswer> refusal = refusal(groups, name, force);
@@ -170,6 +162,11 @@ public final class MembershipService {
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
+    }
+
+    private boolean isKnown(String name) throws AgreedState.UnavailableException {
+        return raft.members(GroupId.META).stream().anyMatch(it -> it.name().equals(name))
+                || current(available(agreed).read(CHANGE_TIMEOUT)).joining().containsKey(name);
     }
 
     /** The members of each group as reported by its leader; an empty list if there is no report yet. */
@@ -237,23 +234,16 @@ public final class MembershipService {
         return members.stream().filter(which).map(Member::name).collect(Collectors.toUnmodifiableSet());
     }
 
-    private MembersAnswer record(String name, boolean force, Duration deadline) {
-        Optional<AgreedState<Leaving, LeavingEvent>> state = agreed.get();
-        if (state.isEmpty()) {
-            return MembersAnswer.unavailable("this node is starting or rejoining the cluster");
-        }
-        try {
-            LeavingEvent event = new LeavingEvent.Leaves(name, force);
-            state.get()
-                    .change(
-                            deadline,
-                            now -> new AgreedState.Change<>(
-                                    now.after(event).equals(now) ? List.of() : List.of(event), event));
-            return MembersAnswer.agreed(
-                    name
-                            + " is being removed: it hands over its work, then leaves every group. Its audit log is on no other node, so keep its directory 'audit' unless you have exported all of it");
-        } catch (AgreedState.UnavailableException e) {
-            return MembersAnswer.unavailable(String.valueOf(e.getMessage()));
-        }
+    private MembersAnswer record(String name, boolean force, Duration deadline)
+            throws AgreedState.UnavailableException {
+        MembershipEvent event = new MembershipEvent.RemovalRequested(name, force);
+        available(agreed)
+                .change(
+                        deadline,
+                        now -> new AgreedState.Change<>(
+                                now.after(event).equals(now) ? List.of() : List.of(event), event));
+        return MembersAnswer.agreed(
+                name
+                        + " is being removed: it hands over its work, then leaves every group. Its audit log is on no other node, so keep its directory 'audit' unless you have exported all of it");
     }
 }

@@ -24,9 +24,9 @@ import io.craton.hsm.ops.backup.BackupSchedule;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
 import io.craton.hsm.ops.keyring.KeyReplacement;
 import io.craton.hsm.ops.members.AgreedJournal;
-import io.craton.hsm.ops.members.Leaving;
-import io.craton.hsm.ops.members.LeavingEvent;
 import io.craton.hsm.ops.members.MemberKeyService;
+import io.craton.hsm.ops.members.MembershipEvent;
+import io.craton.hsm.ops.members.PendingMembers;
 import io.craton.hsm.ops.operators.AgreedOperators;
 import io.craton.hsm.ops.operators.AgreedSettings;
 import io.craton.hsm.ops.operators.ClientCertificateService;
@@ -47,7 +47,7 @@ final class ClusterStates {
             ClusterUpgrade.KIND,
             KeyReplacement.KIND,
             KeyProtectionService.KIND,
-            Leaving.KIND,
+            PendingMembers.KIND,
             MemberKeyService.KIND,
             DowningLeases.KIND,
             HeapExchange.KIND,
@@ -100,7 +100,10 @@ final class ClusterStates {
                 new AgreedJournal<>(
                         agreed.state(SharedAlerts.KIND), SharedAlerts.KIND, _ -> List.of(), SharedAlerts::noChange),
                 new AgreedJournal<>(
-                        agreed.state(Leaving.KIND), Leaving.KIND, _ -> List.of(), _ -> new LeavingEvent.Gone("")),
+                        agreed.state(PendingMembers.KIND),
+                        PendingMembers.KIND,
+                        _ -> List.of(),
+                        _ -> new MembershipEvent.Removed("")),
                 new AgreedJournal<>(
                         agreed.state(AuditTreeUpdater.KIND),
                         AuditTreeUpdater.KIND,

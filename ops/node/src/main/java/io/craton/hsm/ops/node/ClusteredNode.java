@@ -147,7 +147,7 @@ public final class ClusteredNode implements NodeAssembly.Running {
                 NodeFoundation.peers(configuration),
                 configuration.node().dataDirectory(),
                 this::knownNodes,
-                () -> Optional.ofNullable(serving).map(ServingParts::leaving),
+                () -> Optional.ofNullable(serving).map(ServingParts::pendingMembers),
                 this::auditTree);
         this.handOver = new LeadershipHandOver(raft, health::verdict, this::knownNodes, this::isDraining);
         this.drain = new Drain(handOver::all);

@@ -5,13 +5,13 @@ import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.system.Roster;
 import io.craton.hsm.core.audit.AuditTree;
 import io.craton.hsm.core.audit.AuditTreeEvent;
-import io.craton.hsm.ops.members.Leaving;
-import io.craton.hsm.ops.members.LeavingEvent;
 import io.craton.hsm.ops.members.MemberKeyService;
+import io.craton.hsm.ops.members.MembershipEvent;
 import io.craton.hsm.ops.members.MembershipReconciler;
 import io.craton.hsm.ops.members.MembershipService;
 import io.craton.hsm.ops.members.MembershipStability;
 import io.craton.hsm.ops.members.MetaRoster;
+import io.craton.hsm.ops.members.PendingMembers;
 import io.craton.hsm.ops.members.RemovalMarker;
 import io.craton.hsm.raft.GroupId;
 import io.craton.hsm.raft.RaftMember;
@@ -73,7 +73,7 @@ final class NodeMembership implements AutoCloseable {
      * @param keys started and closed with this object
      * @param configured the nodes in the configuration file
      * @param nodes the last known status of all nodes
-     * @param agreed the replicated set of pending removals; empty while it is unavailable
+     * @param agreed the replicated set of pending additions and removals; empty while it is unavailable
      */
     NodeMembership(
             RaftNode raft,
@@ -82,7 +82,7 @@ final class NodeMembership implements AutoCloseable {
             List<RaftPeer> configured,
             Path dataDirectory,
             Supplier<List<NodeAnswer>> nodes,
-            Supplier<Optional<AgreedState<Leaving, LeavingEvent>>> agreed,
+            Supplier<Optional<AgreedState<PendingMembers, MembershipEvent>>> agreed,
             Supplier<Optional<AgreedState<AuditTree, AuditTreeEvent>>> auditTree) {
         this.raft = raft;
         this.keys = keys;

@@ -56,9 +56,9 @@ import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.FormerKeyRemoval;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
 import io.craton.hsm.ops.keyring.KeyReplacement;
-import io.craton.hsm.ops.members.Leaving;
-import io.craton.hsm.ops.members.LeavingEvent;
 import io.craton.hsm.ops.members.MemberKeyService;
+import io.craton.hsm.ops.members.MembershipEvent;
+import io.craton.hsm.ops.members.PendingMembers;
 import io.craton.hsm.ops.metrics.KmsMetrics;
 import io.craton.hsm.ops.node.restore.PendingRevocations;
 import io.craton.hsm.ops.operators.AgreedOperators;
@@ -429,8 +429,8 @@ final class ServingParts implements AutoCloseable {
     }
 
     /** The pending node removals. */
-    AgreedState<Leaving, LeavingEvent> leaving() {
-        return agreed.state(Leaving.KIND);
+    AgreedState<PendingMembers, MembershipEvent> pendingMembers() {
+        return agreed.state(PendingMembers.KIND);
     }
 
     /** The totals of this node, by application. */

@@ -35,8 +35,8 @@ import io.craton.hsm.formats.statement.AttestationKeys;
 import io.craton.hsm.ops.alerts.AlertEvent;
 import io.craton.hsm.ops.backup.BackupRuns;
 import io.craton.hsm.ops.backup.BackupSchedule;
-import io.craton.hsm.ops.members.LeavingEvent;
 import io.craton.hsm.ops.members.MemberKeyService;
+import io.craton.hsm.ops.members.MembershipEvent;
 import io.craton.hsm.ops.operators.ClientCertificateService;
 import java.io.NotSerializableException;
 import java.nio.file.Path;
@@ -60,7 +60,7 @@ class PersistedTypesTest {
             new ClusterLevel.Raised(2),
             new ClusterKeyEvent.Stored(Octets.wrap(new byte[8]), "n1"),
             new ApplicationEvent.Renewed(),
-            new LeavingEvent.Gone("n1"),
+            new MembershipEvent.Removed("n1"),
             new ProtectionState.Replaced(ProtectionState.BLANK),
             new CertificateEvent.Renewed(),
             new AttestationKeys.Replaced(AttestationKeys.BLANK),

@@ -5,16 +5,24 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.craton.hsm.core.Background;
 import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.Shell;
 import io.craton.hsm.core.tls.MemberKeys;
 import io.craton.hsm.core.tls.NodeCredential;
 import io.craton.hsm.core.tls.PemFiles;
+import io.craton.hsm.core.tls.RenewableTls;
+import io.craton.hsm.core.tls.TestAuthority;
+import io.craton.hsm.core.tls.TlsFiles;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.members.MemberKeysFile;
 import io.craton.hsm.ops.node.ClusteredNode;
 import io.craton.hsm.ops.node.NodeStartException;
+import io.craton.hsm.ops.setup.cluster.Member;
+import io.craton.hsm.ops.setup.cluster.NodeConf;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,10 +32,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.SSLSocket;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -98,6 +109,49 @@ class MembersTest {
                 .doesNotContain("n1");
 
         returnsOnlyWithANewKey("n1");
+    }
+
+    @Test
+    void anAdditionOutlivesTheRequestAndTheLeaderUntilItIsCancelled() throws Exception {
+        TestCluster.changeFiles(home, "add", "127.0.0.1");
+        requestAdditionOfSlowNode("n4");
+        assertThat(removal("n2", "n4", false).status()).isEqualTo(200);
+        awaitVoters("n2", "n1", "n2", "n3");
+
+        TestCluster.changeFiles(home, "add", "127.0.0.1");
+        requestAdditionOfSlowNode("n5");
+        restart(cluster("n2").at("/groups/0/leader").asText());
+        start("n5");
+
+        awaitServing("n5");
+        awaitVoters("n5", "n1", "n2", "n3", "n5");
+    }
+
+    /** The node shows its certificate, and then takes no entries. */
+    private void requestAdditionOfSlowNode(String node) throws Exception {
+        Member self =
+                NodeConf.read(home.resolve(node).resolve("node.conf")).members().getLast();
+        RenewableTls tls = TestAuthority.tls(new TlsFiles(
+                home.resolve("ca/ca.pem"),
+                home.resolve(node).resolve("node.pem"),
+                home.resolve(node).resolve("node.key")));
+        try (ServerSocket port = tls.context()
+                .getServerSocketFactory()
+                .createServerSocket(self.raftPort(), 1, InetAddress.getLoopbackAddress())) {
+            FutureTask<SSLSession> handshake = new FutureTask<>(() -> {
+                try (SSLSocket probe = (SSLSocket) port.accept()) {
+                    return probe.getSession();
+                }
+            });
+            Background.NOW.execute(handshake);
+            assertThat(add("n2", node).status()).isEqualTo(200);
+            assertThat(handshake).succeedsWithin(PATIENCE);
+        }
+        Awaitility.await()
+                .atMost(PATIENCE)
+                .untilAsserted(
+                        () -> assertThat(cluster("n2").at("/groups/0/members").findValuesAsText("name"))
+                                .contains(node));
     }
 
     private void returnsOnlyWithANewKey(String node) throws IOException {
