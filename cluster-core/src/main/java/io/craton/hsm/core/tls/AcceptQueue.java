@@ -1,11 +1,8 @@
 package io.craton.hsm.core.tls;
 
-import io.craton.hsm.core.outbound.Deadline;
-import java.io.Closeable;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -22,37 +19,19 @@ public final class AcceptQueue implements AutoCloseable {
     private final OpenConnections open = OpenConnections.of(OpenConnections.MAX, 0);
 
     /** Whoever removes a connection from here either serves it or closes it. */
-    private final Map<Closeable, HandshakeQueue.Step> waiting = new ConcurrentHashMap<>();
+    private final Set<Connection> waiting = ConcurrentHashMap.newKeySet();
 
     /**
      * Queues a connection. It is closed if it is displaced or reaches its deadline before its turn.
      *
-     * @param connection must close without blocking
      * @param serve takes the connection over; must not block
+     * @param close must not block
      */
-    public void add(Closeable connection, InetAddress source, Runnable serve) {
-        HandshakeQueue.Step step = new HandshakeQueue.Step(
-                AddressBlock.ofClient(source), OpenConnections.TIMER, () -> passOn(connection, serve));
-        waiting.put(connection, step);
-        open.opened(connection, source, () -> drop(connection));
-        turns.add(step, false);
-    }
-
-    private void passOn(Closeable connection, Runnable serve) {
-        if (waiting.remove(connection) != null) {
-            open.closed(connection);
-            long nowNanos = System.nanoTime();
-            budget.spend(nowNanos, nowNanos + CONNECTION_COST.toNanos());
-            serve.run();
-        }
-    }
-
-    private void drop(Closeable connection) {
-        if (waiting.remove(connection) instanceof HandshakeQueue.Step step) {
-            open.closed(connection);
-            turns.remove(step);
-            Deadline.abort(connection);
-        }
+    public void add(InetAddress source, Runnable serve, Runnable close) {
+        Connection connection = new Connection(source, serve, close);
+        waiting.add(connection);
+        open.opened(connection, source, connection::drop);
+        turns.add(connection.step, false);
     }
 
     /** Runs a computation of a handshake at once. The connections that are still waiting pay for its time. */
@@ -65,6 +44,34 @@ public final class AcceptQueue implements AutoCloseable {
     /** Closes the connections that are waiting. */
     @Override
     public void close() {
-        List.copyOf(waiting.keySet()).forEach(this::drop);
+        waiting.forEach(Connection::drop);
+    }
+
+    private final class Connection {
+        private final HandshakeQueue.Step step;
+        private final Runnable close;
+
+        Connection(InetAddress source, Runnable serve, Runnable close) {
+            this.step =
+                    new HandshakeQueue.Step(AddressBlock.ofClient(source), OpenConnections.TIMER, () -> passOn(serve));
+            this.close = close;
+        }
+
+        private void passOn(Runnable serve) {
+            if (waiting.remove(this)) {
+                open.closed(this);
+                long nowNanos = System.nanoTime();
+                budget.spend(nowNanos, nowNanos + CONNECTION_COST.toNanos());
+                serve.run();
+            }
+        }
+
+        private void drop() {
+            if (waiting.remove(this)) {
+                open.closed(this);
+                turns.remove(step);
+                close.run();
+            }
+        }
     }
 }

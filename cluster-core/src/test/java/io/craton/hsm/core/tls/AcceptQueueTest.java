@@ -24,7 +24,7 @@ class AcceptQueueTest {
     }
 
     private void add(int connection, String address) {
-        queue.add(() -> closed.add(connection), InetAddress.ofLiteral(address), () -> served.add(connection));
+        queue.add(InetAddress.ofLiteral(address), () -> served.add(connection), () -> closed.add(connection));
     }
 
     private void flood(int connections) {

@@ -1,6 +1,7 @@
 package io.craton.hsm.actors.system;
 
 import com.typesafe.config.Config;
+import io.craton.hsm.core.outbound.Deadline;
 import io.craton.hsm.core.tls.AcceptQueue;
 import java.net.Socket;
 import org.apache.pekko.actor.ActorRef;
@@ -47,9 +48,9 @@ public final class AcceptMailbox implements MailboxType, ProducesMessageQueue<Ac
                 Socket socket = incoming.channel().socket();
                 // Only a message to the actor makes Pekko run it.
                 accepted.add(
-                        socket,
                         socket.getInetAddress(),
-                        () -> selector.tell(new Admitted(envelope), ActorRef.noSender()));
+                        () -> selector.tell(new Admitted(envelope), ActorRef.noSender()),
+                        () -> Deadline.abort(socket));
                 // The listener would otherwise wait for this socket, and a flood would fill the kernel's backlog.
                 work.commander().tell(TcpMessage.resumeAccepting(1), ActorRef.noSender());
             } else {
