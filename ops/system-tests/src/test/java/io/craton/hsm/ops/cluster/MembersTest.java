@@ -118,6 +118,8 @@ class MembersTest {
         assertThat(removal("n2", "n4", false).status()).isEqualTo(200);
         awaitVoters("n2", "n1", "n2", "n3");
 
+        // Otherwise the next node would get the same name.
+        TestCluster.changeFiles(home, "added", "n4");
         TestCluster.changeFiles(home, "add", "127.0.0.1");
         requestAdditionOfSlowNode("n5");
         restart(cluster("n2").at("/groups/0/leader").asText());
