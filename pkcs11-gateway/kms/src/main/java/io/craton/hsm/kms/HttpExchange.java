@@ -3,6 +3,7 @@ package io.craton.hsm.kms;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.memory.MemoryBudget;
+import io.craton.hsm.ops.listener.HttpsConnector;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
@@ -173,6 +175,9 @@ final class HttpExchange extends KmsExchange {
     private void discardRest() throws IOException {
         if ((request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2 && !isOnlyRequest())
                 || request.getHeaders().contains(HttpHeader.EXPECT)) {
+            if (!isComplete) {
+                HttpsConnector.declineRestOfBody(request);
+            }
             return;
         }
         while (!isComplete && hasTimeToRead()) {
@@ -203,13 +208,15 @@ final class HttpExchange extends KmsExchange {
 
     /** Sends and wipes the body of {@code answer}, and ends the response with its trailers. */
     void end(KmsResponse answer) throws IOException {
+        // Without memory for the text of a refusal, the client still learns its status.
+        boolean isOnlyStatus = answer.status() >= HttpStatus.BAD_REQUEST_400 && !tryHoldResponse(answer.body().length);
         // In a single write, Jetty lets the trailers overtake data that needs a second frame or waits for flow control.
         boolean isSplit = !answer.trailers().isEmpty() && answer.body().length > 0;
         if (isSplit) {
             send(answer.body());
         }
         answer.trailers().forEach(trailers::put);
-        write(true, isSplit ? NOTHING : answer.body());
+        write(true, isSplit || isOnlyStatus ? NOTHING : answer.body());
         discardRest();
     }
 

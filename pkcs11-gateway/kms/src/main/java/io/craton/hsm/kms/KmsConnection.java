@@ -47,8 +47,9 @@ final class KmsConnection {
     void authenticatedAs(String application) {
         if (!account.application().equals(application)) {
             account = new Account(application);
-            client.identified();
         }
+        // Also if another request has just set the account, because it may not have got this far.
+        client.identified();
     }
 
     ClientEndPoint client() {

@@ -182,7 +182,7 @@ abstract class KmsExchange implements AutoCloseable {
     /**
      * The short response to a request that has got memory is never refused, because it may report a change. Nor is the only one of a connection.
      */
-    private boolean tryHoldResponse(int bytes) {
+    boolean tryHoldResponse(int bytes) {
         if (tryHold(bytes, MemoryBudget.Share.EXTENDED)) {
             return true;
         }
@@ -195,7 +195,9 @@ abstract class KmsExchange implements AutoCloseable {
 
     /** Sends and wipes the bytes. */
     void write(byte[] bytes, BiConsumer<Callback, ByteBuffer> output) throws IOException {
-        if (!tryHoldResponse(bytes.length)) {
+        // Headers need no window of HTTP/2, so they leave at once unless the socket is full.
+        boolean isInstant = bytes.length == 0 && !connection.client().isOutputBlocked();
+        if (!isInstant && !tryHoldResponse(bytes.length)) {
             Arrays.fill(bytes, (byte) 0);
             throw new IOException("there is no memory for the response");
         }

@@ -240,6 +240,23 @@ class KmsListenerTest {
         }
     }
 
+    @Test
+    void aParallelUploadWithoutMemoryIsRefusedAndKeepsItsConnection() throws Exception {
+        MEMORY_BYTES.set(0);
+        try (RawHttp2 own = RawHttp2.to(tls.context(), listener.port(), 0)) {
+            // Its response stays unread, so that the upload is not the only request.
+            own.send(RawHttp2.request(1, RawHttp2.END_STREAM, "GET", "/healthz"), 1);
+            var _ = own.receive(RawHttp2.HEADERS);
+
+            own.send(RawHttp2.request(3, 0, "POST", "/echo"), 1);
+
+            assertThat(own.receive(RawHttp2.HEADERS).flags() & RawHttp2.END_STREAM)
+                    .isOne();
+            assertThat(own.receive(RawHttp2.RESET).payload()).as("NO_ERROR").containsOnly(0);
+            assertThat(own.isClosedForTinyFrames(3, 1_000)).isFalse();
+        }
+    }
+
     private static void leaveResponsesUnread(RawHttp2 own) throws IOException {
         for (int i = 0; i < 127; i++) {
             own.send(RawHttp2.request(1 + 2 * i, RawHttp2.END_STREAM, "GET", "/healthz"), 1);

@@ -39,7 +39,6 @@ public final class ClientEndPoint extends SocketChannelEndPoint {
     /** Set as soon as the connection is no longer counted, which is before it is closed. */
     private volatile boolean isDropped;
 
-    /** Whether the socket did not take all bytes of the latest write. */
     private volatile boolean isOutputBlocked;
 
     /** Whether Jetty waits for input, and the selector does not know that yet. */
@@ -127,6 +126,11 @@ public final class ClientEndPoint extends SocketChannelEndPoint {
         if (Thread.currentThread().isVirtual()) {
             Thread.yield();
         }
+    }
+
+    /** Whether the socket did not take all bytes of the latest write. */
+    public boolean isOutputBlocked() {
+        return isOutputBlocked;
     }
 
     @Override

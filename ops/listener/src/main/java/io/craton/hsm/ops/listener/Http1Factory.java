@@ -1,6 +1,9 @@
 package io.craton.hsm.ops.listener;
 
+import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Connector;
@@ -9,10 +12,13 @@ import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.internal.HttpConnection;
 
 /**
- * HTTP/1.1 that charges each header to an anonymous connection as it is parsed. Thousands of short headers hold thirty
- * times their length, and no handler sees a request whose headers never end.
+ * HTTP/1.1 that limits the number of headers, and charges each to an anonymous connection as it is parsed. Short headers
+ * hold thirty times their length, and no handler sees a request whose headers never end.
  */
 final class Http1Factory extends HttpConnectionFactory {
+    /** For the headers and trailers of one request together. */
+    static final int MAX_FIELDS = 200;
+
     Http1Factory(HttpConfiguration http) {
         super(http);
     }
@@ -25,6 +31,9 @@ final class Http1Factory extends HttpConnectionFactory {
     }
 
     private static final class Charged extends HttpConnection {
+        /** Used by one thread at a time. */
+        private int fields;
+
         Charged(HttpConfiguration http, Connector connector, EndPoint endPoint) {
             super(http, connector, endPoint);
         }
@@ -32,6 +41,12 @@ final class Http1Factory extends HttpConnectionFactory {
         @Override
         protected RequestHandler newRequestHandler() {
             return new RequestHandler() {
+                @Override
+                public void startRequest(String method, String uri, HttpVersion version) {
+                    fields = 0;
+                    super.startRequest(method, uri, version);
+                }
+
                 @Override
                 public void parsedHeader(HttpField field) {
                     chargeField();
@@ -47,6 +62,9 @@ final class Http1Factory extends HttpConnectionFactory {
         }
 
         private void chargeField() {
+            if (++fields > MAX_FIELDS) {
+                throw new HttpException.RuntimeException(HttpStatus.REQUEST_HEADER_FIELDS_TOO_LARGE_431);
+            }
             var _ = ClientEndPoint.of(this).charge(ClientEndPoint.FIELD_BYTES);
         }
     }

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.listener;
 
+import java.net.InetSocketAddress;
 import java.util.List;
 import org.eclipse.jetty.http2.FlowControlStrategy;
 import org.eclipse.jetty.http2.HTTP2Session;
@@ -11,7 +12,7 @@ import org.eclipse.jetty.http2.frames.WindowUpdateFrame;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Charges the frames of an anonymous HTTP/2 connection, and widens its window when the client has shown a credential.
+ * Charges the frames of an anonymous HTTP/2 connection. When the client has shown a credential, it widens the window, and leaves the frames to {@link UnreadFrames}.
  * Jetty passes it one frame at a time.
  */
 final class Http2Watch implements HTTP2Session.FrameListener {
@@ -40,7 +41,7 @@ final class Http2Watch implements HTTP2Session.FrameListener {
         // Not earlier, because the server's own settings must be its first frame.
         if (!hasSettings && frame instanceof SettingsFrame) {
             hasSettings = true;
-            client.onIdentified(this::widenWindow);
+            client.onIdentified(this::identified);
         }
         if (!client.isAnonymous()) {
             return;
@@ -57,7 +58,11 @@ final class Http2Watch implements HTTP2Session.FrameListener {
         var _ = client.charge(bytes);
     }
 
-    private void widenWindow() {
+    private void identified() {
+        // The address is missing if the connection is already closed.
+        if (session.getRemoteSocketAddress() instanceof InetSocketAddress peer) {
+            ((UnreadFrames.OfConnection) session.getFlowControlStrategy()).identified(peer);
+        }
         int more = WINDOW_BYTES - ANONYMOUS_WINDOW_BYTES;
         session.updateRecvWindow(more);
         session.frames(null, List.of(new WindowUpdateFrame(0, more)), Callback.NOOP);

@@ -1,9 +1,15 @@
 package io.craton.hsm.ops.listener;
 
+import io.craton.hsm.core.tls.AddressBlock;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.SequencedMap;
+import java.util.Objects;
+import java.util.SequencedSet;
 import org.eclipse.jetty.http2.BufferingFlowControlStrategy;
 import org.eclipse.jetty.http2.ErrorCode;
 import org.eclipse.jetty.http2.FlowControlStrategy;
@@ -14,10 +20,10 @@ import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the HTTP/2 DATA frames that one port has received and no handler has read yet, whether or not their clients
- * have shown a credential. The windows of HTTP/2 do not bound this memory: a frame of one byte can keep a whole input
- * buffer, and every connection has its own window. At the limit, the stream that has gone unread for the longest time is
- * reset. Thread-safe.
+ * Limits the HTTP/2 DATA frames that one port has received from clients with a credential, and that no handler has read
+ * yet. The windows of HTTP/2 do not bound this memory: a frame of one byte can keep a whole input buffer, and every
+ * connection has its own window. At the limit, the address with the most frames loses the stream that has gone unread for
+ * the longest time. Thread-safe.
  */
 final class UnreadFrames implements FlowControlStrategy.Factory {
     /** With input buffers of 16 KiB, these keep at most 64 MiB. */
@@ -29,9 +35,12 @@ final class UnreadFrames implements FlowControlStrategy.Factory {
     /** As in Jetty's own factory: a window is renewed when half of it has been read. */
     private static final float RENEWAL_RATIO = 0.5F;
 
-    /** The counted frames of each stream that has any. The stream that was last read longest ago comes first. */
-    private final SequencedMap<Stream, Integer> counted = new LinkedHashMap<>();
+    private final Object lock = new Object();
 
+    /** The streams that have counted frames. The one that was last read longest ago comes first. */
+    private final SequencedSet<Body> backlog = new LinkedHashSet<>();
+
+    private final Map<String, Integer> countsBySource = new HashMap<>();
     private int total;
 
     @Override
@@ -39,79 +48,123 @@ final class UnreadFrames implements FlowControlStrategy.Factory {
         return new OfConnection();
     }
 
-    /**
-     * Returns the stream that must be reset to make room, if any.
-     *
-     * @param unread all unread frames of each open stream of one connection; guarded by this
-     */
-    private synchronized @Nullable Stream received(Map<Stream, Integer> unread, Stream stream) {
-        if (!(unread.computeIfPresent(stream, (_, frames) -> frames + 1) instanceof Integer frames)
-                || frames <= UNCOUNTED_FRAMES_EACH) {
-            return null;
-        }
-        counted.merge(stream, 1, Integer::sum);
-        if (++total <= MAX_FRAMES) {
-            return null;
-        }
-        Map.Entry<Stream, Integer> stalled = counted.pollFirstEntry();
-        total -= stalled.getValue();
-        return stalled.getKey();
-    }
-
-    private synchronized void read(Map<Stream, Integer> unread, Stream stream) {
-        unread.computeIfPresent(stream, (_, frames) -> Math.max(0, frames - 1));
-        if (counted.remove(stream) instanceof Integer frames) {
-            total--;
-            if (frames > 1) {
-                counted.putLast(stream, frames - 1);
+    /** Resets streams until the limit is kept. Call without the lock, because Jetty then runs callbacks. */
+    private void makeRoom() {
+        List<Stream> surplus = new ArrayList<>(0);
+        synchronized (lock) {
+            while (total > MAX_FRAMES) {
+                String source = Collections.max(countsBySource.entrySet(), Map.Entry.comparingByValue())
+                        .getKey();
+                Body stalled = backlog.stream()
+                        .filter(it -> it.source().equals(source))
+                        .findFirst()
+                        .orElseThrow();
+                stalled.end();
+                surplus.add(stalled.stream);
             }
         }
+        for (Stream stream : surplus) {
+            stream.reset(new ResetFrame(stream.getId(), ErrorCode.ENHANCE_YOUR_CALM_ERROR.code), Callback.NOOP);
+        }
     }
 
-    private synchronized void opened(Map<Stream, Integer> unread, Stream stream) {
-        unread.put(stream, 0);
-    }
+    /** The frames of one stream. Guarded by the lock. */
+    private final class Body {
+        private final OfConnection connection;
+        private final Stream stream;
+        private int unread;
+        private int counted;
 
-    private synchronized void closed(Map<Stream, Integer> unread, Stream stream) {
-        unread.remove(stream);
-        if (counted.remove(stream) instanceof Integer frames) {
-            total -= frames;
+        Body(OfConnection connection, Stream stream) {
+            this.connection = connection;
+            this.stream = stream;
+        }
+
+        String source() {
+            return Objects.requireNonNull(connection.source);
+        }
+
+        void setUnread(int frames) {
+            boolean isRead = frames < unread;
+            unread = Math.max(0, frames);
+            int more = (connection.source == null ? 0 : Math.max(0, unread - UNCOUNTED_FRAMES_EACH)) - counted;
+            if (more == 0) {
+                return;
+            }
+            counted += more;
+            total += more;
+            countsBySource.merge(source(), more, (before, change) -> before + change == 0 ? null : before + change);
+            if (isRead) {
+                backlog.remove(this);
+            }
+            if (counted > 0) {
+                backlog.add(this);
+            }
+        }
+
+        void end() {
+            setUnread(0);
+            connection.bodies.remove(stream);
         }
     }
 
     /** Jetty's flow control is the only place that hears both of a frame's arrival and of its reading. */
-    private final class OfConnection extends BufferingFlowControlStrategy {
-        private final Map<Stream, Integer> unread = new HashMap<>();
+    final class OfConnection extends BufferingFlowControlStrategy {
+        /** Guarded by the lock, like the next field. */
+        private final Map<Stream, Body> bodies = new HashMap<>();
 
-        OfConnection() {
+        /** Null while the connection is anonymous. It then has a budget of its own, and must not displace others. */
+        private @Nullable String source;
+
+        private OfConnection() {
             super(RENEWAL_RATIO);
+        }
+
+        /** Counts this connection's frames from now on, including those that are waiting. */
+        void identified(InetSocketAddress client) {
+            synchronized (lock) {
+                source = AddressBlock.ofClient(client.getAddress());
+                bodies.values().forEach(body -> body.setUnread(body.unread));
+            }
+            makeRoom();
         }
 
         @Override
         public void onStreamCreated(Stream stream) {
             super.onStreamCreated(stream);
-            opened(unread, stream);
+            synchronized (lock) {
+                bodies.put(stream, new Body(this, stream));
+            }
         }
 
         @Override
         public void onDataReceived(Session session, @Nullable Stream stream, int length) {
             super.onDataReceived(session, stream, length);
-            if (stream != null && received(unread, stream) instanceof Stream stalled) {
-                stalled.reset(new ResetFrame(stalled.getId(), ErrorCode.ENHANCE_YOUR_CALM_ERROR.code), Callback.NOOP);
-            }
+            change(stream, 1);
+            makeRoom();
         }
 
         @Override
         public void onDataConsumed(Session session, @Nullable Stream stream, int length) {
-            if (stream != null) {
-                read(unread, stream);
-            }
+            change(stream, -1);
             super.onDataConsumed(session, stream, length);
+        }
+
+        private void change(@Nullable Stream stream, int frames) {
+            synchronized (lock) {
+                if (bodies.get(stream) instanceof Body body) {
+                    body.setUnread(body.unread + frames);
+                }
+            }
         }
 
         @Override
         public void onStreamDestroyed(Stream stream) {
-            closed(unread, stream);
+            synchronized (lock) {
+                if (bodies.get(stream) instanceof Body body) {
+                    body.end();
+                }
+            }
             super.onStreamDestroyed(stream);
         }
     }

@@ -138,9 +138,11 @@ class AnonymousConnectionTest {
     @Test
     void isChargedForHeadersThatNeverEnd() throws Exception {
         try (Socket client = withoutCertificate.getSocketFactory().createSocket("127.0.0.1", listen())) {
-            client.getOutputStream().write(("GET / HTTP/1.1\r\n" + "a:b\r\n".repeat(3_000)).getBytes(US_ASCII));
+            client.getOutputStream()
+                    .write(("GET / HTTP/1.1\r\n" + "a:b\r\n".repeat(Http1Factory.MAX_FIELDS)).getBytes(US_ASCII));
 
-            await().until(() -> open.anonymousBytes() > 3_000L * ClientEndPoint.FIELD_BYTES);
+            await().until(() -> open.anonymousBytes()
+                    > OpenConnections.CONNECTION_BYTES + (long) Http1Factory.MAX_FIELDS * ClientEndPoint.FIELD_BYTES);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.listener;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,11 +9,15 @@ import io.craton.hsm.core.tls.RawHttp2;
 import io.craton.hsm.core.tls.RenewableTls;
 import io.craton.hsm.core.tls.TestAuthority;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
@@ -32,7 +37,7 @@ class IdentifiedConnectionTest {
     /** More than the buffers of two sockets hold. */
     private static final int LARGE_BYTES = 32 << 20;
 
-    /** By path. The handler reads none of them, and answers only {@code /large}. */
+    /** By path. The handler reads none of them, and answers only {@code /large} and {@code /empty}. */
     private final Map<String, Request> held = new ConcurrentHashMap<>();
 
     private final Server server = new Server();
@@ -51,10 +56,11 @@ class IdentifiedConnectionTest {
         server.setHandler(new Handler.Abstract() {
             @Override
             public boolean handle(Request request, Response response, Callback callback) {
-                if (request.getHttpURI().getPath().equals("/large")) {
-                    response.write(true, ByteBuffer.allocate(LARGE_BYTES), callback);
+                String path = request.getHttpURI().getPath();
+                if (path.equals("/large") || path.equals("/empty")) {
+                    response.write(true, ByteBuffer.allocate(path.equals("/large") ? LARGE_BYTES : 0), callback);
                 }
-                held.put(request.getHttpURI().getPath(), request);
+                held.put(path, request);
                 return true;
             }
         });
@@ -68,7 +74,10 @@ class IdentifiedConnectionTest {
     }
 
     private RawHttp2 post(String path, int frames) throws IOException {
-        RawHttp2 client = RawHttp2.to(tls.context(), port, 0);
+        return post(RawHttp2.to(tls.context(), port, 0), path, frames);
+    }
+
+    private RawHttp2 post(RawHttp2 client, String path, int frames) throws IOException {
         client.send(RawHttp2.request(1, 0, "POST", path), 1);
         await().until(() -> held.containsKey(path));
         assertThat(client.isClosedForTinyFrames(1, frames)).isFalse();
@@ -111,15 +120,61 @@ class IdentifiedConnectionTest {
     }
 
     @Test
+    void theAddressWithTheMostFramesLosesAStream() throws IOException {
+        Socket elsewhere = new Socket(InetAddress.getLoopbackAddress(), port, InetAddress.ofLiteral("127.0.0.2"), 0);
+        try (RawHttp2 _ = post("/honest", HALF);
+                RawHttp2 greedy = new RawHttp2(tls.context(), elsewhere, 0)) {
+            var _ = post(greedy, "/greedy", HALF + 1);
+
+            assertThat(read("/greedy", 1)).isZero();
+            assertThat(read("/honest", HALF)).isEqualTo(HALF);
+        }
+    }
+
+    @Test
+    void theFramesOfAStrangerCountOnlyOnceItHasShownACredential() throws Exception {
+        SSLContext withoutCertificate = SSLContext.getInstance("TLS");
+        withoutCertificate.init(null, new TrustManager[] {tls.trustManager()}, null);
+        try (RawHttp2 honest = post("/honest", HALF);
+                RawHttp2 _ = post(RawHttp2.to(withoutCertificate, port, 0), "/stranger", UnreadFrames.MAX_FRAMES)) {
+            assertThat(read("/honest", 1)).isOne();
+
+            socketOf("/stranger").identified();
+
+            assertThat(honest.receive(RawHttp2.RESET).stream()).isOne();
+        }
+    }
+
+    private ClientEndPoint socketOf(String path) {
+        return ClientEndPoint.of(held.get(path).getConnectionMetaData().getConnection());
+    }
+
+    @Test
+    void limitsTheHeadersOfEachRequest() throws IOException {
+        String atTheLimit =
+                "GET /empty HTTP/1.1\r\nhost: 127.0.0.1\r\n" + "a:b\r\n".repeat(Http1Factory.MAX_FIELDS - 1);
+        try (Socket client = tls.context().getSocketFactory().createSocket("127.0.0.1", port)) {
+            client.setSoTimeout(15_000);
+
+            client.getOutputStream()
+                    .write(((atTheLimit + "\r\n").repeat(2) + atTheLimit + "a:b\r\nc").getBytes(US_ASCII));
+
+            assertThat(new String(client.getInputStream().readAllBytes(), US_ASCII)
+                            .lines()
+                            .filter(line -> line.startsWith("HTTP/1.1 ")))
+                    .map(line -> line.split(" ")[1])
+                    .containsExactly("200", "200", "431");
+        }
+    }
+
+    @Test
     void acceptsNoRequestWhileItsClientReadsNothing() throws IOException {
         try (RawHttp2 client = RawHttp2.to(tls.context(), port, LARGE_BYTES)) {
             byte[] window = ByteBuffer.allocate(4).putInt(LARGE_BYTES).array();
             client.send(new RawHttp2.Frame(RawHttp2.WINDOW_UPDATE, 0, 0, window), 1);
             client.send(RawHttp2.request(1, RawHttp2.END_STREAM, "GET", "/large"), 1);
             await().until(() -> held.containsKey("/large"));
-            ClientEndPoint socket =
-                    ClientEndPoint.of(held.get("/large").getConnectionMetaData().getConnection());
-            await().during(Duration.ofMillis(500)).until(socket.getWriteFlusher()::isPending);
+            await().during(Duration.ofMillis(500)).until(socketOf("/large")::isOutputBlocked);
 
             client.send(RawHttp2.request(3, RawHttp2.END_STREAM, "GET", "/next"), 1);
 
