@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.craton.hsm.actors.wire.TestMessages.Pong;
 import io.craton.hsm.core.Waiting;
 import io.craton.hsm.core.tls.HandshakeFlood;
+import io.craton.hsm.core.tls.HandshakeQueue;
 import io.craton.hsm.core.tls.MemberKeys;
 import io.craton.hsm.core.tls.SilentConnections;
 import io.craton.hsm.core.tls.TestAuthority;
@@ -115,7 +116,7 @@ class NodeSystemTest {
         try (TestCluster cluster = new TestCluster(folder, 2);
                 HandshakeFlood flood = new HandshakeFlood(
                         List.of(cluster.start("n1").settings().selfAddress().actorPort()), Duration.ofMillis(50))) {
-            await().atMost(PATIENCE).until(() -> flood.answered() > 100);
+            await().atMost(PATIENCE).until(() -> flood.answered() > 0 && HandshakeQueue.waitingInAll() > 100);
 
             // No message is sent again, so it arrives only if the member's first connections succeed.
             assertThat(TestCluster.ping(cluster.start("n2"), "n1", "hello", PATIENCE.dividedBy(3)))
