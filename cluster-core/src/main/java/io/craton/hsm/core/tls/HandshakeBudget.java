@@ -7,7 +7,7 @@ import java.time.Duration;
  * no cost, and the node answers it on a thread that also carries the messages between nodes. This is a token bucket of
  * nanoseconds. Thread-safe; the caller supplies the time.
  */
-final class HandshakeBudget {
+public final class HandshakeBudget {
     /** The work that is allowed at once after a quiet time. It covers the connections of all members. */
     static final Duration BURST = Duration.ofMillis(500);
 
@@ -22,12 +22,12 @@ final class HandshakeBudget {
     /** The time at which the budget is full again. */
     private long fullNanos;
 
-    HandshakeBudget(long nowNanos) {
+    public HandshakeBudget(long nowNanos) {
         this.fullNanos = nowNanos;
     }
 
     /** Records one step of a handshake. */
-    synchronized void spend(long startNanos, long endNanos) {
+    public synchronized void spend(long startNanos, long endNanos) {
         long cost = PRICE * Math.min(endNanos - startNanos, LONGEST_STEP.toNanos());
         fullNanos = startNanos + Math.max(0, fullNanos - startNanos) + cost;
     }
@@ -35,5 +35,13 @@ final class HandshakeBudget {
     /** How long the next step must wait; zero if the budget is not used up. */
     synchronized long waitNanos(long nowNanos) {
         return Math.max(0, fullNanos - nowNanos - REFILL_NANOS);
+    }
+
+    /**
+     * Whether a step that cannot wait may run now. Handshakes that have begun may overdraw the budget by half, because
+     * otherwise none would finish during a flood.
+     */
+    public boolean allows(boolean hasBegun, long nowNanos) {
+        return waitNanos(nowNanos) <= (hasBegun ? REFILL_NANOS / 2 : 0);
     }
 }

@@ -47,11 +47,7 @@ public final class HandshakeQueue {
 
     /** For threads that also have other work: one step at a time, within a {@link HandshakeBudget}. */
     public static HandshakeQueue forEventLoops() {
-        return within(new HandshakeBudget(System.nanoTime()));
-    }
-
-    static HandshakeQueue within(HandshakeBudget budget) {
-        return new HandshakeQueue(1, budget);
+        return new HandshakeQueue(1, new HandshakeBudget(System.nanoTime()));
     }
 
     static HandshakeQueue forOwnThreads(int threads) {

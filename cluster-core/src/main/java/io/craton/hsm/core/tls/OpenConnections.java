@@ -53,9 +53,7 @@ public final class OpenConnections {
 
     private static final int MAX_KNOWN_SOURCES = 1_024;
 
-    /** Its tasks must not block. */
-    static final ScheduledExecutorService TIMER = timer();
-
+    private static final ScheduledExecutorService TIMER = timer();
     private static final LongAdder EVICTED = new LongAdder();
 
     private static final class Entry {

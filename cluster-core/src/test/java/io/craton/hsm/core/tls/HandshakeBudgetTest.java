@@ -13,7 +13,7 @@ class HandshakeBudgetTest {
 
     @Test
     void givesAFloodAQuarterOfTheTime() {
-        workWhileAllowed();
+        workWhileAllowed(false);
         for (int i = 0; i < 100; i++) {
             nowNanos += budget.waitNanos(nowNanos);
             step(STEP_NANOS);
@@ -26,7 +26,14 @@ class HandshakeBudgetTest {
     void savesOnlyOneBurstDuringAQuietTime() {
         nowNanos += Duration.ofDays(1).toNanos();
 
-        assertThat(workWhileAllowed()).isBetween(HandshakeBudget.BURST, Duration.ofMillis(700));
+        assertThat(workWhileAllowed(false)).isBetween(HandshakeBudget.BURST, Duration.ofMillis(700));
+    }
+
+    @Test
+    void letsHandshakesThatHaveBegunGoOnForAShortTime() {
+        workWhileAllowed(false);
+
+        assertThat(workWhileAllowed(true)).isBetween(Duration.ofMillis(250), Duration.ofMillis(350));
     }
 
     @Test
@@ -36,9 +43,9 @@ class HandshakeBudgetTest {
         assertThat(budget.waitNanos(nowNanos)).isZero();
     }
 
-    private Duration workWhileAllowed() {
+    private Duration workWhileAllowed(boolean hasBegun) {
         long startNanos = nowNanos;
-        for (int i = 0; i < 1_000 && budget.waitNanos(nowNanos) == 0; i++) {
+        for (int i = 0; i < 1_000 && budget.allows(hasBegun, nowNanos); i++) {
             step(STEP_NANOS);
         }
         return Duration.ofNanos(nowNanos - startNanos);

@@ -37,6 +37,14 @@ class HandshakeTaskTest {
         busy.await();
     }
 
+    @Test
+    void countsTheStepsThatWait() {
+        HandshakeTask waiting = new HandshakeTask(() -> {}, "counted", false);
+
+        assertThat(HandshakeQueue.waitingInAll()).isPositive();
+        waiting.cancel();
+    }
+
     @AfterEach
     void freeAllThreads() {
         freed.release(HandshakeTask.THREADS);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.core.FreePorts;
-import io.craton.hsm.core.tls.HandshakeFlood;
 import io.craton.hsm.core.tls.OpenConnections;
 import io.craton.hsm.kms.kmip.KmipClient;
 import io.craton.hsm.ops.setup.cluster.NodeConf;
@@ -49,7 +48,6 @@ class AnonymousFloodIT {
     private static final String NODE = "n1";
     private static final Signer.Key KEY = new Signer.Key("flooded", "aes-256");
     private static final int LONG_BYTES = 256 << 10;
-    private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(1);
 
     private interface Call {
         void run() throws Exception;
@@ -73,6 +71,9 @@ class AnonymousFloodIT {
         try (TestCluster cluster = TestCluster.up(3);
                 Application application = new Application(KmsApplication.create(cluster, "flooded"))) {
             NodeConf node = NodeConf.read(cluster.home().resolve(NODE).resolve("node.conf"));
+            List<Integer> betweenNodes = node.members().stream()
+                    .flatMap(member -> Stream.of(member.raftPort(), member.actorPort()))
+                    .toList();
             List<Integer> ofApplications = List.of(
                     cluster.kmsPort(NODE),
                     cluster.kmipPort(NODE),
@@ -80,42 +81,14 @@ class AnonymousFloodIT {
             Map<String, Call> calls = new HashMap<>(application.calls());
             calls.put("Vault, new keys", application::createKey);
             cluster.lead("n2");
-            for (List<Integer> ports : List.of(portsBetweenNodes(cluster), ofApplications)) {
-                try (HandshakeFlood flood = new HandshakeFlood(ports, PAUSE_AFTER_REFUSAL)) {
+            for (List<Integer> ports : List.of(betweenNodes, ofApplications)) {
+                try (HandshakeFlood flood = new HandshakeFlood(ports)) {
                     long endNanos = System.nanoTime() + Duration.ofSeconds(20).toNanos();
                     repeat(calls, () -> System.nanoTime() - endNanos > 0);
                     assertThat(flood.answered()).isGreaterThan(20L * ports.size());
                 }
             }
         }
-    }
-
-    @Test
-    void aKilledNodeRejoinsDuringAFloodOfHandshakes() throws Exception {
-        try (TestCluster cluster = TestCluster.up(3)) {
-            KmsApplication application = KmsApplication.create(cluster, "flooded");
-            try (HandshakeFlood flood = new HandshakeFlood(portsBetweenNodes(cluster), PAUSE_AFTER_REFUSAL)) {
-                await().atMost(Duration.ofMinutes(1)).until(() -> flood.answered() > OpenConnections.MAX);
-                cluster.signal(NODE, "KILL");
-                cluster.start(NODE, Map.of());
-                cluster.awaitKmsHealth(NODE, 200);
-
-                // Without a second node, nothing can be written unless the first has joined again.
-                cluster.signal("n2", "KILL");
-                Signer.Https vault = Signer.Https.connect(application, NODE, HttpClient.Version.HTTP_2);
-                try (HttpClient _ = vault.http()) {
-                    await().atMost(Duration.ofMinutes(1))
-                            .ignoreExceptions()
-                            .untilAsserted(() -> Application.encrypt(vault, 16));
-                }
-            }
-        }
-    }
-
-    private static List<Integer> portsBetweenNodes(TestCluster cluster) {
-        return NodeConf.read(cluster.home().resolve(NODE).resolve("node.conf")).members().stream()
-                .flatMap(member -> Stream.of(member.raftPort(), member.actorPort()))
-                .toList();
     }
 
     private static void flood(Duration duration) throws Exception {

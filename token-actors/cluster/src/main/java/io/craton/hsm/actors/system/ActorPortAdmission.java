@@ -1,6 +1,6 @@
 package io.craton.hsm.actors.system;
 
-import io.craton.hsm.core.tls.AcceptQueue;
+import io.craton.hsm.core.tls.HandshakeBudget;
 import io.craton.hsm.core.tls.OpenConnections;
 import java.net.InetAddress;
 import java.util.Objects;
@@ -8,28 +8,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLEngine;
 import org.apache.pekko.actor.ActorCell;
 import org.apache.pekko.actor.ActorRef;
-import org.apache.pekko.actor.setup.Setup;
 import org.apache.pekko.stream.StreamTcpException;
 import org.apache.pekko.stream.impl.FanIn;
 import org.apache.pekko.stream.impl.io.TLSActor;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * Limits the anonymous connections of the actor port in two stages, because Artery shows a connection's address and its
- * TLS engine in different places. First, {@link AcceptMailbox} holds each socket in an {@link AcceptQueue}. Then Artery
- * creates the engine, in the constructor of the actor that serves the connection. From there on, all connections count
- * as one source, and the oldest anonymous one is closed. Thread-safe.
+ * Reports the connections of the actor port to {@link OpenConnections}. Artery shows neither a connection nor its
+ * address, but it creates each TLS engine in the constructor of the actor that serves the connection. So all
+ * connections count as one source, and the oldest anonymous one is closed. That actor cannot postpone a handshake, so one
+ * that exceeds the {@link HandshakeBudget} fails, and a member tries again. Thread-safe.
  */
-final class ActorPortAdmission extends Setup {
-    /** They can all send their ClientHello at once. The queue takes more than two seconds to pass on as many new ones. */
-    private static final int MAX_HANDSHAKES = 64;
-
-    private final AcceptQueue accepted = new AcceptQueue();
-    private final OpenConnections handshaking = OpenConnections.of(MAX_HANDSHAKES, 0);
-
-    AcceptQueue accepted() {
-        return accepted;
-    }
+final class ActorPortAdmission {
+    private final OpenConnections open = OpenConnections.ofMembers();
+    private final HandshakeBudget budget = new HandshakeBudget(System.nanoTime());
 
     /**
      * Counts the connection whose TLS engine this thread is creating.
@@ -38,16 +30,26 @@ final class ActorPortAdmission extends Setup {
      */
     SSLEngine opened(SSLEngine engine, WatchedEngine.Watch watch) {
         ActorRef connection = actorUnderConstruction();
-        handshaking.opened(connection, InetAddress.getLoopbackAddress(), () -> abort(connection));
+        open.opened(connection, InetAddress.getLoopbackAddress(), () -> abort(connection));
         AtomicBoolean isAnonymous = new AtomicBoolean(true);
         WatchedEngine.Watch identifying = (session, decrypted) -> {
             watch.inspect(session, decrypted);
             if (isAnonymous.getAndSet(false)) {
                 // Members have no limit, and the end of a connection is not reported, so it is forgotten now.
-                handshaking.closed(connection);
+                open.closed(connection);
             }
         };
-        return new WatchedEngine(engine, identifying, accepted::runHandshakeStep);
+        AtomicBoolean hasBegun = new AtomicBoolean();
+        return new WatchedEngine(engine, identifying, step -> runWithinBudget(step, hasBegun.getAndSet(true)));
+    }
+
+    private void runWithinBudget(Runnable step, boolean hasBegun) {
+        long startNanos = System.nanoTime();
+        if (!budget.allows(hasBegun, startNanos)) {
+            throw new StreamTcpException("too many handshakes");
+        }
+        step.run();
+        budget.spend(startNanos, System.nanoTime());
     }
 
     /** Reports a failed transport. Stopping the actor would leave the socket open. */

@@ -91,10 +91,7 @@ public final class NodeSystem implements AutoCloseable {
         List<Setup> setups = new ArrayList<>(List.of(more));
         setups.add(BootstrapSetup.create(bindings(more).withFallback(configuration(settings)))
                 .withClassloader(NodeSystem.class.getClassLoader()));
-        ActorPortAdmission admission = new ActorPortAdmission();
-        setups.add(admission);
-        setups.add(
-                SSLEngineProviderSetup.create(_ -> new NodeTlsEngines(settings.tls(), settings.roster(), admission)));
+        setups.add(SSLEngineProviderSetup.create(system -> new NodeTlsEngines(settings.tls(), settings.roster())));
         ActorSystem system = create(settings, ActorSystemSetup.create(setups.toArray(Setup[]::new)));
         CoordinatedShutdown.get(system)
                 .addTask(

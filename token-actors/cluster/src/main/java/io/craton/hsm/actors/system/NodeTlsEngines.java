@@ -28,14 +28,13 @@ final class NodeTlsEngines implements SSLEngineProvider {
     private final RenewableTls tls;
 
     private final Roster roster;
-    private final ActorPortAdmission admission;
+    private final ActorPortAdmission admission = new ActorPortAdmission();
     private final Incarnations incarnations = new Incarnations();
 
     /** The last reason for rejecting a peer. Peers retry several times a second, so repeats are not logged. */
     private volatile String reported = "";
 
-    NodeTlsEngines(RenewableTls tls, Roster roster, ActorPortAdmission admission) {
-        this.admission = admission;
+    NodeTlsEngines(RenewableTls tls, Roster roster) {
         this.tls = tls;
         this.roster = roster;
     }

@@ -28,7 +28,7 @@ final class WatchedEngine extends SSLEngine {
         void inspect(SSLSession session, ByteBuffer decrypted) throws SSLException;
     }
 
-    /** @param handshake runs each computation of the handshake on the calling thread */
+    /** @param handshake runs each computation of the handshake on the calling thread, or throws to end the connection */
     WatchedEngine(SSLEngine engine, Watch watch, Executor handshake) {
         super(engine.getPeerHost(), engine.getPeerPort());
         this.engine = engine;

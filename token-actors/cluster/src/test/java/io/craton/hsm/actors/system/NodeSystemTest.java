@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.actors.wire.TestMessages.Pong;
 import io.craton.hsm.core.Waiting;
-import io.craton.hsm.core.tls.HandshakeFlood;
-import io.craton.hsm.core.tls.HandshakeQueue;
 import io.craton.hsm.core.tls.MemberKeys;
 import io.craton.hsm.core.tls.SilentConnections;
 import io.craton.hsm.core.tls.TestAuthority;
@@ -108,20 +106,6 @@ class NodeSystemTest {
                         cluster.start("n1").settings().selfAddress().actorPort())) {
             assertThat(silent.isNewestOpen()).isTrue();
             reaches(cluster.start("n2"), "n1");
-        }
-    }
-
-    @Test
-    void admitsAMemberAtOnceDuringAFloodOfHandshakes(@TempDir Path folder) throws Exception {
-        try (TestCluster cluster = new TestCluster(folder, 2);
-                HandshakeFlood flood = new HandshakeFlood(
-                        List.of(cluster.start("n1").settings().selfAddress().actorPort()), Duration.ofMillis(50))) {
-            await().atMost(PATIENCE).until(() -> flood.answered() > 0 && HandshakeQueue.waitingInAll() > 100);
-
-            // No message is sent again, so it arrives only if the member's first connections succeed.
-            assertThat(TestCluster.ping(cluster.start("n2"), "n1", "hello", PATIENCE.dividedBy(3)))
-                    .succeedsWithin(PATIENCE)
-                    .isEqualTo(new Pong("n1", "hello"));
         }
     }
 

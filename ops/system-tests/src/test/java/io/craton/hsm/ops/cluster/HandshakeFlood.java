@@ -1,4 +1,4 @@
-package io.craton.hsm.core.tls;
+package io.craton.hsm.ops.cluster;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -17,7 +17,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 
 /** Replays one ClientHello with an expensive key exchange at ports of this machine, which costs the sender nothing. */
-public final class HandshakeFlood implements AutoCloseable {
+final class HandshakeFlood implements AutoCloseable {
     /** Not the address of the nodes. */
     private static final InetSocketAddress SOURCE = new InetSocketAddress("127.0.0.2", 0);
 
@@ -25,14 +25,13 @@ public final class HandshakeFlood implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final int HANDSHAKE_RECORD = 22;
 
+    /** Leaves processor time to the nodes, which would otherwise have machines of their own. */
+    private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(1);
+
     private final ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor();
     private final LongAdder answered = new LongAdder();
-    private final Duration pauseAfterRefusal;
 
-    /** @param pauseAfterRefusal leaves processor time to the nodes, which would otherwise have machines of their own */
-    public HandshakeFlood(List<Integer> ports, Duration pauseAfterRefusal)
-            throws GeneralSecurityException, IOException {
-        this.pauseAfterRefusal = pauseAfterRefusal;
+    HandshakeFlood(List<Integer> ports) throws GeneralSecurityException, IOException {
         byte[] hello = clientHello();
         for (int i = 0; i < CONNECTIONS_PER_PORT; i++) {
             ports.forEach(port -> senders.execute(() -> replay(hello, port)));
@@ -57,7 +56,7 @@ public final class HandshakeFlood implements AutoCloseable {
             if (isAnswered(hello, port)) {
                 answered.increment();
             } else {
-                LockSupport.parkNanos(pauseAfterRefusal.toNanos());
+                LockSupport.parkNanos(PAUSE_AFTER_REFUSAL.toNanos());
             }
         }
     }
@@ -75,7 +74,7 @@ public final class HandshakeFlood implements AutoCloseable {
     }
 
     /** How many key exchanges the nodes have computed. */
-    public long answered() {
+    long answered() {
         return answered.sum();
     }
 
