@@ -3,7 +3,6 @@ package io.craton.hsm.kms;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.memory.MemoryBudget;
-import io.craton.hsm.ops.listener.HttpsConnector;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -175,9 +174,6 @@ final class HttpExchange extends KmsExchange {
     private void discardRest() throws IOException {
         if ((request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2 && !isOnlyRequest())
                 || request.getHeaders().contains(HttpHeader.EXPECT)) {
-            if (!isComplete) {
-                HttpsConnector.declineRestOfBody(request);
-            }
             return;
         }
         while (!isComplete && hasTimeToRead()) {

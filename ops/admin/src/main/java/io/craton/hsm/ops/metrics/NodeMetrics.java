@@ -47,7 +47,10 @@ public final class NodeMetrics {
                     "Connections without a credential that were closed for a limit or their deadline, on all ports."))
             .with(gatewayGauge(
                     "handshakes_waiting",
-                    "TLS handshakes that wait for their turn, on all ports. Many are a sign of a flood."));
+                    "TLS handshakes that wait for their turn, on all ports but the actor port. Many are a sign"
+                            + " of a flood."))
+            .with(gatewayCounter(
+                    "http_limits_exceeded", "HTTP requests that were ended for too many headers or unread frames."));
 
     static final MetricGroup<?> CRYPTO = group(
                     "crypto",
@@ -86,10 +89,10 @@ public final class NodeMetrics {
             .with(gatewayCounter("connections_accepted", "Accepted connections."))
             .with(gatewayCounter("connections_refused", "Connections refused because of the connection limit."))
             .with(gatewayCounter("connections_failed", "Connections closed by an internal error."))
-            .with(
-                    gatewayCounter(
-                            "handshakes_refused",
-                            "Refused handshakes. Causes: malformed message, different protocol version, invalid identity, or too many connections from the application."))
+            .with(gatewayCounter(
+                    "handshakes_refused",
+                    "Refused handshakes. Causes: malformed message, different protocol version, invalid"
+                            + " identity, or too many connections from the application."))
             .with(gatewayCounter("handshakes_timed_out", "Connections that sent no handshake in time."))
             .with(gatewayCounter("frames_truncated", "Connections that ended in the middle of a message."))
             .with(gatewayCounter("frames_oversize", "Messages with an invalid length."))
@@ -101,7 +104,8 @@ public final class NodeMetrics {
     static final MetricGroup<?> AUTH = group(
                     "auth",
                     "Operators",
-                    "Operator authentications on this node. The provider \"certificate\" counts every request with a client certificate. The provider \"code\" counts one-time codes.",
+                    "Operator authentications on this node. The provider \"certificate\" counts every request with a"
+                            + " client certificate. The provider \"code\" counts one-time codes.",
                     NodeMetrics::providers,
                     Label.of("provider"))
             .with(counter("accepted", "Successful authentications.", SignInCount::accepted))

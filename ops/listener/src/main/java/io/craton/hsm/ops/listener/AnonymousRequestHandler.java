@@ -2,6 +2,10 @@ package io.craton.hsm.ops.listener;
 
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.http.HttpVersion;
+import org.eclipse.jetty.http2.ErrorCode;
+import org.eclipse.jetty.http2.HTTP2Connection;
+import org.eclipse.jetty.http2.api.Stream;
+import org.eclipse.jetty.http2.frames.ResetFrame;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -20,7 +24,14 @@ public final class AnonymousRequestHandler extends Handler.Wrapper {
     }
 
     @Override
-    public boolean handle(Request request, Response response, Callback callback) throws Exception {
+    public boolean handle(Request request, Response response, Callback done) throws Exception {
+        Callback callback = Callback.from(
+                done.getInvocationType(),
+                () -> {
+                    declineRestOfBody(request, response);
+                    done.succeeded();
+                },
+                done::failed);
         ClientEndPoint client =
                 ClientEndPoint.of(request.getConnectionMetaData().getConnection());
         if (!client.isAnonymous()) {
@@ -35,6 +46,20 @@ public final class AnonymousRequestHandler extends Handler.Wrapper {
             serve.run();
         }
         return true;
+    }
+
+    /**
+     * Tells an HTTP/2 client to send no more of a request whose whole response it has got (RFC 9113, section 8.1). Jetty
+     * would cancel the stream instead, and clients then discard the response.
+     */
+    private static void declineRestOfBody(Request request, Response response) {
+        // Jetty offers no other way to a request's stream: with HTTP/2, the ID of a request is that of its stream.
+        if (request.getConnectionMetaData().getConnection() instanceof HTTP2Connection http
+                && response.hasLastWrite()
+                && http.getSession().getStream(Integer.parseInt(request.getId())) instanceof Stream stream
+                && !request.consumeAvailable()) {
+            stream.reset(new ResetFrame(stream.getId(), ErrorCode.NO_ERROR.code), Callback.NOOP);
+        }
     }
 
     private void serve(ClientEndPoint client, Request request, Response response, Callback callback) {

@@ -11,9 +11,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLEngine;
 import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.EofException;
 import org.eclipse.jetty.io.ManagedSelector;
 import org.eclipse.jetty.io.SocketChannelEndPoint;
+import org.eclipse.jetty.io.ssl.SslConnection;
 import org.eclipse.jetty.util.thread.Invocable;
 import org.eclipse.jetty.util.thread.Scheduler;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +59,13 @@ public final class ClientEndPoint extends SocketChannelEndPoint {
 
     /** @param connection of a protocol above TLS */
     public static ClientEndPoint of(Connection connection) {
-        return (ClientEndPoint) TlsConnector.tls(connection).getEndPoint();
+        return of(connection.getEndPoint());
+    }
+
+    /** @param decrypted the end point above TLS */
+    static ClientEndPoint of(EndPoint decrypted) {
+        return (ClientEndPoint)
+                ((SslConnection.SslEndPoint) decrypted).getSslConnection().getEndPoint();
     }
 
     /** Whether the client has not shown a credential yet. */

@@ -63,6 +63,7 @@ final class Http1Factory extends HttpConnectionFactory {
 
         private void chargeField() {
             if (++fields > MAX_FIELDS) {
+                HttpsConnector.countLimitExceeded();
                 throw new HttpException.RuntimeException(HttpStatus.REQUEST_HEADER_FIELDS_TOO_LARGE_431);
             }
             var _ = ClientEndPoint.of(this).charge(ClientEndPoint.FIELD_BYTES);

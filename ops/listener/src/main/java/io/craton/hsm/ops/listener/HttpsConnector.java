@@ -4,25 +4,21 @@ import io.craton.hsm.core.tls.OpenConnections;
 import java.io.IOException;
 import java.net.BindException;
 import java.time.Duration;
+import java.util.concurrent.atomic.LongAdder;
 import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;
-import org.eclipse.jetty.http2.ErrorCode;
-import org.eclipse.jetty.http2.HTTP2Connection;
-import org.eclipse.jetty.http2.api.Stream;
 import org.eclipse.jetty.http2.frames.DataFrame;
-import org.eclipse.jetty.http2.frames.ResetFrame;
 import org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.RateControl;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
-import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Server;
-import org.eclipse.jetty.util.Callback;
 
 /** The port of an HTTPS listener: TLS, HTTP/1.1 and HTTP/2, and limits on connections and headers. The server's first handler must be an {@link AnonymousRequestHandler}. Thread-safe. */
 public final class HttpsConnector extends TlsConnector {
     private static final int MAX_HEADER_BYTES = 16 * 1024;
     private static final Duration IDLE = Duration.ofSeconds(30);
+    private static final LongAdder LIMITS_EXCEEDED = new LongAdder();
 
     public HttpsConnector(Server server, HttpConfiguration http, ListenerSettings settings, OpenConnections open) {
         super(server, settings, open, IDLE, protocols(http, settings));
@@ -43,8 +39,10 @@ public final class HttpsConnector extends TlsConnector {
             @Override
             public RateControl newRateControl(EndPoint socket) {
                 RateControl limit = usual.newRateControl(socket);
+                ClientEndPoint client = ClientEndPoint.of(socket);
                 // After a request was refused, the rest of its body is still on its way. That is no attack.
-                return event -> (event instanceof DataFrame data && data.remaining() > 0) || limit.onEvent(event);
+                return event -> (event instanceof DataFrame data && data.remaining() > 0 && !client.isAnonymous())
+                        || limit.onEvent(event);
             }
         });
         return new ConnectionFactory[] {
@@ -52,16 +50,13 @@ public final class HttpsConnector extends TlsConnector {
         };
     }
 
-    /**
-     * Tells an HTTP/2 client to send no more of a request whose whole response it has got (RFC 9113, section 8.1). Jetty
-     * would cancel the stream instead, and clients then discard the response. Has no effect on HTTP/1.1.
-     */
-    public static void declineRestOfBody(Request request) {
-        if (request.getConnectionMetaData().getConnection() instanceof HTTP2Connection http
-                && http.getSession().getStream(Integer.parseInt(request.getId())) instanceof Stream stream
-                && !request.consumeAvailable()) {
-            stream.reset(new ResetFrame(stream.getId(), ErrorCode.NO_ERROR.code), Callback.NOOP);
-        }
+    /** How many requests the ports of this process have ended for too many headers or unread frames. */
+    public static long limitsExceeded() {
+        return LIMITS_EXCEEDED.sum();
+    }
+
+    static void countLimitExceeded() {
+        LIMITS_EXCEEDED.increment();
     }
 
     /** The failure to start the listener {@code name}, with a message of one line. */

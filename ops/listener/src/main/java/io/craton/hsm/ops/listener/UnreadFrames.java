@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.eclipse.jetty.http2.BufferingFlowControlStrategy;
 import org.eclipse.jetty.http2.ErrorCode;
 import org.eclipse.jetty.http2.FlowControlStrategy;
@@ -59,20 +61,25 @@ final class UnreadFrames implements FlowControlStrategy.Factory {
                         .filter(it -> it.source().equals(source))
                         .findFirst()
                         .orElseThrow();
-                stalled.end();
+                stalled.isEnded = true;
+                stalled.recount();
                 surplus.add(stalled.stream);
             }
         }
         for (Stream stream : surplus) {
+            HttpsConnector.countLimitExceeded();
             stream.reset(new ResetFrame(stream.getId(), ErrorCode.ENHANCE_YOUR_CALM_ERROR.code), Callback.NOOP);
         }
     }
 
-    /** The frames of one stream. Guarded by the lock. */
+    /** The frames of one stream. A short request never takes the lock of the port. */
     private final class Body {
         private final OfConnection connection;
         private final Stream stream;
-        private int unread;
+        private final AtomicInteger unread = new AtomicInteger();
+        private volatile boolean isEnded;
+
+        /** Guarded by the lock. */
         private int counted;
 
         Body(OfConnection connection, Stream stream) {
@@ -84,36 +91,41 @@ final class UnreadFrames implements FlowControlStrategy.Factory {
             return Objects.requireNonNull(connection.source);
         }
 
-        void setUnread(int frames) {
-            boolean isRead = frames < unread;
-            unread = Math.max(0, frames);
-            int more = (connection.source == null ? 0 : Math.max(0, unread - UNCOUNTED_FRAMES_EACH)) - counted;
-            if (more == 0) {
-                return;
+        /** Returns whether the change concerns frames that count. */
+        boolean add(int frames) {
+            int before = unread.getAndUpdate(now -> Math.max(0, now + frames));
+            boolean counts = Math.max(before, before + frames) > UNCOUNTED_FRAMES_EACH;
+            if (counts) {
+                recount();
             }
-            counted += more;
-            total += more;
-            countsBySource.merge(source(), more, (before, change) -> before + change == 0 ? null : before + change);
-            if (isRead) {
-                backlog.remove(this);
-            }
-            if (counted > 0) {
-                backlog.add(this);
-            }
+            return counts;
         }
 
-        void end() {
-            setUnread(0);
-            connection.bodies.remove(stream);
+        void recount() {
+            synchronized (lock) {
+                boolean counts = connection.source != null && !isEnded;
+                int more = (counts ? Math.max(0, unread.get() - UNCOUNTED_FRAMES_EACH) : 0) - counted;
+                if (more == 0) {
+                    return;
+                }
+                counted += more;
+                total += more;
+                countsBySource.merge(source(), more, (before, change) -> before + change == 0 ? null : before + change);
+                if (more < 0) {
+                    backlog.remove(this);
+                }
+                if (counted > 0) {
+                    backlog.add(this);
+                }
+            }
         }
     }
 
     /** Jetty's flow control is the only place that hears both of a frame's arrival and of its reading. */
     final class OfConnection extends BufferingFlowControlStrategy {
-        /** Guarded by the lock, like the next field. */
-        private final Map<Stream, Body> bodies = new HashMap<>();
+        private final Map<Stream, Body> bodies = new ConcurrentHashMap<>();
 
-        /** Null while the connection is anonymous. It then has a budget of its own, and must not displace others. */
+        /** Guarded by the lock. Null while the connection is anonymous: it then has a budget of its own. */
         private @Nullable String source;
 
         private OfConnection() {
@@ -124,7 +136,7 @@ final class UnreadFrames implements FlowControlStrategy.Factory {
         void identified(InetSocketAddress client) {
             synchronized (lock) {
                 source = AddressBlock.ofClient(client.getAddress());
-                bodies.values().forEach(body -> body.setUnread(body.unread));
+                bodies.values().forEach(Body::recount);
             }
             makeRoom();
         }
@@ -132,37 +144,33 @@ final class UnreadFrames implements FlowControlStrategy.Factory {
         @Override
         public void onStreamCreated(Stream stream) {
             super.onStreamCreated(stream);
-            synchronized (lock) {
-                bodies.put(stream, new Body(this, stream));
-            }
+            bodies.put(stream, new Body(this, stream));
         }
 
         @Override
         public void onDataReceived(Session session, @Nullable Stream stream, int length) {
             super.onDataReceived(session, stream, length);
-            change(stream, 1);
-            makeRoom();
-        }
-
-        @Override
-        public void onDataConsumed(Session session, @Nullable Stream stream, int length) {
-            change(stream, -1);
-            super.onDataConsumed(session, stream, length);
-        }
-
-        private void change(@Nullable Stream stream, int frames) {
-            synchronized (lock) {
-                if (bodies.get(stream) instanceof Body body) {
-                    body.setUnread(body.unread + frames);
-                }
+            if (change(stream, 1)) {
+                makeRoom();
             }
         }
 
         @Override
+        public void onDataConsumed(Session session, @Nullable Stream stream, int length) {
+            var _ = change(stream, -1);
+            super.onDataConsumed(session, stream, length);
+        }
+
+        private boolean change(@Nullable Stream stream, int frames) {
+            return stream != null && bodies.get(stream) instanceof Body body && body.add(frames);
+        }
+
+        @Override
         public void onStreamDestroyed(Stream stream) {
-            synchronized (lock) {
-                if (bodies.get(stream) instanceof Body body) {
-                    body.end();
+            if (bodies.remove(stream) instanceof Body body) {
+                body.isEnded = true;
+                if (body.unread.get() > UNCOUNTED_FRAMES_EACH) {
+                    body.recount();
                 }
             }
             super.onStreamDestroyed(stream);

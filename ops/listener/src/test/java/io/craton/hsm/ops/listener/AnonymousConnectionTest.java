@@ -57,6 +57,10 @@ class AnonymousConnectionTest {
         server.setHandler(new AnonymousRequestHandler(new Handler.Abstract() {
             @Override
             public boolean handle(Request request, Response response, Callback callback) {
+                if (request.getHttpURI().getPath().equals("/refused")) {
+                    response.write(true, null, callback);
+                    return true;
+                }
                 held.add(new Held(
                         ClientEndPoint.of(request.getConnectionMetaData().getConnection()), callback));
                 return true;
@@ -132,6 +136,21 @@ class AnonymousConnectionTest {
 
             assertThat(client.isClosedForTinyFrames(1, 1_000)).isFalse();
             assertThat(client.isClosedForTinyFrames(1, 20_000)).isTrue();
+        }
+    }
+
+    @Test
+    void onlyAClientWithACredentialMayGoOnSendingABodyThatWasDeclined() throws Exception {
+        int port = listen();
+        for (SSLContext context : List.of(tls.context(), withoutCertificate)) {
+            try (RawHttp2 client = RawHttp2.to(context, port, 0)) {
+                client.send(RawHttp2.request(1, 0, "POST", "/refused"), 1);
+
+                assertThat(client.receive(RawHttp2.RESET).payload())
+                        .as("NO_ERROR")
+                        .containsOnly(0);
+                assertThat(client.isClosedForTinyFrames(1, 1_000)).isEqualTo(context == withoutCertificate);
+            }
         }
     }
 

@@ -151,6 +151,7 @@ class IdentifiedConnectionTest {
 
     @Test
     void limitsTheHeadersOfEachRequest() throws IOException {
+        long exceeded = HttpsConnector.limitsExceeded();
         String atTheLimit =
                 "GET /empty HTTP/1.1\r\nhost: 127.0.0.1\r\n" + "a:b\r\n".repeat(Http1Factory.MAX_FIELDS - 1);
         try (Socket client = tls.context().getSocketFactory().createSocket("127.0.0.1", port)) {
@@ -164,6 +165,7 @@ class IdentifiedConnectionTest {
                             .filter(line -> line.startsWith("HTTP/1.1 ")))
                     .map(line -> line.split(" ")[1])
                     .containsExactly("200", "200", "431");
+            assertThat(HttpsConnector.limitsExceeded()).isGreaterThan(exceeded);
         }
     }
 

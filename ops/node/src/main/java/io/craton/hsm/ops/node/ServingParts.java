@@ -56,6 +56,7 @@ import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.keyring.FormerKeyRemoval;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
 import io.craton.hsm.ops.keyring.KeyReplacement;
+import io.craton.hsm.ops.listener.HttpsConnector;
 import io.craton.hsm.ops.members.MemberKeyService;
 import io.craton.hsm.ops.members.MembershipEvent;
 import io.craton.hsm.ops.members.PendingMembers;
@@ -493,6 +494,7 @@ final class ServingParts implements AutoCloseable {
         List<Counter> counts = new ArrayList<>();
         counts.add(new Counter("anonymousConnectionsClosed", OpenConnections.evicted()));
         counts.add(new Counter("handshakesWaiting", HandshakeQueue.waitingInAll()));
+        counts.add(new Counter("httpLimitsExceeded", HttpsConnector.limitsExceeded()));
         Optional.ofNullable(gateway)
                 .ifPresent(open -> counts.addAll(
                         GatewayCounts.of(open.metrics(), node.dispatcher().load())));
