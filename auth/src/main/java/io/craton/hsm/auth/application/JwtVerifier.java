@@ -9,6 +9,7 @@ import com.nimbusds.jose.jwk.OctetKeyPair;
 import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import io.craton.hsm.auth.JwtTimes;
 import io.craton.hsm.core.application.JwtIssuer;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
@@ -80,7 +81,7 @@ final class JwtVerifier {
             throw new InvalidProof("the token is neither an API token, a sign-in token nor a signed JWT");
         }
         checkHeader(jwt);
-        Instant expires = checkTimes(claims);
+        Instant expires = checkTimes(jwt);
         List<JwtIssuer> named = issuers.stream()
                 .filter(it -> it.issuer().equals(claims.getIssuer())
                         && claims.getAudience().contains(it.audience()))
@@ -104,20 +105,16 @@ final class JwtVerifier {
         }
     }
 
-    private Instant checkTimes(JWTClaimsSet claims) throws InvalidProof {
-        if (claims.getExpirationTime() == null) {
-            throw new InvalidProof("the JWT has no expiry");
-        }
+    private Instant checkTimes(SignedJWT jwt) throws InvalidProof {
+        JwtTimes times = JwtTimes.of(jwt).orElseThrow(() -> new InvalidProof("a time in the JWT is out of range"));
         Instant now = clock.instant();
-        Instant expires = claims.getExpirationTime().toInstant();
-        if (!now.minus(SKEW).isBefore(expires)) {
+        if (times.hasExpired(now, SKEW)) {
             throw new InvalidProof("the JWT has expired");
         }
-        if (claims.getNotBeforeTime() != null
-                && now.plus(SKEW).isBefore(claims.getNotBeforeTime().toInstant())) {
+        if (times.isNotValidYet(now, SKEW)) {
             throw new InvalidProof("the JWT is not valid yet");
         }
-        return expires;
+        return times.expires().orElseThrow(() -> new InvalidProof("the JWT has no expiry"));
     }
 
     /** Kubernetes clusters often have the same {@code iss}, so only the signature tells them apart. */

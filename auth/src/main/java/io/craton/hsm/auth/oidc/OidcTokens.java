@@ -16,7 +16,6 @@ import com.nimbusds.oauth2.sdk.id.Issuer;
 import com.nimbusds.openid.connect.sdk.Nonce;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponseParser;
-import com.nimbusds.openid.connect.sdk.claims.ClaimsSet;
 import com.nimbusds.openid.connect.sdk.claims.IDTokenClaimsSet;
 import com.nimbusds.openid.connect.sdk.claims.LogoutTokenClaimsSet;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
@@ -24,12 +23,12 @@ import com.nimbusds.openid.connect.sdk.validators.LogoutTokenValidator;
 import io.craton.hsm.auth.Authenticator.Identification;
 import io.craton.hsm.auth.Identity;
 import io.craton.hsm.auth.Identity.ProviderSession;
+import io.craton.hsm.auth.JwtTimes;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.SignInRefusal.Reason;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Date;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -98,7 +97,7 @@ final class OidcTokens {
                     new IDTokenValidator(issuer(), provider.clientId(), provider.keySelector(), null);
             validator.setMaxClockSkew(ANY_SKEW);
             IDTokenClaimsSet claims = validator.validate(token, nonce);
-            checkTimes(claims);
+            checkTimes(token);
             return identified(claims);
         } catch (BadJOSEException e) {
             return Identification.refused(Reason.TOKEN_REFUSED, String.valueOf(e.getMessage()));
@@ -174,8 +173,9 @@ final class OidcTokens {
             LogoutTokenValidator validator =
                     new LogoutTokenValidator(issuer(), provider.clientId(), provider.keySelector(), null);
             validator.setMaxClockSkew(ANY_SKEW);
-            LogoutTokenClaimsSet claims = validator.validate(JWTParser.parse(token));
-            checkTimes(claims);
+            JWT jwt = JWTParser.parse(token);
+            LogoutTokenClaimsSet claims = validator.validate(jwt);
+            checkTimes(jwt);
             return claims;
         } catch (java.text.ParseException e) {
             throw new BadJOSEException("cannot parse the logout token", e);
@@ -189,18 +189,16 @@ final class OidcTokens {
     }
 
     /** The SDK has checked that the required claims are present. */
-    private void checkTimes(ClaimsSet claims) throws BadJOSEException {
+    private void checkTimes(JWT token) throws BadJOSEException {
+        JwtTimes times =
+                JwtTimes.of(token).orElseThrow(() -> new BadJOSEException("a time in the token is out of range"));
         Instant now = provider.now();
         Duration skew = provider.settings().timing().skew();
-        Date expires = claims.getDateClaim("exp");
-        if (expires != null && !now.minus(skew).isBefore(expires.toInstant())) {
+        if (times.hasExpired(now, skew)) {
             throw new BadJOSEException("the token has expired");
         }
-        for (String start : List.of("iat", "nbf")) {
-            Date begins = claims.getDateClaim(start);
-            if (begins != null && now.plus(skew).isBefore(begins.toInstant())) {
-                throw new BadJOSEException(start + ": the token is not valid yet");
-            }
+        if (times.isNotValidYet(now, skew) || times.isIssuedLater(now, skew)) {
+            throw new BadJOSEException("nbf or iat: the token is not valid yet");
         }
     }
 

@@ -289,6 +289,21 @@ class JwtCredentialTest {
     }
 
     @Test
+    void refusesTimesWhoseMillisecondsOverflow() throws JOSEException {
+        // Times 1000, this is 0 modulo 2^64.
+        long wrap = 1L << 61;
+
+        registry.assertRefused(signed(claims().claim("nbf", Long.MAX_VALUE / 1_000 + 1)), "out of range");
+        registry.assertRefused(signed(claims().claim("nbf", wrap)), "out of range");
+        registry.assertRefused(signed(claims().claim("nbf", 1e300)), "out of range");
+        registry.assertRefused(signed(claims().claim("exp", Long.MIN_VALUE / 1_000 - 1)), "out of range");
+        registry.assertRefused(signed(claims().claim("exp", 253_402_300_800L)), "out of range");
+        assertThat(registry.nameOf(
+                        signed(claims().claim("exp", 253_402_300_799L).claim("nbf", 0.5))))
+                .isEqualTo("web");
+    }
+
+    @Test
     void matchesEveryClaimByValuePrefixElementOrPointer() throws JOSEException {
         registry.create("job", "jwt:ci,sub=repo:shop/*,groups=release,/kubernetes.io/namespace=shop,protected=true");
 

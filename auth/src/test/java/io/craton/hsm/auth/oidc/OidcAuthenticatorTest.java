@@ -319,6 +319,21 @@ final class OidcAuthenticatorTest {
     }
 
     @Test
+    void refusesTimesWhoseMillisecondsOverflow() throws Exception {
+        // Times 1000, this is 0 modulo 2^64.
+        long wrap = 1L << 61;
+        long now = Instant.now().getEpochSecond();
+
+        refusedWith(claims -> claims.claim("nbf", now + wrap), "out of range");
+        refusedWith(claims -> claims.claim("iat", now + wrap), "out of range");
+        refusedWith(claims -> claims.claim("exp", now + 300 - wrap), "out of range");
+        assertThat(new OidcLogout(provider)
+                        .read(fake.signedLogout(
+                                logoutClaims().claim("exp", now + 300 - wrap).build())))
+                .isInstanceOf(OidcLogout.Reading.Refused.class);
+    }
+
+    @Test
     void settingsSayWhatIsWrongWithThem() {
         URI good = URI.create("https://hsm.example/callback");
         assertSetting("client.secret", () -> new Client("hsm", HeapSecret.of(""), good));
