@@ -25,7 +25,7 @@
     @if(type.equals("ldap"))
       @template.ui.field(label = "Name attribute", name = "nameAttribute", value = values.getOrDefault("nameAttribute", "uid"))
       @template.ui.field(label = "Object class of people", name = "objectClass", value = values.getOrDefault("objectClass", "person"))
-      @template.ui.field(label = "Member attribute", name = "memberAttribute", value = values.getOrDefault("memberAttribute", "member"))
+      @template.ui.field(label = "Member attribute", name = "memberAttribute", value = values.getOrDefault("memberAttribute", "member"), hint = "For posixGroup, enter memberUid.")
       @template.ui.field(label = "Levels of nested groups", name = "maxDepth", value = values.getOrDefault("maxDepth", "4"), type = "number")
     @else
       @template.ui.field(label = "Name claim", name = "nameClaim", value = values.getOrDefault("nameClaim", "sub"))

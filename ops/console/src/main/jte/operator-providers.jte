@@ -40,6 +40,11 @@
         <td class="do">@template.ui.menu(about = name, content = @`
           @if(frame.may(AdminOperation.PROVIDER_TEST))
             @template.ui.action(frame = frame, label = "Test connection", about = "to " + name, action = "/providers/" + name + "/test")
+            @if(type.equals("ldap"))
+              @template.ui.dialog(frame = frame, label = "Test a user", about = "of " + name, submit = "Show groups and roles", action = "/providers/" + name + "/test", cli = "craton-admin operator provider test " + name + " --user NAME", content = @`
+                @template.ui.field(label = "Sign-in name", name = "user", required = true)
+              `)
+            @endif
           @endif
           @if(type.equals("break-glass") && frame.may(AdminOperation.BREAK_GLASS_ROTATE))
             @template.ui.confirm(frame = frame, label = "Replace password", about = "of the break-glass account", action = "/operators/break-glass/rotate", cli = "craton-admin operator break-glass rotate", loss = "The current password stops working, and its sessions end. This also enables a disabled account.")

@@ -4,24 +4,11 @@
 @import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.page.Listing
-@import java.util.List
 @import java.util.Map
 @import java.util.stream.Collectors
-@import java.util.stream.Stream
 @param Frame frame
-@param JsonNode providers
 @param Listing<JsonNode> list
-!{List<String> names = providers.valueStream().filter(each -> !each.path("type").asText().equals("break-glass")).flatMap(each -> Stream.of(each.path("name").asText(), each.path("name").asText())).toList();}
-@template.layout(frame = frame, actions = @`
-@if(frame.may(AdminOperation.OPERATOR_ALLOW_ENROLMENT))
-  @template.ui.dialog(frame = frame, label = "Allow enrolment", title = "Allow second-factor enrolment", action = "/operators/allow-enrolment", cli = "craton-admin operator allow-enrolment PROVIDER NAME", content = @`
-    <p>Verify the operator's identity first. They can then enrol an authenticator app at their next sign-in.</p>
-    @template.ui.select(label = "Provider", name = "provider", options = names)
-    @template.ui.field(label = "Name", name = "name", required = true, hint = "Exactly as the provider writes it.")
-    @template.ui.field(label = "Valid for (hours)", name = "hours", type = "number", value = "24", required = true)
-  `)
-@endif
-`, content = @`
+@template.layout(frame = frame, content = @`
 @template.operator-tabs(current = "/operators")
 <p>You are <strong>${frame.operator().id().name()}</strong> (${frame.operator().id().provider()}), with the roles
   ${frame.operator().roles().stream().sorted().map(Role::label).collect(Collectors.joining(", "))}.</p>
@@ -57,8 +44,6 @@
           <td data-label="Second factor">
             @if(operator.path("secondFactor").asBoolean())
               enrolled
-            @elseif(operator.hasNonNull("mayEnrolUntil"))
-              may enrol until @template.ui.time(frame = frame, at = operator.path("mayEnrolUntil").asText())
             @else
               none
             @endif
@@ -71,7 +56,7 @@
               @template.ui.confirm(frame = frame, label = "End sessions", about = "of " + name, action = "/operators/end-sessions", loss = "All sessions of " + name + " end immediately on all nodes.", fields = fields)
             @endif
             @if(operator.path("secondFactor").asBoolean())
-              @template.ui.confirm(frame = frame, label = "Reset second factor", about = "of " + name, action = "/operators/reset-second-factor", loss = "The operator's one-time codes stop working and their sessions end. They cannot enrol again until a security officer allows it.", fields = fields)
+              @template.ui.confirm(frame = frame, label = "Reset second factor", about = "of " + name, action = "/operators/reset-second-factor", loss = "The operator's one-time codes stop working and their sessions end. Their password or certificate then suffices to enrol a new second factor, so verify who is asking.", fields = fields)
             @endif
           `)</td>
         </tr>

@@ -8,7 +8,7 @@ public sealed interface SignIn {
     /** The first factor is correct. Submit the code with the {@code pending} token. */
     record SecondFactorNeeded(SessionToken pending) implements SignIn {}
 
-    /** The first factor is correct, and an officer has allowed this operator to enrol a second factor now. */
+    /** The first factor is correct, and the operator needs a second factor but has none yet. */
     record EnrolmentNeeded(SessionToken pending) implements SignIn {}
 
     record Refused(SignInRefusal refusal) implements SignIn {

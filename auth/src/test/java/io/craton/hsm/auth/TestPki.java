@@ -77,53 +77,55 @@ public final class TestPki {
         Files.writeString(directory.resolve("serial"), "1000\n");
         Files.writeString(directory.resolve("crlnumber"), "01\n");
         Files.writeString(directory.resolve("ca.cnf"), """
-                [ca]
-                basicConstraints = critical,CA:true
-                keyUsage = critical,keyCertSign,cRLSign
-                subjectKeyIdentifier = hash
-                [req]
-                distinguished_name = dn
-                [dn]
-                [ca_section]
-                default_ca = here
-                [here]
-                database = index.txt
-                serial = serial
-                crlnumber = crlnumber
-                new_certs_dir = .
-                certificate = ca.pem
-                private_key = ca.key
-                default_md = sha256
-                policy = any
-                unique_subject = no
-                [any]
-                organizationName = optional
-                organizationalUnitName = optional
-                commonName = optional
-                [client]
-                basicConstraints = CA:false
-                keyUsage = critical,digitalSignature
-                extendedKeyUsage = clientAuth
-                [server]
-                basicConstraints = CA:false
-                keyUsage = critical,digitalSignature
-                extendedKeyUsage = serverAuth
-                subjectAltName = DNS:localhost,IP:127.0.0.1
-                [elsewhere]
-                basicConstraints = CA:false
-                keyUsage = critical,digitalSignature
-                extendedKeyUsage = serverAuth
-                subjectAltName = DNS:directory.example
-                [any_use]
-                basicConstraints = CA:false
-                extendedKeyUsage = anyExtendedKeyUsage
-                [no_use]
-                basicConstraints = CA:false
-                [encipher]
-                basicConstraints = CA:false
-                keyUsage = critical,keyAgreement
-                extendedKeyUsage = clientAuth
-                """);
+            [ca]
+            basicConstraints = critical,CA:true
+            keyUsage = critical,keyCertSign,cRLSign
+            subjectKeyIdentifier = hash
+            [req]
+            distinguished_name = dn
+            [dn]
+            [ca_section]
+            default_ca = here
+            [here]
+            database = index.txt
+            serial = serial
+            crlnumber = crlnumber
+            new_certs_dir = .
+            certificate = ca.pem
+            private_key = ca.key
+            default_md = sha256
+            policy = any
+            unique_subject = no
+            [any]
+            organizationName = optional
+            organizationalUnitName = optional
+            commonName = optional
+            [client]
+            basicConstraints = CA:false
+            keyUsage = critical,digitalSignature
+            extendedKeyUsage = clientAuth
+            [server]
+            basicConstraints = CA:false
+            keyUsage = critical,digitalSignature
+            extendedKeyUsage = serverAuth
+            subjectAltName = DNS:localhost,IP:127.0.0.1
+            [elsewhere]
+            basicConstraints = CA:false
+            keyUsage = critical,digitalSignature
+            extendedKeyUsage = serverAuth
+            subjectAltName = DNS:directory.example
+            [wildcard]
+            subjectAltName = DNS:*.example.com,DNS:*.0.0.1
+            [any_use]
+            basicConstraints = CA:false
+            extendedKeyUsage = anyExtendedKeyUsage
+            [no_use]
+            basicConstraints = CA:false
+            [encipher]
+            basicConstraints = CA:false
+            keyUsage = critical,keyAgreement
+            extendedKeyUsage = clientAuth
+            """);
     }
 
     public Path file(String file) {

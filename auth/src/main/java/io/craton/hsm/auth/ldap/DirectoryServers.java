@@ -125,7 +125,10 @@ final class DirectoryServers {
             }
             bindAsService(connection);
         } catch (LDAPException e) {
-            throw new LDAPException(ResultCode.CONNECT_ERROR, e.getResultCode() + ": " + e.getMessage(), e);
+            String problem = e.getResultCode().equals(ResultCode.INVALID_CREDENTIALS)
+                    ? "the service account's DN or password was refused"
+                    : e.getResultCode().toString();
+            throw new LDAPException(ResultCode.CONNECT_ERROR, problem + ": " + e.getMessage(), e);
         }
     }
 

@@ -14,22 +14,24 @@ import com.unboundid.ldap.sdk.SearchResultEntry;
 import com.unboundid.ldap.sdk.SearchResultReference;
 import com.unboundid.ldap.sdk.SearchScope;
 import com.unboundid.ldap.sdk.SimpleBindRequest;
-import com.unboundid.ldap.sdk.experimental.DraftBeheraLDAPPasswordPolicy10ErrorType;
 import com.unboundid.ldap.sdk.experimental.DraftBeheraLDAPPasswordPolicy10RequestControl;
-import com.unboundid.ldap.sdk.experimental.DraftBeheraLDAPPasswordPolicy10ResponseControl;
-import io.craton.hsm.auth.Authenticator;
 import io.craton.hsm.auth.Credentials.NameAndPassword;
 import io.craton.hsm.auth.Identity;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.ProviderCheck;
+import io.craton.hsm.auth.SignInRefusal;
 import io.craton.hsm.auth.SignInRefusal.Reason;
+import io.craton.hsm.auth.UserDirectory;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Authenticates a name and password against an LDAP directory. It finds the user's entry as the service account, binds
@@ -37,13 +39,24 @@ import java.util.Optional;
  * password is never sent, because the bind would succeed without a check (section 5.1.2). Referrals are not followed,
  * because that would send the password to another server. Thread-safe.
  */
-public final class LdapAuthenticator implements Authenticator<NameAndPassword>, ProviderCheck {
+public final class LdapAuthenticator implements UserDirectory, ProviderCheck {
+    /** The attributes in which groups commonly list their members. */
+    private static final List<String> MEMBER_ATTRIBUTES =
+            List.of("member", "uniqueMember", LdapSettings.Groups.POSIX_MEMBER);
+
+    /** Decides about the entry that has the name. */
+    private interface Decision {
+        Identification about(LDAPConnection directory, SearchResultEntry person) throws LDAPException;
+    }
+
     private final LdapSettings settings;
+    private final InstantSource clock;
     private final DirectoryServers servers;
     private final int timeLimitSeconds;
 
     /** Opens no connection. Sign-ins are refused while the directory is unreachable. */
-    public LdapAuthenticator(LdapSettings settings) {
+    public LdapAuthenticator(LdapSettings settings, InstantSource clock) {
+        this.clock = clock;
         this.settings = settings;
         this.servers = new DirectoryServers(settings);
         this.timeLimitSeconds = (int) Math.max(1, settings.timing().answer().toSeconds());
@@ -56,15 +69,24 @@ public final class LdapAuthenticator implements Authenticator<NameAndPassword>, 
 
     @Override
     public Identification identify(NameAndPassword credentials) {
-        if (!OperatorId.isName(credentials.name())) {
-            return Identification.refused(Reason.MALFORMED, "the name is empty, too long or not printable");
-        }
         int length = credentials.password().length;
         if (length == 0 || length > NameAndPassword.MAX_PASSWORD_CHARS) {
             return Identification.refused(Reason.MALFORMED, "a password of " + length + " characters");
         }
+        return ask(credentials.name(), (directory, person) -> bind(directory, person, credentials.password()));
+    }
+
+    @Override
+    public Identification lookUp(String name) {
+        return ask(name, this::identity);
+    }
+
+    private Identification ask(String name, Decision decision) {
+        if (!OperatorId.isName(name)) {
+            return Identification.refused(Reason.MALFORMED, "the name is empty, too long or not printable");
+        }
         try {
-            return servers.call(directory -> find(directory, credentials.name(), credentials.password()));
+            return servers.call(directory -> find(directory, name, decision));
         } catch (LDAPException e) {
             Reason reason =
                     e.getResultCode().equals(ResultCode.REFERRAL) ? Reason.REFERRAL : Reason.PROVIDER_UNAVAILABLE;
@@ -72,15 +94,20 @@ public final class LdapAuthenticator implements Authenticator<NameAndPassword>, 
         }
     }
 
-    private Identification find(LDAPConnection directory, String name, char[] password) throws LDAPException {
+    private Filter people(Filter name) {
+        return Filter.createANDFilter(
+                Filter.createEqualityFilter("objectClass", settings.people().objectClass()), name);
+    }
+
+    private Identification find(LDAPConnection directory, String name, Decision decision) throws LDAPException {
+        String attribute = settings.people().nameAttribute();
         SearchRequest request = new SearchRequest(
                 settings.people().base(),
                 SearchScope.SUB,
-                Filter.createANDFilter(
-                        Filter.createEqualityFilter(
-                                "objectClass", settings.people().objectClass()),
-                        Filter.createEqualityFilter(settings.people().nameAttribute(), name)),
-                settings.people().nameAttribute());
+                people(Filter.createEqualityFilter(attribute, name)),
+                Stream.concat(Stream.of(attribute, NestedGroups.UID), AccountStatus.ATTRIBUTES.stream())
+                        .distinct()
+                        .toArray(String[]::new));
         request.setSizeLimit(2);
         request.setTimeLimitSeconds(timeLimitSeconds);
         SearchResult result = search(directory, request);
@@ -89,15 +116,21 @@ public final class LdapAuthenticator implements Authenticator<NameAndPassword>, 
         if (entries.isEmpty() && !elsewhere.isEmpty()) {
             return Identification.refused(
                     Reason.REFERRAL,
-                    "not followed: " + Arrays.toString(elsewhere.getFirst().getReferralURLs()));
+                    "no entry with that name; not followed: "
+                            + Arrays.toString(elsewhere.getFirst().getReferralURLs()));
         }
         if (entries.size() != 1) {
             return Identification.refused(Reason.UNKNOWN_NAME, entries.size() + " entries with that name");
         }
-        return bind(directory, entries.getFirst(), password);
+        SearchResultEntry person = entries.getFirst();
+        String[] names = person.getAttributeValues(attribute);
+        if (names == null || names.length != 1 || !OperatorId.isName(names[0])) {
+            return Identification.refused(Reason.UNKNOWN_NAME, "not exactly one " + attribute + ": " + person.getDN());
+        }
+        return decision.about(directory, person);
     }
 
-    /** Treats an exceeded size limit as a result: the name is ambiguous. */
+    /** Treats an exceeded size limit as a result. */
     private static SearchResult search(LDAPConnection directory, SearchRequest request) throws LDAPSearchException {
         try {
             return directory.search(request);
@@ -111,55 +144,43 @@ public final class LdapAuthenticator implements Authenticator<NameAndPassword>, 
 
     private Identification bind(LDAPConnection directory, SearchResultEntry person, char[] password)
             throws LDAPException {
-        String[] names = person.getAttributeValues(settings.people().nameAttribute());
-        if (names == null || names.length != 1 || !OperatorId.isName(names[0])) {
-            return Identification.refused(
-                    Reason.UNKNOWN_NAME,
-                    "not exactly one " + settings.people().nameAttribute() + ": " + person.getDN());
-        }
         byte[] bytes = utf8(password);
+        BindResult result;
         try {
-            BindResult bound = directory.bind(
+            result = directory.bind(
                     new SimpleBindRequest(person.getDN(), bytes, new DraftBeheraLDAPPasswordPolicy10RequestControl()));
-            Optional<String> problem = accountProblem(bound);
-            if (problem.isPresent()) {
-                return Identification.refused(Reason.ACCOUNT_UNUSABLE, problem.get());
-            }
         } catch (LDAPBindException e) {
             if (!e.getResultCode().isConnectionUsable()) {
                 throw e;
             }
-            return refusedBind(e.getBindResult());
+            result = e.getBindResult();
         } finally {
             Arrays.fill(bytes, (byte) 0);
         }
+        Optional<SignInRefusal> refusal = AccountStatus.ofBind(result);
+        if (refusal.isPresent()) {
+            return new Identification.Refused(refusal.get());
+        }
         servers.bindAsService(directory);
-        NestedGroups groups = new NestedGroups(directory, settings.groups(), timeLimitSeconds);
-        return new Identification.Identified(
-                Identity.of(new OperatorId(provider(), names[0]), groups.of(person.getDN())));
+        return identity(directory, person);
     }
 
-    private static Identification refusedBind(BindResult result) throws LDAPException {
-        Optional<String> problem = accountProblem(result);
-        if (problem.isPresent()) {
-            return Identification.refused(Reason.ACCOUNT_UNUSABLE, problem.get());
+    private Identification identity(LDAPConnection directory, SearchResultEntry person) throws LDAPException {
+        Optional<SignInRefusal> refusal = AccountStatus.ofEntry(person, clock.instant());
+        if (refusal.isPresent()) {
+            return new Identification.Refused(refusal.get());
         }
-        if (result.getResultCode().equals(ResultCode.REFERRAL)) {
-            return Identification.refused(
-                    Reason.REFERRAL, "not followed: " + Arrays.toString(result.getReferralURLs()));
+        String name = Objects.requireNonNull(
+                person.getAttributeValue(settings.people().nameAttribute()));
+        try {
+            Set<String> groups = new NestedGroups(directory, settings.groups(), timeLimitSeconds).of(person);
+            return new Identification.Identified(Identity.of(new OperatorId(provider(), name), groups));
+        } catch (LDAPException e) {
+            if (!e.getResultCode().isConnectionUsable()) {
+                throw e;
+            }
+            return Identification.refused(Reason.GROUPS_UNREADABLE, e.getResultCode() + ": " + e.getMessage());
         }
-        boolean wrong = result.getResultCode().equals(ResultCode.INVALID_CREDENTIALS);
-        return Identification.refused(wrong ? Reason.WRONG_CREDENTIALS : Reason.PROVIDER_UNAVAILABLE, describe(result));
-    }
-
-    /**
-     * The password policy error of the account, if any (draft-behera-ldap-password-policy-10, section 9.1): it is
-     * locked or expired, or its password was reset and must be changed first.
-     */
-    private static Optional<String> accountProblem(BindResult result) throws LDAPException {
-        return Optional.ofNullable(DraftBeheraLDAPPasswordPolicy10ResponseControl.get(result))
-                .map(DraftBeheraLDAPPasswordPolicy10ResponseControl::getErrorType)
-                .map(DraftBeheraLDAPPasswordPolicy10ErrorType::getName);
     }
 
     private static byte[] utf8(char[] password) {
@@ -170,22 +191,53 @@ public final class LdapAuthenticator implements Authenticator<NameAndPassword>, 
         return bytes;
     }
 
-    /** Reads the base entries of people and groups as the service account. */
+    /** Looks for one person and one group as the service account. */
     @Override
     public ProviderCheck.Result check() {
-        for (String base : List.of(settings.people().base(), settings.groups().base())) {
-            SearchRequest request =
-                    new SearchRequest(base, SearchScope.BASE, Filter.createPresenceFilter("objectClass"), "1.1");
-            request.setTimeLimitSeconds(timeLimitSeconds);
-            try {
-                if (servers.call(directory -> directory.search(request)).getEntryCount() != 1) {
-                    return new ProviderCheck.Result(false, "The service account cannot read " + base + ".");
-                }
-            } catch (LDAPException e) {
-                return new ProviderCheck.Result(false, base + ": " + describe(e.toLDAPResult()));
+        try {
+            return servers.call(this::check);
+        } catch (LDAPException e) {
+            return new ProviderCheck.Result(false, describe(e.toLDAPResult()));
+        }
+    }
+
+    private ProviderCheck.Result check(LDAPConnection directory) throws LDAPException {
+        LdapSettings.People people = settings.people();
+        if (!exists(directory, people.base(), people(Filter.createPresenceFilter(people.nameAttribute())))) {
+            return new ProviderCheck.Result(
+                    false,
+                    "The service account sees no entry with the object class " + people.objectClass()
+                            + " and the name attribute " + people.nameAttribute() + " below " + people.base() + ".");
+        }
+        String base = settings.groups().base();
+        String member = settings.groups().memberAttribute();
+        if (exists(directory, base, Filter.createPresenceFilter(member))) {
+            return new ProviderCheck.Result(
+                    true, "The directory answers, and the service account sees people and groups.");
+        }
+        for (String other : MEMBER_ATTRIBUTES) {
+            if (exists(directory, base, Filter.createPresenceFilter(other))) {
+                return new ProviderCheck.Result(
+                        false,
+                        "No group has the member attribute " + member + ". Set it to " + other
+                                + ", which the groups use.");
             }
         }
-        return new ProviderCheck.Result(true, "The directory answers, and the service account sees people and groups.");
+        return new ProviderCheck.Result(
+                true,
+                "The directory answers, but the service account sees no group with members below " + base
+                        + ". Only roles that you grant to names will work.");
+    }
+
+    private boolean exists(LDAPConnection directory, String base, Filter filter) throws LDAPException {
+        SearchRequest request = new SearchRequest(base, SearchScope.SUB, filter, SearchRequest.NO_ATTRIBUTES);
+        request.setSizeLimit(1);
+        request.setTimeLimitSeconds(timeLimitSeconds);
+        try {
+            return search(directory, request).getEntryCount() > 0;
+        } catch (LDAPSearchException e) {
+            throw new LDAPException(e.getResultCode(), "cannot search " + base + ": " + e.getMessage(), e);
+        }
     }
 
     private static String describe(LDAPResult result) {

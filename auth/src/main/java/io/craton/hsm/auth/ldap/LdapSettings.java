@@ -68,11 +68,13 @@ public record LdapSettings(
 
     /**
      * @param base the root of the subtree that contains groups
-     * @param memberAttribute the attribute with the DNs of a group's members, which can be people or groups
+     * @param memberAttribute the attribute with the DNs of a group's members, which can be people or groups;
+     *     or {@value #POSIX_MEMBER}, which holds the {@code uid} of people instead (RFC 2307)
      * @param maxDepth maximum nesting depth of groups; 1 allows only direct membership
      */
     public record Groups(String base, String memberAttribute, int maxDepth) {
         public static final int MAX_DEPTH = 16;
+        static final String POSIX_MEMBER = "memberUid";
 
         /** Maximum number of direct and indirect groups of one person. With more, the sign-in is refused. */
         public static final int MAX_GROUPS = 1_000;
@@ -81,6 +83,10 @@ public record LdapSettings(
             requireDn(base, "groups.base");
             requireAttribute(memberAttribute, "groups.member-attribute");
             require(maxDepth >= 1 && maxDepth <= MAX_DEPTH, "groups.max-depth: expected 1 to " + MAX_DEPTH);
+        }
+
+        boolean isPosix() {
+            return memberAttribute.equalsIgnoreCase(POSIX_MEMBER);
         }
     }
 

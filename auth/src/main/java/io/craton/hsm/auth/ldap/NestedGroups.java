@@ -24,6 +24,9 @@ final class NestedGroups {
     /** Maximum number of members in one search filter. */
     static final int MAX_MEMBERS_PER_SEARCH = 50;
 
+    /** The attribute of a person that POSIX groups list. */
+    static final String UID = "uid";
+
     private final LDAPConnection directory;
     private final LdapSettings.Groups settings;
     private final int timeLimitSeconds;
@@ -35,7 +38,22 @@ final class NestedGroups {
     }
 
     /** Normalised DNs. */
-    Set<String> of(String personDn) throws LDAPException {
+    Set<String> of(SearchResultEntry person) throws LDAPException {
+        return settings.isPosix() ? ofUid(person) : ofDn(person.getDN());
+    }
+
+    /** POSIX groups cannot be nested. */
+    private Set<String> ofUid(SearchResultEntry person) throws LDAPException {
+        String[] uids = person.getAttributeValues(UID);
+        if (uids == null || uids.length != 1) {
+            throw new LDAPException(ResultCode.NO_SUCH_ATTRIBUTE, "not exactly one uid: " + person.getDN());
+        }
+        Set<String> found = new LinkedHashSet<>();
+        parents(List.of(uids), found);
+        return found;
+    }
+
+    private Set<String> ofDn(String personDn) throws LDAPException {
         Set<String> found = new LinkedHashSet<>();
         List<String> level = List.of(personDn);
         for (int depth = 0; !level.isEmpty(); depth++) {

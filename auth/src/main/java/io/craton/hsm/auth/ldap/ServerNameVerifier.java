@@ -14,8 +14,8 @@ import javax.net.ssl.SSLSocket;
 
 /**
  * Accepts a server whose certificate has the configured host as a subject alternative name (RFC 4513, section 3.1.3):
- * the same IP address, or the same DNS name ignoring case. Wildcards are not supported. The SDK's verifier is not used,
- * because it accepts any certificate on a loopback address.
+ * the same IP address, or the same DNS name ignoring case. The SDK's verifier is not used, because
+ * it accepts any certificate on a loopback address.
  */
 final class ServerNameVerifier extends SSLSocketVerifier {
     /** GeneralName alternatives (RFC 5280, section 4.2.1.6). */
@@ -42,11 +42,21 @@ final class ServerNameVerifier extends SSLSocketVerifier {
         }
         Optional<InetAddress> address = literal(host);
         return names.stream().anyMatch(name -> switch ((Integer) name.getFirst()) {
-            case DNS_NAME -> address.isEmpty() && host.equalsIgnoreCase((String) name.get(1));
+            case DNS_NAME -> address.isEmpty() && covers((String) name.get(1), host);
             case IP_ADDRESS ->
                 address.isPresent() && literal((String) name.get(1)).equals(address);
             default -> false;
         });
+    }
+
+    /** A wildcard must be the whole first label, and stands for exactly one (RFC 9525, section 6.3). Two more must follow. */
+    static boolean covers(String name, String host) {
+        if (!name.startsWith("*.")) {
+            return name.equalsIgnoreCase(host);
+        }
+        String domain = name.substring(1);
+        int dot = host.indexOf('.');
+        return domain.split("\\.").length > 2 && dot > 0 && host.substring(dot).equalsIgnoreCase(domain);
     }
 
     private static Optional<InetAddress> literal(String host) {

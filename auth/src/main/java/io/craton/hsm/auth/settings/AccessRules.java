@@ -6,6 +6,7 @@ import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.RoleMapping;
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.auth.state.SessionTerms;
+import io.craton.hsm.auth.state.SignInLimits;
 import io.craton.hsm.auth.state.SignInSession;
 import java.util.HashMap;
 import java.util.Map;
@@ -51,7 +52,16 @@ public final class AccessRules {
 
     /** The session with the roles and limits that it has now; empty if it has expired or is no longer allowed. */
     public Optional<SignInSession> apply(SignInSession session, long atMillis) {
-        return (revision() == 0 ? Optional.of(session) : revised(session)).filter(revised -> !revised.isOver(atMillis));
+        return (revision() == 0 ? Optional.of(session) : revised(session))
+                .filter(revised -> !revised.isOver(atMillis) && !isUnconfirmed(revised, atMillis));
+    }
+
+    /** Only a directory can be asked about an operator who is not signing in. */
+    private boolean isUnconfirmed(SignInSession session, long atMillis) {
+        return atMillis - session.confirmedMillis() >= SignInLimits.MAX_UNCONFIRMED_MILLIS
+                && settings.provider(session.operator().id().provider())
+                        .filter(it -> it.kind() == ProviderDefinition.Kind.LDAP)
+                        .isPresent();
     }
 
     private Optional<SignInSession> revised(SignInSession session) {
@@ -66,7 +76,8 @@ public final class AccessRules {
                         session.provider(),
                         shorter,
                         session.openedMillis(),
-                        session.seenMillis()));
+                        session.seenMillis(),
+                        session.confirmedMillis()));
     }
 
     /** The operator with the roles that they have now; empty if they are no longer allowed to be signed in. */

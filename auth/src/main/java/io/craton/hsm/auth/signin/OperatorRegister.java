@@ -13,7 +13,6 @@ import io.craton.hsm.auth.state.SignInState;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.secret.PasswordVerifier;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +23,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Lets security officers list operators and manage their sign-ins. Each change is committed before the call returns.
- * The caller must check the officer's permission. Calls block, and throw {@link
- * OperatorState.OperatorStateUnavailableException} if no majority answers. Thread-safe.
+ * Lets security officers list operators and manage their sign-ins. Each change is committed before the call returns,
+ * and its result says whether there was anything to change. The caller must check the officer's permission.
+ * Calls block, and throw {@link OperatorState.OperatorStateUnavailableException} if no majority answers.
+ * Thread-safe.
  */
 public final class OperatorRegister {
     /** Enough to tell the sessions of one operator apart. */
@@ -55,15 +55,13 @@ public final class OperatorRegister {
      * @param failures failed attempts since the last success; 0 after an hour without one
      * @param lockedUntilMillis empty if the name is not locked
      * @param secondFactor whether a second factor is enrolled
-     * @param mayEnrolUntilMillis empty if no officer has allowed enrolment
      */
     public record Entry(
             OperatorId id,
             List<SignedIn> sessions,
             int failures,
             OptionalLong lockedUntilMillis,
-            boolean secondFactor,
-            OptionalLong mayEnrolUntilMillis) {
+            boolean secondFactor) {
         public Entry {
             sessions = List.copyOf(sessions);
         }
@@ -71,20 +69,6 @@ public final class OperatorRegister {
 
     /** @param id a prefix of the token's hash; it identifies the session without revealing the token */
     public record SignedIn(String id, SignInSession session) {}
-
-    /** The result of a change. */
-    public sealed interface Act {
-        /** @param changed false if there was nothing to change */
-        record Done(boolean changed) implements Act {}
-
-        record Allowed(long untilMillis) implements Act {}
-
-        /** A second factor is already enrolled and must be reset first. */
-        enum Refused implements Act {
-            ENROLLED,
-            FULL
-        }
-    }
 
     /** At most {@code limit} operators after {@code after}, sorted by provider and name. */
     public List<Entry> list(Optional<OperatorId> after, int limit) {
@@ -99,9 +83,6 @@ public final class OperatorRegister {
         TreeSet<OperatorId> known = new TreeSet<>(sessions.keySet());
         known.addAll(others);
         known.addAll(now.secondFactors().keySet());
-        now.enrolments().keySet().stream()
-                .filter(operator -> now.mayEnrol(operator, atMillis))
-                .forEach(known::add);
         addLocked(now, atMillis, known);
         return after.map(from -> known.tailSet(from, false)).orElse(known).stream()
                 .limit(limit)
@@ -147,22 +128,21 @@ public final class OperatorRegister {
                 sessions,
                 now.failures(id, atMillis),
                 now.lockedUntil(id, atMillis),
-                now.secondFactor(id).isPresent(),
-                now.mayEnrolUntil(id, atMillis));
+                now.secondFactor(id).isPresent());
     }
 
     /** Resets the failed sign-in counter for all spellings of a name. */
-    public Act.Done unlock(OperatorId name) {
+    public boolean unlock(OperatorId name) {
         return done(state.submit(new SignInCommand.UnlockName(name)));
     }
 
     /** Ends all sessions of the operator, and sign-ins that are waiting for a code. */
-    public Act.Done endSessions(OperatorId operator) {
+    public boolean endSessions(OperatorId operator) {
         return done(state.submit(new SignInCommand.EndSessionsOf(operator)));
     }
 
-    /** Deletes the second factor and any permission to enrol, and ends the operator's sessions. */
-    public Act.Done resetSecondFactor(OperatorId operator) {
+    /** Deletes the second factor and ends the operator's sessions. */
+    public boolean resetSecondFactor(OperatorId operator) {
         return done(state.submit(new SignInCommand.ResetSecondFactor(operator)));
     }
 
@@ -178,45 +158,15 @@ public final class OperatorRegister {
     }
 
     /** Deletes the break-glass password, and ends the account's sessions. */
-    public Act.Done disableBreakGlass() {
+    public boolean disableBreakGlass() {
         return done(state.submit(new SignInCommand.DisableBreakGlass(clock.millis())));
     }
 
-    private static Act.Done done(SignInDecision decision) {
+    private static boolean done(SignInDecision decision) {
         return switch (decision) {
-            case SignInDecision.Accepted(List<SignInEvent> events) -> new Act.Done(!events.isEmpty());
+            case SignInDecision.Accepted(List<SignInEvent> events) -> !events.isEmpty();
             case SignInDecision.Refused(Fault fault) ->
                 throw new IllegalStateException("unexpected refusal to revoke access: " + fault);
         };
-    }
-
-    /** Allows an operator without a second factor to enrol one at the next sign-in. */
-    public Act allowEnrolment(OperatorId operator, Duration lasting) {
-        long now = clock.millis();
-        SignInDecision decision =
-                state.submit(new SignInCommand.AllowEnrolment(now, operator, now + lasting.toMillis()));
-        return switch (decision) {
-            case SignInDecision.Accepted(List<SignInEvent> events) -> allowed(events);
-            case SignInDecision.Refused(Fault fault) ->
-                switch (fault) {
-                    case ENROLLED -> Act.Refused.ENROLLED;
-                    case FULL -> Act.Refused.FULL;
-                    case LOCKED_OUT,
-                            UNKNOWN,
-                            DUPLICATE,
-                            REPLAYED,
-                            SECOND_FACTOR_NEEDED,
-                            ENROLMENT_NOT_ALLOWED,
-                            BREAK_GLASS ->
-                        throw new IllegalStateException("unexpected refusal to allow an enrolment: " + fault);
-                };
-        };
-    }
-
-    private static Act allowed(List<SignInEvent> events) {
-        if (events.getFirst() instanceof SignInEvent.EnrolmentAllowed(OperatorId _, long untilMillis)) {
-            return new Act.Allowed(untilMillis);
-        }
-        throw new IllegalStateException("expected an EnrolmentAllowed event");
     }
 }

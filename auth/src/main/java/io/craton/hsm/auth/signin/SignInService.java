@@ -14,6 +14,7 @@ import io.craton.hsm.auth.RoleMapping;
 import io.craton.hsm.auth.SecondFactorPolicy;
 import io.craton.hsm.auth.SessionToken;
 import io.craton.hsm.auth.SignIn;
+import io.craton.hsm.auth.SignInRefusal;
 import io.craton.hsm.auth.SignInRefusal.Reason;
 import io.craton.hsm.auth.settings.AccessRules;
 import io.craton.hsm.auth.settings.OperatorSettings;
@@ -132,7 +133,7 @@ public final class SignInService {
     private SignIn admit(Identity identity, RoleMapping mapping, SecondFactorPolicy policy, SourceAddress source) {
         Set<Role> roles = mapping.rolesOf(identity);
         if (roles.isEmpty()) {
-            return SignIn.refused(Reason.NO_ROLE, identity.id() + " is not in any group that has a role");
+            return new SignIn.Refused(SignInRefusal.noRole(identity));
         }
         boolean exempt = identity.id().equals(BreakGlass.ID);
         SignInState now = state.current();
@@ -153,10 +154,6 @@ public final class SignInService {
 
     private SignIn askForCode(
             Identity identity, Set<Role> roles, Membership groups, boolean enrolled, SourceAddress source) {
-        if (!enrolled && !state.current().mayEnrol(identity.id(), clock.millis())) {
-            return SignIn.refused(
-                    Reason.NO_SECOND_FACTOR, identity.id() + " has no second factor and may not enrol one");
-        }
         SessionToken pending = SessionToken.random(random);
         SignInDecision decision = state.submit(new SignInCommand.StartSignIn(
                 clock.millis(), pending.hash(), identity.id(), roles, source.text(), identity.session(), groups));
@@ -167,8 +164,8 @@ public final class SignInService {
     }
 
     /**
-     * Generates a secret for an operator who may enrol; the first valid code confirms it. Another call replaces the
-     * secret. Returns empty if the pending sign-in has expired or enrolment is not allowed.
+     * Generates a secret for an operator who has none; the first valid code confirms it. Another call replaces the
+     * secret. Returns empty if the pending sign-in has expired or the operator has a second factor.
      */
     public Optional<TotpEnrolment> enrol(SessionToken pending) {
         Octets hash = pending.hash();
@@ -189,6 +186,14 @@ public final class SignInService {
         }
     }
 
+    /** Whether the code that completes a sign-in would enrol a second factor. */
+    public boolean isEnrolling(SessionToken pending) {
+        return state.current()
+                .pending(pending.hash(), clock.millis())
+                .flatMap(PendingSignIn::enrolment)
+                .isPresent();
+    }
+
     /** Checks the code that completes a sign-in or confirms an enrolment. The caller wipes {@code code}. */
     public SignIn finish(SessionToken pending, char[] code, SourceAddress source) {
         Octets hash = pending.hash();
@@ -196,7 +201,7 @@ public final class SignInService {
         if (signIn.isEmpty()) {
             return isLockedOut(Optional.empty(), source)
                     ? lockedOut(Optional.empty(), source)
-                    : SignIn.refused(Reason.WRONG_CREDENTIALS, "no pending sign-in for this code");
+                    : SignIn.refused(Reason.NOT_PENDING, "no pending sign-in for this code");
         }
         Optional<OperatorId> name = signIn.map(PendingSignIn::operator);
         if (state.submit(
@@ -206,7 +211,7 @@ public final class SignInService {
         }
         OptionalLong step = stepOf(signIn.get(), code);
         if (step.isEmpty()) {
-            return SignIn.refused(Reason.WRONG_CREDENTIALS, signIn.get().operator() + ": wrong or used code");
+            return SignIn.refused(Reason.WRONG_CODE, signIn.get().operator() + ": wrong or used code");
         }
         SessionToken session = SessionToken.random(random);
         SignInDecision decision = state.submit(new SignInCommand.FinishSignIn(
@@ -272,7 +277,7 @@ public final class SignInService {
         }
     }
 
-    /** Deletes expired sessions, pending sign-ins and permissions to enrol. */
+    /** Deletes expired sessions and pending sign-ins. */
     public void sweep() {
         if (state.submit(new SignInCommand.Sweep(clock.millis())) instanceof SignInDecision.Refused(Fault fault)) {
             throw new IllegalStateException("a sweep is never refused: " + fault);
@@ -307,9 +312,11 @@ public final class SignInService {
     private static Reason reasonOf(Fault fault) {
         return switch (fault) {
             case LOCKED_OUT -> Reason.LOCKED_OUT;
-            case SECOND_FACTOR_NEEDED, ENROLMENT_NOT_ALLOWED, ENROLLED -> Reason.NO_SECOND_FACTOR;
-            case REPLAYED, UNKNOWN, DUPLICATE -> Reason.WRONG_CREDENTIALS;
-            case FULL, BREAK_GLASS -> Reason.PROVIDER_UNAVAILABLE;
+            case SECOND_FACTOR_NEEDED, NOT_ENROLLED, ENROLLED -> Reason.NO_SECOND_FACTOR;
+            case REPLAYED -> Reason.WRONG_CODE;
+            case UNKNOWN, DUPLICATE -> Reason.NOT_PENDING;
+            case FULL -> Reason.NOT_RECORDED;
+            case BREAK_GLASS -> Reason.UNKNOWN_NAME;
         };
     }
 }

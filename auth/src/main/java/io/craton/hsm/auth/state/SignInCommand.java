@@ -48,7 +48,7 @@ public sealed interface SignInCommand {
         }
     }
 
-    /** A secret was generated for an operator who may enrol. */
+    /** A secret was generated for an operator who has no second factor. */
     record PrepareEnrolment(long atMillis, Octets pending, Octets sealedSecret) implements SignInCommand {}
 
     /** The code for {@code step} is correct. */
@@ -75,13 +75,16 @@ public sealed interface SignInCommand {
     record EndProviderSessions(String issuer, Optional<String> subject, Optional<String> sessionId)
             implements SignInCommand {}
 
+    /** The directory was asked at {@code atMillis}, and the operator of these sessions is in {@code groups}. */
+    record ConfirmGroups(long atMillis, Set<Octets> sessions, Membership groups) implements SignInCommand {}
+
+    /** The operator of these sessions could no longer sign in with their directory. */
+    record EndDirectorySessions(Set<Octets> sessions) implements SignInCommand {}
+
     /** Sent periodically. Deletes expired entries. */
     record Sweep(long atMillis) implements SignInCommand {}
 
     record UnlockName(OperatorId name) implements SignInCommand {}
-
-    /** An officer allows an operator to enrol a second factor until {@code untilMillis}. */
-    record AllowEnrolment(long atMillis, OperatorId operator, long untilMillis) implements SignInCommand {}
 
     /** Ends the operator's sessions too. */
     record ResetSecondFactor(OperatorId operator) implements SignInCommand {}

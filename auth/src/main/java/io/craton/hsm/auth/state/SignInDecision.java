@@ -27,8 +27,8 @@ public sealed interface SignInDecision {
         SECOND_FACTOR_NEEDED,
         /** A second factor is already enrolled and must be reset first. */
         ENROLLED,
-        /** This operator has no permission to enrol, or it has expired. */
-        ENROLMENT_NOT_ALLOWED,
+        /** This operator has no second factor, and no secret was generated for this sign-in. */
+        NOT_ENROLLED,
         /** The break-glass account already exists, or is not enabled. */
         BREAK_GLASS
     }

@@ -1,5 +1,6 @@
 package io.craton.hsm.auth.state;
 
+import io.craton.hsm.auth.Membership;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.secret.PasswordVerifier;
@@ -23,8 +24,6 @@ public sealed interface SignInEvent {
 
     record SecondFactorReset(OperatorId operator) implements SignInEvent {}
 
-    record EnrolmentAllowed(OperatorId operator, long untilMillis) implements SignInEvent {}
-
     /**
      * @param forgiven the name whose failure counter is reset
      * @param finished the pending sign-in that this session completes
@@ -34,11 +33,11 @@ public sealed interface SignInEvent {
 
     record SessionSeen(Octets session, long atMillis) implements SignInEvent {}
 
+    record GroupsConfirmed(List<Octets> sessions, long atMillis, Membership groups) implements SignInEvent {}
+
     record SessionsEnded(List<Octets> sessions, End end) implements SignInEvent {}
 
     record PendingDropped(List<Octets> pending) implements SignInEvent {}
-
-    record EnrolmentsLapsed(List<OperatorId> operators) implements SignInEvent {}
 
     record NameUnlocked(OperatorId name) implements SignInEvent {}
 

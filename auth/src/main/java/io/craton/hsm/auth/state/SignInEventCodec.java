@@ -9,6 +9,7 @@ import static io.craton.hsm.auth.state.SignInRecords.token;
 import static io.craton.hsm.auth.state.SignInRecords.write;
 
 import com.google.protobuf.ByteString;
+import io.craton.hsm.auth.Membership;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.state.SignInEvent.End;
 import io.craton.hsm.auth.state.proto.AttemptCountedProto;
@@ -16,9 +17,8 @@ import io.craton.hsm.auth.state.proto.AttemptReturnedProto;
 import io.craton.hsm.auth.state.proto.BreakGlassCreatedProto;
 import io.craton.hsm.auth.state.proto.BreakGlassDisabledProto;
 import io.craton.hsm.auth.state.proto.BreakGlassUsedProto;
-import io.craton.hsm.auth.state.proto.EnrolmentAllowedProto;
 import io.craton.hsm.auth.state.proto.EnrolmentPreparedProto;
-import io.craton.hsm.auth.state.proto.EnrolmentsLapsedProto;
+import io.craton.hsm.auth.state.proto.GroupsConfirmedProto;
 import io.craton.hsm.auth.state.proto.PendingDroppedProto;
 import io.craton.hsm.auth.state.proto.SecondFactorEnrolledProto;
 import io.craton.hsm.auth.state.proto.SecondFactorShownProto;
@@ -42,7 +42,7 @@ import java.util.Optional;
 public final class SignInEventCodec {
     static final int VERSION = 1;
 
-    /** Large enough for an event that ends all sessions or all enrolments. */
+    /** Large enough for an event that ends all sessions. */
     static final int MAX_BYTES = 4 * 1024 * 1024;
 
     private static final String WHAT = "sign-in event";
@@ -86,10 +86,6 @@ public final class SignInEventCodec {
                         .setOperator(write(it.operator()))
                         .setStep(it.step()));
             case SignInEvent.SecondFactorReset it -> proto.setSecondFactorReset(write(it.operator()));
-            case SignInEvent.EnrolmentAllowed it ->
-                proto.setEnrolmentAllowed(EnrolmentAllowedProto.newBuilder()
-                        .setOperator(write(it.operator()))
-                        .setUntil(it.untilMillis()));
             case SignInEvent.SessionOpened it -> proto.setSessionOpened(proto(it));
             case SignInEvent.SessionSeen it ->
                 proto.setSessionSeen(SessionSeenProto.newBuilder()
@@ -101,11 +97,7 @@ public final class SignInEventCodec {
                         .setEnd(it.end().id()));
             case SignInEvent.PendingDropped it ->
                 proto.setPendingDropped(PendingDroppedProto.newBuilder().addAllPending(bytes(it.pending())));
-            case SignInEvent.EnrolmentsLapsed it ->
-                proto.setEnrolmentsLapsed(EnrolmentsLapsedProto.newBuilder()
-                        .addAllOperators(it.operators().stream()
-                                .map(SignInRecords::write)
-                                .toList()));
+            case SignInEvent.GroupsConfirmed it -> proto.setGroupsConfirmed(proto(it));
             case SignInEvent.NameUnlocked it -> proto.setNameUnlocked(write(it.name()));
             case SignInEvent.BreakGlassCreated it ->
                 proto.setBreakGlassCreated(
@@ -128,6 +120,14 @@ public final class SignInEventCodec {
         return proto;
     }
 
+    private static GroupsConfirmedProto.Builder proto(SignInEvent.GroupsConfirmed it) {
+        GroupsConfirmedProto.Builder proto = GroupsConfirmedProto.newBuilder()
+                .addAllSessions(bytes(it.sessions()))
+                .setAt(it.atMillis());
+        write(it.groups()).ifPresent(proto::setGroups);
+        return proto;
+    }
+
     private static List<ByteString> bytes(List<Octets> tokens) {
         return tokens.stream().map(Octets::toByteString).toList();
     }
@@ -143,12 +143,11 @@ public final class SignInEventCodec {
             case SECOND_FACTOR_ENROLLED -> event(proto.getSecondFactorEnrolled());
             case SECOND_FACTOR_SHOWN -> event(proto.getSecondFactorShown());
             case SECOND_FACTOR_RESET -> new SignInEvent.SecondFactorReset(read(proto.getSecondFactorReset()));
-            case ENROLMENT_ALLOWED -> event(proto.getEnrolmentAllowed());
             case SESSION_OPENED -> event(proto.getSessionOpened());
             case SESSION_SEEN -> event(proto.getSessionSeen());
             case SESSIONS_ENDED -> event(proto.getSessionsEnded());
             case PENDING_DROPPED -> event(proto.getPendingDropped());
-            case ENROLMENTS_LAPSED -> event(proto.getEnrolmentsLapsed());
+            case GROUPS_CONFIRMED -> event(proto.getGroupsConfirmed());
             case NAME_UNLOCKED -> new SignInEvent.NameUnlocked(read(proto.getNameUnlocked()));
             case BREAK_GLASS_CREATED -> event(proto.getBreakGlassCreated());
             case BREAK_GLASS_DISABLED -> event(proto.getBreakGlassDisabled());
@@ -189,11 +188,6 @@ public final class SignInEventCodec {
         return new SignInEvent.SecondFactorShown(read(it.getOperator()), step(it.getStep()));
     }
 
-    private static SignInEvent event(EnrolmentAllowedProto it) {
-        Check.known(it);
-        return new SignInEvent.EnrolmentAllowed(read(it.getOperator()), time(it.getUntil()));
-    }
-
     private static SignInEvent event(SessionOpenedProto it) {
         Check.known(it);
         return new SignInEvent.SessionOpened(
@@ -218,10 +212,12 @@ public final class SignInEventCodec {
         return new SignInEvent.PendingDropped(tokens(it.getPendingList()));
     }
 
-    private static SignInEvent event(EnrolmentsLapsedProto it) {
+    private static SignInEvent event(GroupsConfirmedProto it) {
         Check.known(it);
-        return new SignInEvent.EnrolmentsLapsed(
-                it.getOperatorsList().stream().map(SignInRecords::read).toList());
+        return new SignInEvent.GroupsConfirmed(
+                tokens(it.getSessionsList()),
+                time(it.getAt()),
+                it.hasGroups() ? read(it.getGroups()) : Membership.UNKNOWN);
     }
 
     private static SignInEvent event(BreakGlassCreatedProto it) {

@@ -1,5 +1,6 @@
 package io.craton.hsm.auth.state;
 
+import io.craton.hsm.core.Octets;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -19,31 +20,26 @@ final class SignInEvolution {
                         it.signIn().source());
             case SignInEvent.EnrolmentPrepared it -> enrolmentPrepared(state, it);
             case SignInEvent.SecondFactorEnrolled it ->
-                state.withSecondFactors(state.secondFactors()
-                                .plus(it.operator(), new SecondFactor(it.sealedSecret(), it.step())))
-                        .withEnrolments(state.enrolments().minus(it.operator()));
+                state.withSecondFactors(
+                        state.secondFactors().plus(it.operator(), new SecondFactor(it.sealedSecret(), it.step())));
             case SignInEvent.SecondFactorShown it ->
                 state.secondFactor(it.operator())
                         .map(factor -> state.withSecondFactors(state.secondFactors()
                                 .plus(it.operator(), new SecondFactor(factor.sealedSecret(), it.step()))))
                         .orElse(state);
             case SignInEvent.SecondFactorReset it ->
-                state.withSecondFactors(state.secondFactors().minus(it.operator()))
-                        .withEnrolments(state.enrolments().minus(it.operator()));
-            case SignInEvent.EnrolmentAllowed it ->
-                state.withEnrolments(state.enrolments().plus(it.operator(), it.untilMillis()));
+                state.withSecondFactors(state.secondFactors().minus(it.operator()));
             case SignInEvent.SessionOpened it -> sessionOpened(state, it);
             case SignInEvent.SessionSeen it ->
                 Optional.ofNullable(state.sessions().get(it.session()))
                         .map(session ->
                                 state.withSessions(state.sessions().plus(it.session(), session.seenAt(it.atMillis()))))
                         .orElse(state);
+            case SignInEvent.GroupsConfirmed it -> groupsConfirmed(state, it);
             case SignInEvent.SessionsEnded it ->
                 state.withSessions(state.sessions().minusAll(it.sessions()));
             case SignInEvent.PendingDropped it ->
                 state.withPending(state.pending().minusAll(it.pending()));
-            case SignInEvent.EnrolmentsLapsed it ->
-                state.withEnrolments(state.enrolments().minusAll(it.operators()));
             case SignInEvent.NameUnlocked it -> state.withNames(state.names().minus(it.name()));
             case SignInEvent.BreakGlassCreated it ->
                 state.withBreakGlass(new BreakGlass(Optional.of(it.verifier()), it.atMillis(), 0, 0));
@@ -83,6 +79,17 @@ final class SignInEvolution {
                 .map(signIn ->
                         state.withPending(state.pending().plus(it.pending(), signIn.enrolling(it.sealedSecret()))))
                 .orElse(state);
+    }
+
+    private static SignInState groupsConfirmed(SignInState state, SignInEvent.GroupsConfirmed it) {
+        PSortedMap<Octets, SignInSession> sessions = state.sessions();
+        for (Octets token : it.sessions()) {
+            SignInSession session = sessions.get(token);
+            if (session != null) {
+                sessions = sessions.plus(token, session.confirmedAt(it.atMillis(), it.groups()));
+            }
+        }
+        return state.withSessions(sessions);
     }
 
     /** A completed sign-in resets the name's failure counter. */

@@ -13,8 +13,8 @@ public final class SignInLimits {
     /** How long a sign-in waits for its code. */
     public static final long PENDING_MILLIS = 5 * 60_000L;
 
-    /** Maximum duration of a permission to enrol. */
-    public static final long MAX_ENROLMENT_MILLIS = 7 * 24 * 3_600_000L;
+    /** A session of a directory's operator ends if the directory has not confirmed it for this long. */
+    public static final long MAX_UNCONFIRMED_MILLIS = 15 * 60_000L;
 
     public static final int MAX_OPERATORS = 10_000;
 

@@ -36,13 +36,14 @@ public final class SignInMachine {
             case SignInCommand.EndSession it -> endSessions(state, token -> token.equals(it.session()), End.SIGNED_OUT);
             case SignInCommand.EndSessionsOf it -> endAllOf(state, it.operator());
             case SignInCommand.EndProviderSessions it -> endProviderSessions(state, it);
+            case SignInCommand.ConfirmGroups it -> confirmGroups(state, it);
+            case SignInCommand.EndDirectorySessions it -> endSessions(state, it.sessions()::contains, End.PROVIDER);
             case SignInCommand.Sweep it -> sweep(state, it.atMillis());
             case SignInCommand.UnlockName it ->
                 state.names().containsKey(it.name().folded())
                         ? SignInDecision.accepted(
                                 new SignInEvent.NameUnlocked(it.name().folded()))
                         : SignInDecision.accepted();
-            case SignInCommand.AllowEnrolment it -> allowEnrolment(state, it);
             case SignInCommand.ResetSecondFactor it -> resetSecondFactor(state, it.operator());
             case SignInCommand.CreateBreakGlass it ->
                 state.breakGlass().isPresent()
@@ -138,18 +139,15 @@ public final class SignInMachine {
         if (pending.isEmpty()) {
             return SignInDecision.refused(Fault.UNKNOWN);
         }
-        Optional<Fault> fault = mayEnrol(state, pending.get().operator(), it.atMillis());
+        Optional<Fault> fault = mayEnrol(state, pending.get().operator());
         return fault.isPresent()
                 ? SignInDecision.refused(fault.get())
                 : SignInDecision.accepted(new SignInEvent.EnrolmentPrepared(it.pending(), it.sealedSecret()));
     }
 
-    private static Optional<Fault> mayEnrol(SignInState state, OperatorId operator, long atMillis) {
+    private static Optional<Fault> mayEnrol(SignInState state, OperatorId operator) {
         if (state.secondFactor(operator).isPresent()) {
             return Optional.of(Fault.ENROLLED);
-        }
-        if (!state.mayEnrol(operator, atMillis)) {
-            return Optional.of(Fault.ENROLMENT_NOT_ALLOWED);
         }
         return state.secondFactors().size() >= SignInLimits.MAX_OPERATORS ? Optional.of(Fault.FULL) : Optional.empty();
     }
@@ -162,21 +160,28 @@ public final class SignInMachine {
         PendingSignIn pending = found.get();
         Optional<SecondFactor> enrolled = state.secondFactor(pending.operator());
         SignInEvent factor;
-        if (enrolled.isPresent()) {
+        // A sign-in that is enrolling has shown a code of its own secret, which proves nothing about another one.
+        if (enrolled.isPresent() && pending.enrolment().isEmpty()) {
             if (it.step() <= enrolled.get().lastStep()) {
                 return SignInDecision.refused(Fault.REPLAYED);
             }
             factor = new SignInEvent.SecondFactorShown(pending.operator(), it.step());
         } else {
-            Optional<Fault> fault = mayEnrol(state, pending.operator(), it.atMillis());
+            Optional<Fault> fault = mayEnrol(state, pending.operator());
             if (fault.isPresent() || pending.enrolment().isEmpty()) {
-                return SignInDecision.refused(fault.orElse(Fault.ENROLMENT_NOT_ALLOWED));
+                return SignInDecision.refused(fault.orElse(Fault.NOT_ENROLLED));
             }
             factor = new SignInEvent.SecondFactorEnrolled(
                     pending.operator(), pending.enrolment().get(), it.step());
         }
         SignInSession session = new SignInSession(
-                pending.completed(), pending.source(), pending.provider(), it.terms(), it.atMillis(), it.atMillis());
+                pending.completed(),
+                pending.source(),
+                pending.provider(),
+                it.terms(),
+                it.atMillis(),
+                it.atMillis(),
+                pending.startedMillis());
         return open(state, it.session(), session, Optional.of(it.pending()), List.of(factor));
     }
 
@@ -272,16 +277,18 @@ public final class SignInMachine {
     }
 
     private static SignInDecision sweep(SignInState state, long atMillis) {
-        List<SignInEvent> events = new ArrayList<>(
+        return new SignInDecision.Accepted(
                 endings(state, session -> session.isOver(atMillis), pending -> pending.isOver(atMillis), End.EXPIRED));
-        List<OperatorId> lapsed = state.enrolments().entrySet().stream()
-                .filter(entry -> atMillis >= entry.getValue())
-                .map(Map.Entry::getKey)
+    }
+
+    /** Several nodes may ask the directory. An answer never replaces that to a later question. */
+    private static SignInDecision confirmGroups(SignInState state, SignInCommand.ConfirmGroups it) {
+        List<Octets> older = tokens(state.sessions(), session -> session.confirmedMillis() < it.atMillis()).stream()
+                .filter(it.sessions()::contains)
                 .toList();
-        if (!lapsed.isEmpty()) {
-            events.add(new SignInEvent.EnrolmentsLapsed(lapsed));
-        }
-        return new SignInDecision.Accepted(events);
+        return older.isEmpty()
+                ? SignInDecision.accepted()
+                : SignInDecision.accepted(new SignInEvent.GroupsConfirmed(older, it.atMillis(), it.groups()));
     }
 
     private static List<SignInEvent> endings(
@@ -311,20 +318,9 @@ public final class SignInMachine {
                 .map(Map.Entry::getKey);
     }
 
-    private static SignInDecision allowEnrolment(SignInState state, SignInCommand.AllowEnrolment it) {
-        if (state.secondFactor(it.operator()).isPresent()) {
-            return SignInDecision.refused(Fault.ENROLLED);
-        }
-        if (state.enrolments().size() >= SignInLimits.MAX_OPERATORS) {
-            return SignInDecision.refused(Fault.FULL);
-        }
-        long until = Math.min(it.untilMillis(), it.atMillis() + SignInLimits.MAX_ENROLMENT_MILLIS);
-        return SignInDecision.accepted(new SignInEvent.EnrolmentAllowed(it.operator(), until));
-    }
-
     private static SignInDecision resetSecondFactor(SignInState state, OperatorId operator) {
         List<SignInEvent> events = new ArrayList<>();
-        if (state.secondFactor(operator).isPresent() || state.enrolments().containsKey(operator)) {
+        if (state.secondFactor(operator).isPresent()) {
             events.add(new SignInEvent.SecondFactorReset(operator));
         }
         if (endAllOf(state, operator) instanceof SignInDecision.Accepted(List<SignInEvent> endings)) {

@@ -102,7 +102,7 @@ final class SignInRecords {
                         : Optional.empty());
     }
 
-    private static Optional<MembershipProto> write(Membership groups) {
+    static Optional<MembershipProto> write(Membership groups) {
         return groups.revision() == 0
                 ? Optional.empty()
                 : Optional.of(MembershipProto.newBuilder()
@@ -115,7 +115,7 @@ final class SignInRecords {
                         .build());
     }
 
-    private static Membership read(MembershipProto proto) {
+    static Membership read(MembershipProto proto) {
         Check.known(proto);
         Check.within(0, Membership.MAX_GROUPS, proto.getDigestsCount(), "groups");
         return new Membership(
@@ -159,7 +159,8 @@ final class SignInRecords {
                 .setIdle(session.terms().idleMillis())
                 .setAbsolute(session.terms().absoluteMillis())
                 .setOpened(session.openedMillis())
-                .setSeen(session.seenMillis());
+                .setSeen(session.seenMillis())
+                .setConfirmed(session.confirmedMillis());
         write(session.operator().groups()).ifPresent(proto::setGroups);
         session.provider().ifPresent(provider -> proto.setProvider(write(provider)));
         return proto.build();
@@ -178,7 +179,8 @@ final class SignInRecords {
                 proto.hasProvider() ? Optional.of(read(proto.getProvider())) : Optional.empty(),
                 new SessionTerms(proto.getIdle(), proto.getAbsolute()),
                 time(proto.getOpened()),
-                time(proto.getSeen()));
+                time(proto.getSeen()),
+                time(proto.getConfirmed()));
     }
 
     private static int idOf(SecondFactorUse use) {

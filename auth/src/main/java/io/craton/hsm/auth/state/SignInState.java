@@ -11,8 +11,6 @@ import org.pcollections.TreePMap;
 /**
  * The replicated state of operators. Immutable; only {@link SignInMachine#evolve} creates new states. Sessions and
  * pending sign-ins are keyed by the SHA-256 of their tokens.
- *
- * @param enrolments the time until which each operator may enrol a second factor
  */
 public record SignInState(
         PSortedMap<Octets, SignInSession> sessions,
@@ -20,17 +18,10 @@ public record SignInState(
         PSortedMap<OperatorId, Attempts> names,
         PSortedMap<String, Attempts> sources,
         PSortedMap<OperatorId, SecondFactor> secondFactors,
-        PSortedMap<OperatorId, Long> enrolments,
         Optional<BreakGlass> breakGlass) {
 
     public static final SignInState BLANK = new SignInState(
-            TreePMap.empty(),
-            TreePMap.empty(),
-            TreePMap.empty(),
-            TreePMap.empty(),
-            TreePMap.empty(),
-            TreePMap.empty(),
-            Optional.empty());
+            TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), Optional.empty());
 
     /** The session for a token hash, unless it has expired. */
     public Optional<SignInSession> session(Octets token, long atMillis) {
@@ -57,18 +48,6 @@ public record SignInState(
         return Optional.ofNullable(secondFactors.get(operator));
     }
 
-    public boolean mayEnrol(OperatorId operator, long atMillis) {
-        return mayEnrolUntil(operator, atMillis).isPresent();
-    }
-
-    /**
-     * The time until which an operator may enrol a second factor. Empty if there is no permission or it has expired.
-     */
-    public OptionalLong mayEnrolUntil(OperatorId operator, long atMillis) {
-        Long until = enrolments.get(operator);
-        return until != null && atMillis < until ? OptionalLong.of(until) : OptionalLong.empty();
-    }
-
     /** The current failure counter for all spellings of a name. */
     public int failures(OperatorId name, long atMillis) {
         Attempts attempts = names.getOrDefault(name.folded(), Attempts.NONE);
@@ -87,30 +66,26 @@ public record SignInState(
     }
 
     SignInState withSessions(PSortedMap<Octets, SignInSession> changed) {
-        return new SignInState(changed, pending, names, sources, secondFactors, enrolments, breakGlass);
+        return new SignInState(changed, pending, names, sources, secondFactors, breakGlass);
     }
 
     SignInState withPending(PSortedMap<Octets, PendingSignIn> changed) {
-        return new SignInState(sessions, changed, names, sources, secondFactors, enrolments, breakGlass);
+        return new SignInState(sessions, changed, names, sources, secondFactors, breakGlass);
     }
 
     SignInState withNames(PSortedMap<OperatorId, Attempts> changed) {
-        return new SignInState(sessions, pending, changed, sources, secondFactors, enrolments, breakGlass);
+        return new SignInState(sessions, pending, changed, sources, secondFactors, breakGlass);
     }
 
     SignInState withSources(PSortedMap<String, Attempts> changed) {
-        return new SignInState(sessions, pending, names, changed, secondFactors, enrolments, breakGlass);
+        return new SignInState(sessions, pending, names, changed, secondFactors, breakGlass);
     }
 
     SignInState withSecondFactors(PSortedMap<OperatorId, SecondFactor> changed) {
-        return new SignInState(sessions, pending, names, sources, changed, enrolments, breakGlass);
-    }
-
-    SignInState withEnrolments(PSortedMap<OperatorId, Long> changed) {
-        return new SignInState(sessions, pending, names, sources, secondFactors, changed, breakGlass);
+        return new SignInState(sessions, pending, names, sources, changed, breakGlass);
     }
 
     SignInState withBreakGlass(BreakGlass changed) {
-        return new SignInState(sessions, pending, names, sources, secondFactors, enrolments, Optional.of(changed));
+        return new SignInState(sessions, pending, names, sources, secondFactors, Optional.of(changed));
     }
 }

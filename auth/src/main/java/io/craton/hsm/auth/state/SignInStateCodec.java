@@ -10,7 +10,6 @@ import static io.craton.hsm.auth.state.SignInRecords.write;
 
 import com.google.protobuf.MessageOrBuilder;
 import io.craton.hsm.auth.state.proto.BreakGlassProto;
-import io.craton.hsm.auth.state.proto.EnrolmentAllowedProto;
 import io.craton.hsm.auth.state.proto.NameEntryProto;
 import io.craton.hsm.auth.state.proto.PendingEntryProto;
 import io.craton.hsm.auth.state.proto.SecondFactorEntryProto;
@@ -75,10 +74,6 @@ public final class SignInStateCodec {
                         .setOperator(write(operator))
                         .setSealedSecret(factor.sealedSecret().toByteString())
                         .setLastStep(factor.lastStep())));
-        state.enrolments()
-                .forEach((operator, until) -> proto.addEnrolments(EnrolmentAllowedProto.newBuilder()
-                        .setOperator(write(operator))
-                        .setUntil(until)));
         state.breakGlass().ifPresent(account -> proto.setBreakGlass(proto(account)));
         return proto.build();
     }
@@ -121,11 +116,6 @@ public final class SignInStateCodec {
                         SignInLimits.MAX_OPERATORS,
                         it -> read(it.getOperator()),
                         it -> new SecondFactor(sealed(it.getSealedSecret()), step(it.getLastStep()))),
-                map(
-                        proto.getEnrolmentsList(),
-                        SignInLimits.MAX_OPERATORS,
-                        it -> read(it.getOperator()),
-                        it -> time(it.getUntil())),
                 proto.hasBreakGlass() ? Optional.of(breakGlass(proto.getBreakGlass())) : Optional.empty());
     }
 

@@ -10,6 +10,7 @@ import com.unboundid.ldap.listener.InMemoryListenerConfig;
 import com.unboundid.ldap.sdk.DN;
 import io.craton.hsm.auth.HeapSecret;
 import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.auth.ProviderCheck;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.RoleMapping;
 import io.craton.hsm.auth.SignInRefusal.Reason;
@@ -24,6 +25,7 @@ import io.craton.hsm.core.outbound.SlowPeer;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -104,6 +106,63 @@ final class LdapAuthenticatorTest {
     }
 
     @Test
+    void findsPosixGroupsByTheUidEvenIfPeopleSignInWithAnotherName() throws Exception {
+        person(server, "uid=bob", "uid: bob", "mail: bob@example.com");
+        person(server, "cn=nobody", "mail: alice");
+        add(server, groupName("cn=unix"), "objectClass: posixGroup", "memberUid: alice", "memberUid: bob");
+        add(server, groupName("cn=other"), "objectClass: posixGroup", "memberUid: carol");
+
+        assertThat(Found.of(authenticator("uid", "memberUid"), "alice", "right")
+                        .identified()
+                        .groups())
+                .containsExactly(groupDn("cn=unix"));
+        LdapAuthenticator byMail = authenticator("mail", "memberuid");
+        assertThat(Found.of(byMail, "bob@example.com", "right").identified().groups())
+                .containsExactly(groupDn("cn=unix"));
+        Found.of(byMail, "alice", "right").refused(Reason.GROUPS_UNREADABLE, "not exactly one uid");
+    }
+
+    @Test
+    void theTestFailsForAttributesThatTheDirectoryDoesNotUse() throws Exception {
+        add(server, groupName("cn=unix"), "objectClass: posixGroup", "memberUid: alice");
+        add(server, groupName("cn=other"), "objectClass: posixGroup", "memberUid: carol");
+
+        assertThat(authenticator("uid", "member").check())
+                .isEqualTo(new ProviderCheck.Result(
+                        false, "No group has the member attribute member. Set it to memberUid, which the groups use."));
+        assertThat(authenticator("sAMAccountName", "memberUid").check())
+                .matches(it -> !it.works() && it.words().contains("sAMAccountName"));
+        assertThat(authenticator("uid", "memberUid").check().works()).isTrue();
+    }
+
+    @Test
+    void looksUpAPersonWithoutAPasswordUnlessTheAccountIsDisabled() throws Exception {
+        group("cn=officers", "uid=alice");
+        LdapAuthenticator ldap = authenticator(4);
+        Map<String, Boolean> usable = Map.of(
+                "userAccountControl: 512", true,
+                "userAccountControl: 514", false,
+                "accountExpires: 0", true,
+                "accountExpires: 9223372036854775807", true,
+                "accountExpires: 132000000000000000", false,
+                "nsAccountLock: TRUE", false,
+                "pwdAccountLockedTime: 20260101000000Z", true,
+                "pwdAccountLockedTime: 000001010000Z", false);
+
+        for (Map.Entry<String, Boolean> status : usable.entrySet()) {
+            server.delete("uid=alice,ou=people," + BASE);
+            new Found(ldap.lookUp("alice")).refused(Reason.UNKNOWN_NAME, "0 entries");
+            person(server, "uid=alice", "uid: alice", status.getKey());
+            Found found = new Found(ldap.lookUp("alice"));
+            if (status.getValue()) {
+                assertThat(found.identified().groups()).containsExactly(groupDn("cn=officers"));
+            } else {
+                found.refused(Reason.ACCOUNT_UNUSABLE, "uid=alice");
+            }
+        }
+    }
+
+    @Test
     void treatsANameAsANameAndNotAsAFilter() throws Exception {
         LdapAuthenticator ldap = authenticator(4);
         for (String name : List.of("*", "alice)(uid=*", "a*", "alice\\2a", "(|(uid=alice))")) {
@@ -159,7 +218,7 @@ final class LdapAuthenticatorTest {
         LdapAuthenticator exact = authenticator(3);
         LdapAuthenticator shallow = authenticator(2);
         assertThat(Found.of(exact, "alice", "right").identified().groups()).hasSize(3);
-        Found.of(shallow, "alice", "right").refused(Reason.PROVIDER_UNAVAILABLE, "deeper than 2");
+        Found.of(shallow, "alice", "right").refused(Reason.GROUPS_UNREADABLE, "deeper than 2");
     }
 
     @Test
@@ -177,14 +236,13 @@ final class LdapAuthenticatorTest {
         for (int i = 0; i <= Groups.MAX_GROUPS; i++) {
             group("cn=flood" + i, "uid=alice");
         }
-        Found.of(ldap, "alice", "right").refused(Reason.PROVIDER_UNAVAILABLE, "");
+        Found.of(ldap, "alice", "right").refused(Reason.GROUPS_UNREADABLE, "");
     }
 
     @Test
     void refusesAServersCertificateOfAnotherAuthority() throws Exception {
         TestPki other = new TestPki(directory, "other");
-        LdapAuthenticator ldap =
-                new LdapAuthenticator(settings(new Server("127.0.0.1", server.getListenPort()), other, 4));
+        LdapAuthenticator ldap = directory(settings(new Server("127.0.0.1", server.getListenPort()), other, 4));
         Found.of(ldap, "alice", "right").refused(Reason.PROVIDER_UNAVAILABLE, "");
     }
 
@@ -200,7 +258,7 @@ final class LdapAuthenticatorTest {
     void startsWithoutADirectoryAndUsesItOnceItIsThere() throws Exception {
         Server at = new Server("127.0.0.1", server.getListenPort());
         server.shutDown(true);
-        LdapAuthenticator ldap = new LdapAuthenticator(settings(at, pki, 4));
+        LdapAuthenticator ldap = directory(settings(at, pki, 4));
         Found.of(ldap, "alice", "right").refused(Reason.PROVIDER_UNAVAILABLE, "");
         server = serving(pki.serverTls(), at.port());
         assertThat(Found.of(ldap, "alice", "right").identified().id().name()).isEqualTo("alice");
@@ -263,7 +321,7 @@ final class LdapAuthenticatorTest {
         LdapSettings usual = settings(servers[0], pki, 4);
         Set<X509Certificate> authorities = new HashSet<>(SlowPeer.authorities());
         authorities.addAll(usual.authorities());
-        return new LdapAuthenticator(new LdapSettings(
+        return directory(new LdapSettings(
                 "ldap",
                 List.of(servers),
                 security,
@@ -305,8 +363,25 @@ final class LdapAuthenticatorTest {
         assertThatIllegalArgumentException().isThrownBy(making).withMessageStartingWith(name);
     }
 
+    private static LdapAuthenticator directory(LdapSettings settings) {
+        return new LdapAuthenticator(settings, InstantSource.system());
+    }
+
+    private LdapAuthenticator authenticator(String nameAttribute, String memberAttribute) throws Exception {
+        LdapSettings usual = settings(new Server("127.0.0.1", server.getListenPort()), pki, 1);
+        return directory(new LdapSettings(
+                "ldap",
+                usual.servers(),
+                usual.security(),
+                usual.authorities(),
+                usual.account(),
+                new People(usual.people().base(), nameAttribute, "person"),
+                new Groups(usual.groups().base(), memberAttribute, 1),
+                usual.timing()));
+    }
+
     private LdapAuthenticator authenticator(int maxDepth) throws Exception {
-        return new LdapAuthenticator(settings(new Server("127.0.0.1", server.getListenPort()), pki, maxDepth));
+        return directory(settings(new Server("127.0.0.1", server.getListenPort()), pki, maxDepth));
     }
 
     private static LdapSettings settings(Server at, TestPki authority, int maxDepth) throws Exception {

@@ -15,6 +15,7 @@ import io.craton.hsm.auth.ldap.LdapSettings.Timing;
 import io.craton.hsm.core.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
@@ -37,7 +38,14 @@ final class OpenLdapIT {
             + Ldif.group("officers", "uid=alice,ou=people", "cn=everybody,ou=groups")
             + Ldif.group("security", "cn=officers,ou=groups")
             + Ldif.group("everybody", "cn=security,ou=groups")
-            + Ldif.group("others", "uid=carol,ou=people") + """
+            + Ldif.group("others", "uid=carol,ou=people") + Ldif.person("erin", "pwdAccountLockedTime: 000001010000Z\n")
+            + """
+            dn: cn=unix,ou=groups,dc=example,dc=com
+            objectClass: posixGroup
+            cn: unix
+            gidNumber: 5000
+            memberUid: carol
+
             dn: ou=partners,dc=example,dc=com
             objectClass: organizationalUnit
             ou: partners
@@ -72,7 +80,7 @@ final class OpenLdapIT {
     @ParameterizedTest
     @EnumSource
     void recognisesSomeoneWithNestedGroupsOverEitherKindOfTls(Security security) throws Exception {
-        LdapAuthenticator ldap = new LdapAuthenticator(settings(security, BASE, at(security)));
+        LdapAuthenticator ldap = directory(settings(security, BASE, at(security)));
         var alice = Found.of(ldap, "alice", "right-alice").identified();
         assertThat(alice.id()).isEqualTo(new OperatorId("ldap", "alice"));
         assertThat(alice.groups())
@@ -86,8 +94,7 @@ final class OpenLdapIT {
 
     @Test
     void refusesWrongAndEmptyPasswordsAndUnknownNames() throws Exception {
-        LdapAuthenticator ldap =
-                new LdapAuthenticator(settings(Security.LDAPS, "ou=people," + BASE, at(Security.LDAPS)));
+        LdapAuthenticator ldap = directory(settings(Security.LDAPS, "ou=people," + BASE, at(Security.LDAPS)));
         Found.of(ldap, "alice", "wrong").refused(Reason.WRONG_CREDENTIALS, "49");
         Found.of(ldap, "alice", "").refused(Reason.MALFORMED, "0 characters");
         Found.of(ldap, "nobody", "right-alice").refused(Reason.UNKNOWN_NAME, "0 entries");
@@ -98,18 +105,49 @@ final class OpenLdapIT {
 
     @Test
     void distinguishesALockedAccountAndAPasswordThatMustBeChangedFromAWrongOne() throws Exception {
-        LdapAuthenticator ldap = new LdapAuthenticator(settings(Security.START_TLS, BASE, at(Security.START_TLS)));
+        LdapAuthenticator ldap = directory(settings(Security.START_TLS, BASE, at(Security.START_TLS)));
         for (int i = 0; i < 3; i++) {
             Found.of(ldap, "bob", "wrong").refused(Reason.WRONG_CREDENTIALS, "49");
         }
         Found.of(ldap, "bob", "right-bob").refused(Reason.ACCOUNT_UNUSABLE, "locked");
-        Found.of(ldap, "dave", "right-dave").refused(Reason.ACCOUNT_UNUSABLE, "change after reset");
+        Found.of(ldap, "dave", "right-dave").refused(Reason.PASSWORD_EXPIRED, "change after reset");
+    }
+
+    @Test
+    void findsPosixGroupsInAnySpellingOfTheName() throws Exception {
+        LdapSettings usual = settings(Security.LDAPS, "ou=people," + BASE, at(Security.LDAPS));
+        LdapAuthenticator ldap = directory(new LdapSettings(
+                "ldap",
+                usual.servers(),
+                usual.security(),
+                usual.authorities(),
+                usual.account(),
+                usual.people(),
+                new Groups(usual.groups().base(), "memberUid", 4),
+                usual.timing()));
+
+        assertThat(ldap.check().works()).isTrue();
+        assertThat(Found.of(ldap, "CAROL", "right-carol").identified().groups())
+                .containsExactly("cn=unix,ou=groups," + BASE);
+        assertThat(Found.of(ldap, "alice", "right-alice").identified().groups()).isEmpty();
+    }
+
+    @Test
+    void seesWithoutAPasswordThatAnAdministratorHasLockedAnAccount() throws Exception {
+        LdapAuthenticator ldap = directory(settings(Security.LDAPS, "ou=people," + BASE, at(Security.LDAPS)));
+
+        assertThat(new Found(ldap.lookUp("alice")).identified().groups()).hasSize(3);
+        new Found(ldap.lookUp("erin")).refused(Reason.ACCOUNT_UNUSABLE, "is disabled");
+    }
+
+    private static LdapAuthenticator directory(LdapSettings settings) {
+        return new LdapAuthenticator(settings, InstantSource.system());
     }
 
     @Test
     void surfacesReferralsAndFollowsNone() throws Exception {
         for (String base : List.of("ou=partners," + BASE, "ou=remote,ou=partners," + BASE)) {
-            LdapAuthenticator ldap = new LdapAuthenticator(settings(Security.LDAPS, base, at(Security.LDAPS)));
+            LdapAuthenticator ldap = directory(settings(Security.LDAPS, base, at(Security.LDAPS)));
             Found.of(ldap, "alice", "right-alice").refused(Reason.REFERRAL, "");
         }
     }
@@ -117,7 +155,7 @@ final class OpenLdapIT {
     @Test
     void continuesToTheNextServerWhenTheFirstIsDead() throws Exception {
         Server dead = new Server("127.0.0.1", FreePorts.take());
-        LdapAuthenticator ldap = new LdapAuthenticator(settings(Security.LDAPS, BASE, dead, at(Security.LDAPS)));
+        LdapAuthenticator ldap = directory(settings(Security.LDAPS, BASE, dead, at(Security.LDAPS)));
         assertThat(Found.of(ldap, "alice", "right-alice").identified().id().name())
                 .isEqualTo("alice");
     }
@@ -127,7 +165,7 @@ final class OpenLdapIT {
         Slapd first = new Slapd(directory.resolve("first"), pki, ENTRIES);
         Server gone = new Server("127.0.0.1", first.tlsPort());
         try {
-            LdapAuthenticator ldap = new LdapAuthenticator(settings(Security.LDAPS, BASE, gone, at(Security.LDAPS)));
+            LdapAuthenticator ldap = directory(settings(Security.LDAPS, BASE, gone, at(Security.LDAPS)));
             assertThat(Found.of(ldap, "alice", "right-alice").identified().groups())
                     .hasSize(3);
             assertThat(first.log()).contains("uid=alice");
@@ -142,7 +180,7 @@ final class OpenLdapIT {
     @Test
     void refusesAServerThatSpeaksNoTls() throws Exception {
         Server plain = new Server("127.0.0.1", server.plainPort());
-        LdapAuthenticator ldap = new LdapAuthenticator(settings(Security.LDAPS, BASE, plain));
+        LdapAuthenticator ldap = directory(settings(Security.LDAPS, BASE, plain));
         Found.of(ldap, "alice", "right-alice").refused(Reason.PROVIDER_UNAVAILABLE, "");
     }
 

@@ -70,27 +70,28 @@ public final class Slapd implements AutoCloseable {
 
     private String configuration(TestPki pki, Path tls) {
         return """
-                include /etc/ldap/schema/core.schema
-                include /etc/ldap/schema/cosine.schema
-                include /etc/ldap/schema/inetorgperson.schema
-                pidfile %1$s/slapd.pid
-                modulepath /usr/lib/ldap
-                moduleload back_mdb
-                moduleload ppolicy
-                TLSCACertificateFile %2$s
-                TLSCertificateFile %3$s.pem
-                TLSCertificateKeyFile %3$s.key
-                security simple_bind=128
-                database mdb
-                suffix "dc=example,dc=com"
-                rootdn "cn=root,dc=example,dc=com"
-                directory %1$s/data
-                overlay ppolicy
-                ppolicy_default "cn=policy,dc=example,dc=com"
-                ppolicy_use_lockout
-                access to attrs=userPassword by anonymous auth by * none
-                access to * by dn.exact="cn=hsm,dc=example,dc=com" read by anonymous auth by * none
-                """.formatted(directory, pki.file("ca.pem"), tls);
+            include /etc/ldap/schema/core.schema
+            include /etc/ldap/schema/cosine.schema
+            include /etc/ldap/schema/inetorgperson.schema
+            include /etc/ldap/schema/nis.schema
+            pidfile %1$s/slapd.pid
+            modulepath /usr/lib/ldap
+            moduleload back_mdb
+            moduleload ppolicy
+            TLSCACertificateFile %2$s
+            TLSCertificateFile %3$s.pem
+            TLSCertificateKeyFile %3$s.key
+            security simple_bind=128
+            database mdb
+            suffix "dc=example,dc=com"
+            rootdn "cn=root,dc=example,dc=com"
+            directory %1$s/data
+            overlay ppolicy
+            ppolicy_default "cn=policy,dc=example,dc=com"
+            ppolicy_use_lockout
+            access to attrs=userPassword by anonymous auth by * none
+            access to * by dn.exact="cn=hsm,dc=example,dc=com" read by anonymous auth by * none
+            """.formatted(directory, pki.file("ca.pem"), tls);
     }
 
     private static boolean answers(int port) {

@@ -7,7 +7,6 @@ import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.SessionToken;
-import io.craton.hsm.auth.signin.OperatorRegister.Act;
 import io.craton.hsm.auth.signin.OperatorRegister.Entry;
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.auth.state.InMemoryOperatorState;
@@ -84,9 +83,9 @@ class OperatorRegisterTest {
         failures(guessed, SignInLimits.MAX_NAME_FAILURES);
         assertThat(register.list(Optional.empty(), 10)).extracting(Entry::id).containsExactly(guessed);
 
-        assertThat(register.unlock(new OperatorId("ldap", "Root"))).isEqualTo(new Act.Done(true));
+        assertThat(register.unlock(new OperatorId("ldap", "Root"))).isTrue();
         assertThat(register.list(Optional.empty(), 10)).isEmpty();
-        assertThat(register.unlock(guessed)).isEqualTo(new Act.Done(false));
+        assertThat(register.unlock(guessed)).isFalse();
     }
 
     @Test
@@ -99,30 +98,15 @@ class OperatorRegisterTest {
     }
 
     @Test
-    void allowsAnEnrolmentForAWhileAndSevenDaysAtMost() {
-        assertThat(register.allowEnrolment(ANNE, Duration.ofHours(2)))
-                .isEqualTo(new Act.Allowed(clock.millis() + Duration.ofHours(2).toMillis()));
-        assertThat(register.allowEnrolment(BERT, Duration.ofDays(30)))
-                .isEqualTo(new Act.Allowed(clock.millis() + Duration.ofDays(7).toMillis()));
-        assertThat(register.list(Optional.empty(), 10).getFirst().mayEnrolUntilMillis())
-                .hasValue(clock.millis() + Duration.ofHours(2).toMillis());
-
-        clock.advance(Duration.ofHours(2));
-        assertThat(register.list(Optional.empty(), 10)).extracting(Entry::id).containsExactly(BERT);
-    }
-
-    @Test
-    void resetsASecondFactorAndAllowsTheNextOnlyThen() {
+    void resetsASecondFactorAndEndsTheSessions() {
         enrol(ANNE);
-        assertThat(register.allowEnrolment(ANNE, Duration.ofHours(1))).isEqualTo(Act.Refused.ENROLLED);
         Entry enrolled = register.list(Optional.empty(), 10).getFirst();
         assertThat(enrolled.secondFactor()).isTrue();
         assertThat(enrolled.sessions()).hasSize(1);
 
-        assertThat(register.resetSecondFactor(ANNE)).isEqualTo(new Act.Done(true));
+        assertThat(register.resetSecondFactor(ANNE)).isTrue();
         assertThat(register.list(Optional.empty(), 10)).isEmpty();
-        assertThat(register.resetSecondFactor(ANNE)).isEqualTo(new Act.Done(false));
-        assertThat(register.allowEnrolment(ANNE, Duration.ofHours(1))).isInstanceOf(Act.Allowed.class);
+        assertThat(register.resetSecondFactor(ANNE)).isFalse();
     }
 
     @Test
@@ -130,13 +114,13 @@ class OperatorRegisterTest {
         signIn(ANNE);
         signIn(ANNE);
         signIn(BERT);
-        assertThat(register.endSessions(ANNE)).isEqualTo(new Act.Done(true));
+        assertThat(register.endSessions(ANNE)).isTrue();
         assertThat(register.list(Optional.empty(), 10)).extracting(Entry::id).containsExactly(BERT);
         assertThat(state.events().getLast())
                 .isInstanceOfSatisfying(
                         SignInEvent.SessionsEnded.class,
                         ended -> assertThat(ended.end()).isEqualTo(SignInEvent.End.OFFICER));
-        assertThat(register.endSessions(ANNE)).isEqualTo(new Act.Done(false));
+        assertThat(register.endSessions(ANNE)).isFalse();
     }
 
     private Octets signIn(OperatorId id) {
@@ -153,7 +137,6 @@ class OperatorRegisterTest {
 
     private void enrol(OperatorId id) {
         Octets pending = token();
-        accepted(new SignInCommand.AllowEnrolment(clock.millis(), id, clock.millis() + 60_000));
         accepted(new SignInCommand.StartSignIn(
                 clock.millis(), pending, id, Set.of(Role.SECURITY_OFFICER), "192.0.2.7", Optional.empty()));
         accepted(new SignInCommand.PrepareEnrolment(clock.millis(), pending, Octets.wrap(new byte[] {1})));

@@ -17,7 +17,6 @@ import io.craton.hsm.auth.SignInRefusal.Reason;
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.auth.state.InMemoryOperatorState;
 import io.craton.hsm.auth.state.SessionTerms;
-import io.craton.hsm.auth.state.SignInCommand;
 import io.craton.hsm.auth.state.SignInEvent;
 import io.craton.hsm.auth.state.SignInLimits;
 import io.craton.hsm.auth.totp.TotpCodes;
@@ -152,17 +151,14 @@ final class SignInServiceTest {
     }
 
     @Test
-    void anOfficerEnrolsOnceAllowedAndShowsACodeFromThenOn() {
-        assertRefused(signIn(first, "olga", "olga"), Reason.NO_SECOND_FACTOR);
-        clock.advance(Duration.ofSeconds(1));
-        allowEnrolment();
+    void anOfficerEnrolsAtTheFirstSignInAndShowsACodeFromThenOn() {
         SignIn.EnrolmentNeeded needed = (SignIn.EnrolmentNeeded) signIn(first, "olga", "olga");
         assertThat(first.operator(needed.pending()))
                 .as("a pending token opens nothing")
                 .isEmpty();
         TotpEnrolment enrolment = second.enrol(needed.pending()).orElseThrow();
         clock.advance(Duration.ofSeconds(5));
-        assertRefused(first.finish(needed.pending(), "000000".toCharArray(), HERE), Reason.WRONG_CREDENTIALS);
+        assertRefused(first.finish(needed.pending(), "000000".toCharArray(), HERE), Reason.WRONG_CODE);
         clock.advance(Duration.ofSeconds(5));
         SignIn.Accepted olga =
                 (SignIn.Accepted) first.finish(needed.pending(), TotpCodes.of(enrolment, clock.instant()), HERE);
@@ -171,24 +167,21 @@ final class SignInServiceTest {
         SignIn.SecondFactorNeeded again = (SignIn.SecondFactorNeeded) signIn(second, "olga", "olga");
         assertThat(first.enrol(again.pending())).isEmpty();
         clock.advance(Duration.ofMillis(200));
-        assertRefused(
-                first.finish(again.pending(), TotpCodes.of(enrolment, clock.instant()), HERE),
-                Reason.WRONG_CREDENTIALS);
+        assertRefused(first.finish(again.pending(), TotpCodes.of(enrolment, clock.instant()), HERE), Reason.WRONG_CODE);
         clock.advance(Duration.ofSeconds(30));
         char[] code = TotpCodes.of(enrolment, clock.instant());
         SignIn.Accepted next = (SignIn.Accepted) first.finish(again.pending(), code, HERE);
         assertThat(next.token().text()).isNotEqualTo(again.pending().text());
-        assertRefused(first.finish(again.pending(), code, HERE), Reason.WRONG_CREDENTIALS);
+        assertRefused(first.finish(again.pending(), code, HERE), Reason.NOT_PENDING);
     }
 
     @Test
     void guessingCodesLocksTheNameOut() {
-        allowEnrolment();
         SignIn.EnrolmentNeeded needed = (SignIn.EnrolmentNeeded) signIn(first, "olga", "olga");
         assertThat(first.enrol(needed.pending())).isPresent();
         for (int i = 0; i < SignInLimits.MAX_NAME_FAILURES - 1; i++) {
             clock.advance(Duration.ofSeconds(5));
-            assertRefused(first.finish(needed.pending(), "12345".toCharArray(), HERE), Reason.WRONG_CREDENTIALS);
+            assertRefused(first.finish(needed.pending(), "12345".toCharArray(), HERE), Reason.WRONG_CODE);
         }
         clock.advance(Duration.ofSeconds(5));
         assertRefused(second.finish(needed.pending(), "12345".toCharArray(), HERE), Reason.LOCKED_OUT);
@@ -238,8 +231,8 @@ final class SignInServiceTest {
         assertRefused(breakGlass(local, "break-glass", old), Reason.WRONG_CREDENTIALS);
         assertThat(breakGlass(local, "break-glass", current)).isInstanceOf(SignIn.Accepted.class);
 
-        assertThat(register.disableBreakGlass().changed()).isTrue();
-        assertThat(register.disableBreakGlass().changed()).isFalse();
+        assertThat(register.disableBreakGlass()).isTrue();
+        assertThat(register.disableBreakGlass()).isFalse();
         assertThat(state.current().sessions()).isEmpty();
         assertRefused(breakGlass(local, "break-glass", current), Reason.UNKNOWN_NAME);
     }
@@ -299,7 +292,6 @@ final class SignInServiceTest {
     @Test
     void aProviderMayOverrideTheCodePolicyExceptForEnrolledOperators() {
         assertThat(signIn(first, "olga", SecondFactorPolicy.NONE)).isInstanceOf(SignIn.Accepted.class);
-        allowEnrolment();
         SignIn.EnrolmentNeeded needed = (SignIn.EnrolmentNeeded) signIn(first, "olga", "olga");
         TotpEnrolment enrolment = first.enrol(needed.pending()).orElseThrow();
         assertThat(first.hasSecondFactor(OLGA)).isFalse();
@@ -320,11 +312,6 @@ final class SignInServiceTest {
         assertThat(second.peek(vera.token())).isEmpty();
         first.sweep();
         assertThat(state.current().sessions()).isEmpty();
-    }
-
-    private void allowEnrolment() {
-        state.submit(new SignInCommand.AllowEnrolment(
-                clock.millis(), OLGA, clock.millis() + Duration.ofHours(1).toMillis()));
     }
 
     private SignIn signIn(SignInService service, String name, String password) {

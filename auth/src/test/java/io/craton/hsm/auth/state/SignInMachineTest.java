@@ -11,6 +11,7 @@ import static io.craton.hsm.auth.state.SignInSamples.token;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.auth.Identity.ProviderSession;
+import io.craton.hsm.auth.Membership;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
@@ -194,32 +195,39 @@ final class SignInMachineTest {
     }
 
     @Test
-    void enrolsASecondFactorOnlyWhileAnOfficerAllowsIt() {
+    void enrolsASecondFactorOnlyForAnOperatorWhoHasNone() {
         accepted(start(token(1), ALICE));
-        refused(new SignInCommand.PrepareEnrolment(now, token(1), SEALED), Fault.ENROLMENT_NOT_ALLOWED);
-        refused(finish(token(1), 100, token(2)), Fault.ENROLMENT_NOT_ALLOWED);
-        accepted(new SignInCommand.AllowEnrolment(now, ALICE, now + 60_000));
-        refused(finish(token(1), 100, token(2)), Fault.ENROLMENT_NOT_ALLOWED);
-        now += 60_000;
-        refused(new SignInCommand.PrepareEnrolment(now, token(1), SEALED), Fault.ENROLMENT_NOT_ALLOWED);
-        accepted(new SignInCommand.AllowEnrolment(now, ALICE, now + 60_000));
+        refused(finish(token(1), 100, token(2)), Fault.NOT_ENROLLED);
         accepted(new SignInCommand.PrepareEnrolment(now, token(1), SEALED));
         accepted(finish(token(1), 100, token(2)));
 
         assertThat(state.current().secondFactor(ALICE)).contains(new SecondFactor(SEALED, 100));
-        assertThat(state.current().enrolments()).isEmpty();
-        refused(new SignInCommand.AllowEnrolment(now, ALICE, now + 60_000), Fault.ENROLLED);
         accepted(start(token(3), ALICE));
         refused(new SignInCommand.PrepareEnrolment(now, token(3), SEALED), Fault.ENROLLED);
     }
 
     @Test
-    void sweepsAwayPermissionsToEnrolThatNobodyUsed() {
-        accepted(new SignInCommand.AllowEnrolment(now, ALICE, Long.MAX_VALUE));
-        assertThat(state.current().enrolments()).containsEntry(ALICE, now + SignInLimits.MAX_ENROLMENT_MILLIS);
-        now += SignInLimits.MAX_ENROLMENT_MILLIS;
-        accepted(new SignInCommand.Sweep(now));
-        assertThat(state.current().enrolments()).isEmpty();
+    void anEnrolmentThatAnotherOneOvertakesOpensNoSession() {
+        accepted(start(token(3), ALICE));
+        accepted(new SignInCommand.PrepareEnrolment(now, token(3), Octets.ofHex("ff")));
+        enrol(ALICE, 100);
+
+        refused(finish(token(3), 101, token(4)), Fault.ENROLLED);
+    }
+
+    @Test
+    void anOlderAnswerOfTheDirectoryDoesNotReplaceANewerOne() {
+        Membership fewer = new Membership(1, Set.of(), true);
+        accepted(open(token(1), ALICE, SecondFactorUse.NOT_REQUIRED));
+        accepted(open(token(2), ALICE, SecondFactorUse.NOT_REQUIRED));
+
+        accepted(new SignInCommand.ConfirmGroups(now + 2, Set.of(token(1)), fewer));
+
+        assertThat(accepted(new SignInCommand.ConfirmGroups(now + 1, Set.of(token(1)), Membership.UNKNOWN)))
+                .isEmpty();
+        assertThat(state.current().sessions().values())
+                .extracting(session -> session.operator().groups())
+                .containsExactly(fewer, Membership.UNKNOWN);
     }
 
     @Test
@@ -364,7 +372,6 @@ final class SignInMachineTest {
     }
 
     private void enrol(OperatorId operator, long step) {
-        accepted(new SignInCommand.AllowEnrolment(now, operator, now + 60_000));
         accepted(start(token(1), operator));
         accepted(new SignInCommand.PrepareEnrolment(now, token(1), SEALED));
         accepted(finish(token(1), step, token(2)));

@@ -1,6 +1,7 @@
 package io.craton.hsm.auth.state;
 
 import io.craton.hsm.auth.Identity.ProviderSession;
+import io.craton.hsm.auth.Membership;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
@@ -29,7 +30,8 @@ final class SignInSamples {
             Optional.of(AT_PROVIDER),
             SessionTerms.DEFAULT,
             T0,
-            T0 + 1);
+            T0 + 1,
+            T0 + 2);
     static final PendingSignIn PENDING =
             new PendingSignIn(BOB, Set.of(Role.APPROVER), HERE, Optional.of(AT_PROVIDER), T0, Optional.of(SEALED));
 
@@ -41,13 +43,15 @@ final class SignInSamples {
             new SignInEvent.SecondFactorEnrolled(ALICE, SEALED, 59_666_666),
             new SignInEvent.SecondFactorShown(ALICE, 59_666_667),
             new SignInEvent.SecondFactorReset(ALICE),
-            new SignInEvent.EnrolmentAllowed(BOB, T0 + 1_000),
             new SignInEvent.SessionOpened(token(2), SESSION, ALICE, Optional.of(token(1))),
             new SignInEvent.SessionOpened(token(3), SESSION, ALICE, Optional.empty()),
             new SignInEvent.SessionSeen(token(2), T0 + 60_000),
             new SignInEvent.SessionsEnded(List.of(token(2), token(3)), SignInEvent.End.PROVIDER),
             new SignInEvent.PendingDropped(List.of(token(1))),
-            new SignInEvent.EnrolmentsLapsed(List.of(BOB)),
+            new SignInEvent.GroupsConfirmed(
+                    List.of(token(2)),
+                    T0 + 120_000,
+                    new Membership(3, Set.of(token(9, Membership.DIGEST_BYTES)), true)),
             new SignInEvent.NameUnlocked(ALICE),
             new SignInEvent.BreakGlassCreated(T0, VERIFIER),
             new SignInEvent.BreakGlassUsed(T0 + 5, HERE),
@@ -60,7 +64,6 @@ final class SignInSamples {
             .withNames(SignInState.BLANK.names().plus(ALICE, new Attempts(3, T0)))
             .withSources(SignInState.BLANK.sources().plus(HERE, new Attempts(4, T0)))
             .withSecondFactors(SignInState.BLANK.secondFactors().plus(ALICE, new SecondFactor(SEALED, 59_666_667)))
-            .withEnrolments(SignInState.BLANK.enrolments().plus(BOB, T0 + 1_000))
             .withBreakGlass(new BreakGlass(Optional.of(VERIFIER), T0, 2, T0 + 9));
 
     private SignInSamples() {}

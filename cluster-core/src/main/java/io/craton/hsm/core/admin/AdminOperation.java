@@ -935,13 +935,6 @@ public enum AdminOperation {
             MANAGE_OPERATORS,
             "Unlock an operator (resets the failed sign-in counter)",
             Trait.APPROVAL),
-    OPERATOR_ALLOW_ENROLMENT(
-            "operator.allow-enrolment",
-            POST,
-            "/api/v1/operators/allow-enrolment",
-            MANAGE_OPERATORS,
-            "Allow an operator to enrol a second factor at the next sign-in",
-            Trait.APPROVAL),
     OPERATOR_RESET_SECOND_FACTOR(
             "operator.reset-second-factor",
             POST,
@@ -982,7 +975,7 @@ public enum AdminOperation {
             POST,
             "/api/v1/operators/providers/{provider}/test",
             MANAGE_OPERATORS,
-            "Test whether a sign-in provider works"),
+            "Test whether a sign-in provider works, or show the groups and roles of one user"),
     PROVIDER_TEST_SETTINGS(
             "provider.test-settings",
             POST,

@@ -24,12 +24,8 @@ public final class FormerTotpSeals {
         List<SignInEvent> events = new ArrayList<>();
         state.secondFactors()
                 .forEach((operator, factor) -> again(operator, factor.sealedSecret())
-                        .ifPresent(secret -> {
-                            events.add(new SignInEvent.SecondFactorEnrolled(operator, secret, factor.lastStep()));
-                            // That event clears a permission to enrol, so restore the permission.
-                            Optional.ofNullable(state.enrolments().get(operator))
-                                    .ifPresent(until -> events.add(new SignInEvent.EnrolmentAllowed(operator, until)));
-                        }));
+                        .ifPresent(secret ->
+                                events.add(new SignInEvent.SecondFactorEnrolled(operator, secret, factor.lastStep()))));
         state.pending()
                 .forEach((pending, signIn) -> signIn.enrolment()
                         .flatMap(secret -> again(signIn.operator(), secret))

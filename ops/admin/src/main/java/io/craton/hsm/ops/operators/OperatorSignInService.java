@@ -110,6 +110,9 @@ public final class OperatorSignInService implements AutoCloseable {
         this.breakGlass = new BreakGlassAuthenticator(state);
         long every = SWEEP_EVERY.toMillis();
         var _ = sweeper.scheduleWithFixedDelay(this::sweep, every, every, TimeUnit.MILLISECONDS);
+        long often = DirectoryWatch.EVERY.toMillis();
+        var _ = sweeper.scheduleWithFixedDelay(
+                new DirectoryWatch(state, inForce, clock, trail), often, often, TimeUnit.MILLISECONDS);
     }
 
     private SignInService signIns(SignInProviders providers) {
@@ -194,6 +197,11 @@ public final class OperatorSignInService implements AutoCloseable {
                 .flatMap(it -> it instanceof ProviderCheck checked ? Optional.of(checked.check()) : Optional.empty());
     }
 
+    /** The LDAP directory with that name, and its role mapping. */
+    public Optional<PasswordProvider> directory(String provider) {
+        return inForce.current().password(provider);
+    }
+
     private Optional<PasswordProvider> password(SignInProviders now, String provider) {
         return provider.equals(breakGlass.provider())
                 ? Optional.of(new PasswordProvider(breakGlass, BreakGlassAuthenticator.MAPPING))
@@ -268,7 +276,7 @@ public final class OperatorSignInService implements AutoCloseable {
     public Optional<SignInRefusal> endAtProvider(String provider, String logoutToken) {
         Optional<OpenIdProvider> found = inForce.current().openId(provider);
         Optional<SignInRefusal> refusal = found.isEmpty()
-                ? Optional.of(new SignInRefusal(Reason.UNKNOWN_NAME, "unknown provider"))
+                ? Optional.of(new SignInRefusal(Reason.UNKNOWN_PROVIDER, "unknown provider"))
                 : found.get().end(signIns(), logoutToken);
         refusal.ifPresentOrElse(
                 it -> LOG.warn("refused a logout token: {}, {}", it.reason(), it.detail()),
@@ -278,15 +286,21 @@ public final class OperatorSignInService implements AutoCloseable {
 
     /** Checks the one-time code. The caller wipes it. */
     public SignIn finish(SessionToken pending, char[] code, SourceAddress source) {
-        return counted(CODE, logged(signIns().finish(pending, code, source), source));
+        SignInService signIns = signIns();
+        boolean enrols = signIns.isEnrolling(pending);
+        return counted(CODE, logged(signIns.finish(pending, code, source), source, enrols));
     }
 
     private static SignIn unknown() {
-        return SignIn.refused(Reason.UNKNOWN_NAME, "unknown provider");
+        return SignIn.refused(Reason.UNKNOWN_PROVIDER, "unknown provider");
     }
 
-    /** Logs and audits the result. A sign-in that cannot be audited is undone. */
     private SignIn logged(SignIn result, SourceAddress source) {
+        return logged(result, source, false);
+    }
+
+    /** Logs and audits the result. A sign-in that cannot be audited is undone, and so is its enrolment. */
+    private SignIn logged(SignIn result, SourceAddress source, boolean enrols) {
         return switch (result) {
             case SignIn.Accepted(Operator operator, SessionToken token) -> {
                 if (operator.id().provider().equals(breakGlass.provider())) {
@@ -298,12 +312,19 @@ public final class OperatorSignInService implements AutoCloseable {
                 Act act = Act.of(
                         SIGN_IN,
                         Act.detail("roles", operator.roles().stream().sorted().toList()));
+                if (enrols) {
+                    LOG.warn("{} enrolled a second factor from {}", operator.id(), source.text());
+                    act = act.with(List.of(Act.detail("second_factor", "enrolled")));
+                }
                 if (trail.write(person, act, AuditEntry.SUCCESS, "")) {
                     yield result;
                 }
                 signIns().signOut(token);
                 token.close();
-                yield SignIn.refused(Reason.PROVIDER_UNAVAILABLE, "the audit log of this node cannot be written");
+                if (enrols) {
+                    var _ = register().resetSecondFactor(operator.id());
+                }
+                yield SignIn.refused(Reason.NOT_RECORDED, "the audit log of this node cannot be written");
             }
             case SignIn.Refused(var refusal) -> {
                 if (trail.refusedAnonymous(
@@ -317,7 +338,7 @@ public final class OperatorSignInService implements AutoCloseable {
         };
     }
 
-    /** Creates a TOTP secret for an operator who may enrol. Empty if the pending sign-in has ended. */
+    /** Creates a TOTP secret for an operator who has none. Empty if the pending sign-in has ended. */
     public Optional<TotpEnrolment> enrol(SessionToken pending) {
         return signIns().enrol(pending);
     }

@@ -37,15 +37,17 @@ public sealed interface ProviderClient extends ProviderCheck, AutoCloseable {
     record Ldap(LdapAuthenticator directory, Secret password) implements ProviderClient {
         private static Ldap open(Directory it, Set<X509Certificate> authorities, Secret password) {
             return new Ldap(
-                    new LdapAuthenticator(new LdapSettings(
-                            it.name(),
-                            it.servers(),
-                            it.security(),
-                            authorities,
-                            new LdapSettings.ServiceAccount(it.accountDn(), password),
-                            it.people(),
-                            it.groups(),
-                            LdapSettings.Timing.DEFAULT)),
+                    new LdapAuthenticator(
+                            new LdapSettings(
+                                    it.name(),
+                                    it.servers(),
+                                    it.security(),
+                                    authorities,
+                                    new LdapSettings.ServiceAccount(it.accountDn(), password),
+                                    it.people(),
+                                    it.groups(),
+                                    LdapSettings.Timing.DEFAULT),
+                            TimeOfDay.CLOCK),
                     password);
         }
 
@@ -56,7 +58,6 @@ public sealed interface ProviderClient extends ProviderCheck, AutoCloseable {
 
         @Override
         public void close() {
-
             password.close();
         }
     }

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * @param failures failed attempts since the last success, within the last hour
  * @param lockedUntil absent if the operator is not locked
  * @param secondFactor whether a second factor is enrolled
- * @param mayEnrolUntil absent unless a security officer has allowed enrolment
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OperatorEntry(
@@ -31,8 +30,7 @@ public record OperatorEntry(
         List<Session> sessions,
         int failures,
         @Nullable String lockedUntil,
-        boolean secondFactor,
-        @Nullable String mayEnrolUntil) {
+        boolean secondFactor) {
 
     /**
      * @param id identifies the session; not a secret
@@ -82,8 +80,7 @@ public record OperatorEntry(
                 entry.sessions().stream().map(Session::of).toList(),
                 entry.failures(),
                 time(entry.lockedUntilMillis()),
-                entry.secondFactor(),
-                time(entry.mayEnrolUntilMillis()));
+                entry.secondFactor());
     }
 
     private static @Nullable String time(OptionalLong millis) {

@@ -117,8 +117,6 @@ class JmxAuthenticatorTest {
 
     /** Enrols olga and returns her secret. */
     private TotpEnrolment enrol() {
-        state.submit(new SignInCommand.AllowEnrolment(
-                clock.millis(), new OperatorId("corp", "olga"), clock.millis() + 60_000));
         SignIn first = signIns.signIn("corp", new NameAndPassword("olga", "olga".toCharArray()), SOURCE);
         assertThat(first).isInstanceOf(SignIn.EnrolmentNeeded.class);
         SessionToken pending = ((SignIn.EnrolmentNeeded) first).pending();
@@ -185,10 +183,7 @@ class JmxAuthenticatorTest {
 
     @Test
     void refusesAnOperatorWithoutARequiredSecondFactor() {
-        assertRefused("Sign-in failed", new String[] {"corp/olga", "olga"});
         now = now.plusSeconds(60);
-        state.submit(new SignInCommand.AllowEnrolment(
-                clock.millis(), new OperatorId("corp", "olga"), clock.millis() + 60_000));
         assertRefused("enrolled first", new String[] {"corp/olga", "olga", "123456"});
     }
 

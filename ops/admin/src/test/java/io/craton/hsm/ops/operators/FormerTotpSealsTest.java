@@ -49,7 +49,6 @@ class FormerTotpSealsTest {
                     SignInState.BLANK,
                     List.of(
                             new SignInEvent.SecondFactorEnrolled(ENROLLED, secrets.seal(ENROLLED, SECRET), 17),
-                            new SignInEvent.EnrolmentAllowed(ENROLLED, 99),
                             new SignInEvent.SignInStarted(PENDING, signIn),
                             new SignInEvent.EnrolmentPrepared(PENDING, secrets.seal(ENROLLING, SECRET))));
             FormerTotpSeals seals = new FormerTotpSeals(key);
@@ -60,7 +59,6 @@ class FormerTotpSealsTest {
             SignInState now = after(before, seals.again(before));
 
             assertThat(seals.again(now)).isEmpty();
-            assertThat(now.enrolments()).isEqualTo(before.enrolments());
             assertThat(now.secondFactor(ENROLLED).orElseThrow().lastStep()).isEqualTo(17);
             SealedTotpSecrets reader = new SealedTotpSecrets(onlyNew);
             assertThat(reader.open(

@@ -12,7 +12,6 @@ import io.craton.hsm.auth.SignInRefusal.Reason;
 import io.craton.hsm.auth.TestPki;
 import io.craton.hsm.auth.signin.SourceAddress;
 import io.craton.hsm.auth.state.InMemoryOperatorState;
-import io.craton.hsm.auth.state.SignInCommand;
 import io.craton.hsm.auth.totp.TotpCodes;
 import io.craton.hsm.auth.totp.TotpEnrolment;
 import io.craton.hsm.ops.http.CallerGate.Decision;
@@ -97,7 +96,6 @@ class OperatorGatesTest {
     /** Signs in with the certificate and a first code. During this call every role requires a code. */
     private SessionToken enrol(OperatorSignInService service, List<X509Certificate> chain, String name) {
         OperatorId id = new OperatorId(CertificateProvider.NAME, name);
-        state.submit(new SignInCommand.AllowEnrolment(Clock.systemUTC().millis(), id, Long.MAX_VALUE));
         CertificateProvider everybody = TestSignInService.certificates(new SecondFactorPolicy(Set.of(Role.values())));
         try (OperatorSignInService strict = service(everybody)) {
             SignIn.EnrolmentNeeded needed = (SignIn.EnrolmentNeeded) strict.signIn(new ClientCertificate(chain), HERE);

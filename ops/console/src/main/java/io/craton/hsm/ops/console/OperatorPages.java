@@ -3,6 +3,7 @@ package io.craton.hsm.ops.console;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
@@ -24,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The pages about operators: sign-ins, roles, permissions, providers and rules. Thread-safe. */
 final class OperatorPages implements Area {
@@ -76,15 +78,18 @@ final class OperatorPages implements Area {
         routes.page(RULES, this::rules);
         for (AdminOperation operation : List.of(
                 AdminOperation.OPERATOR_UNLOCK,
-                AdminOperation.OPERATOR_ALLOW_ENROLMENT,
                 AdminOperation.OPERATOR_RESET_SECOND_FACTOR,
                 AdminOperation.OPERATOR_END_SESSIONS)) {
-            routes.change(change(operation, "/operators").with(List.of("provider", "name", "hours"), List.of("hours")));
+            routes.change(change(operation, "/operators").with("provider", "name"));
         }
         routes.change(change(AdminOperation.ROLE_GRANT, ROLES).withBody(OperatorPages::assignment));
         routes.change(change(AdminOperation.ROLE_REVOKE, ROLES).withBody(OperatorPages::assignment));
-        routes.change(Change.of(
-                "/providers/{provider}/test", AdminOperation.PROVIDER_TEST, PROVIDERS, "The provider works."));
+        Change test = Change.of(
+                        "/providers/{provider}/test", AdminOperation.PROVIDER_TEST, PROVIDERS, "The provider works.")
+                .with("user");
+        routes.form(
+                test.path(),
+                (request, parameters) -> test.result(withGroups(test.ask(api, request, parameters.path())), Map.of()));
         routes.form(PROVIDERS + "/save", (request, _) -> saveProvider(request));
         routes.change(change(AdminOperation.PROVIDER_REMOVE, PROVIDERS).with("provider"));
         Change rotation = change(AdminOperation.BREAK_GLASS_ROTATE, PROVIDERS);
@@ -100,6 +105,19 @@ final class OperatorPages implements Area {
 
     private static Change change(AdminOperation operation, String next) {
         return Change.of(operation.path().replace("/api/v1", ""), operation, next, "");
+    }
+
+    /** Adds the groups of a tested user to the words that the page shows. */
+    private static Reply withGroups(Reply reply) {
+        if (reply instanceof Reply.Answered(ObjectNode check)
+                && !check.path("groups").isEmpty()) {
+            String groups = check.path("groups")
+                    .valueStream()
+                    .map(it -> it.path("group").asText())
+                    .collect(Collectors.joining("; "));
+            check.put("words", check.path("words").asText() + " Groups: " + groups);
+        }
+        return reply;
     }
 
     private static Map<String, Object> assignment(Form form) {
@@ -148,21 +166,15 @@ final class OperatorPages implements Area {
     private Page operators(SignedInRequest request, PageRequest parameters) {
         Frame frame = frame(request, CommandLines.OPERATORS);
         String part = parameters.queryParam("name").orElse("").toLowerCase(Locale.ROOT);
-        return writer.answered(
-                api.get(request.caller(), AdminOperation.PROVIDER_LIST),
-                frame,
-                providers -> writer.answered(allOperators(request), frame, all -> {
-                    List<JsonNode> rows = all.valueStream()
-                            .filter(row -> row.path("name")
-                                    .asText()
-                                    .toLowerCase(Locale.ROOT)
-                                    .contains(part))
-                            .toList();
-                    Listing<JsonNode> list =
-                            Listing.of("/operators", parameters, rows, Map.of("name", Listing.byText("name")), "name");
-                    return writer.page(
-                            "operators.jte", frame, Map.of("providers", providers.path("providers"), "list", list));
-                }));
+        return writer.answered(allOperators(request), frame, all -> {
+            List<JsonNode> rows = all.valueStream()
+                    .filter(row ->
+                            row.path("name").asText().toLowerCase(Locale.ROOT).contains(part))
+                    .toList();
+            Listing<JsonNode> list =
+                    Listing.of("/operators", parameters, rows, Map.of("name", Listing.byText("name")), "name");
+            return writer.page("operators.jte", frame, Map.of("list", list));
+        });
     }
 
     /** Empty unless the operator may manage them. The limits of the sign-in state bound their number. */

@@ -7,6 +7,7 @@ import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.SessionToken;
 import io.craton.hsm.auth.SignIn;
 import io.craton.hsm.auth.SignInRefusal;
+import io.craton.hsm.auth.SignInRefusal.Reason;
 import io.craton.hsm.auth.oidc.OidcAuthenticator;
 import io.craton.hsm.auth.signin.SourceAddress;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
@@ -113,7 +114,7 @@ final class SignInSteps {
             String provider = context.pathParam("provider");
             Optional<OidcAuthenticator.Beginning> started = begin(service, provider);
             if (started.isEmpty()) {
-                Response.html(context, methods(context, service, Optional.of(SignInRefusal.MESSAGE)));
+                Response.html(context, methods(context, service, problem(Reason.PROVIDER_UNAVAILABLE)));
                 return;
             }
             Cookies.PROVIDER.set(context, provider + "." + started.get().browserState());
@@ -155,12 +156,12 @@ final class SignInSteps {
             char[] code = form.characters("code");
             try {
                 SignIn result = service.finish(pending, code, source(context));
-                if (result instanceof SignIn.Refused) {
+                if (result instanceof SignIn.Refused refused
+                        && refused.refusal().reason() != Reason.NOT_PENDING) {
                     boolean enrolling = form.text("enrolling").equals("true");
                     Response.html(
                             context,
-                            pages.code(
-                                    CsrfGuard.tokenOf(pending.text()), enrolling, Optional.of(SignInRefusal.MESSAGE)));
+                            pages.code(CsrfGuard.tokenOf(pending.text()), enrolling, Optional.of(refused.message())));
                 } else {
                     proceed(context, service, result, false);
                 }
@@ -181,7 +182,7 @@ final class SignInSteps {
                 context,
                 enrolment
                         .map(it -> pages.enrolment(it, CsrfGuard.tokenOf(pending.text())))
-                        .orElseGet(() -> methods(context, service, Optional.of(SignInRefusal.MESSAGE))));
+                        .orElseGet(() -> methods(context, service, problem(Reason.NOT_PENDING))));
     }
 
     /**
@@ -216,6 +217,10 @@ final class SignInSteps {
             case SignIn.Refused refused ->
                 Response.html(context, methods(context, service, Optional.of(refused.message())));
         }
+    }
+
+    private static Optional<String> problem(Reason reason) {
+        return Optional.of(new SignInRefusal(reason, "").message());
     }
 
     private static SourceAddress source(Context context) {
@@ -284,6 +289,6 @@ final class SignInSteps {
 
     private void refuse(Context context, OperatorSignInService service) {
         LOG.warn("rejected a sign-in form from {}: wrong form token or origin", context.ip());
-        Response.html(context, methods(context, service, Optional.of(SignInRefusal.MESSAGE)));
+        Response.html(context, methods(context, service, problem(Reason.NOT_PENDING)));
     }
 }

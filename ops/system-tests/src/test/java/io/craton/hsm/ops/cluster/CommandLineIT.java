@@ -118,7 +118,7 @@ class CommandLineIT {
                 awaitQuorum(command);
             } else if (command.matches("(audit search|key usage) .*")) {
                 admin.doneWhenAvailable(filled(command));
-            } else if (command.matches("operator (allow-enrolment|reset-second-factor) .*")) {
+            } else if (command.matches("operator reset-second-factor .*")) {
                 ends(ExitCode.APPROVAL_PENDING, command);
             } else {
                 admin.done(filled(command));

@@ -104,7 +104,6 @@ final class ConsoleActions {
             entry("/approvals/*/approve", AdminOperation.APPROVAL_APPROVE),
             entry("/approvals/*/deny", AdminOperation.APPROVAL_DENY),
             entry("/operators/unlock", AdminOperation.OPERATOR_UNLOCK),
-            entry("/operators/allow-enrolment", AdminOperation.OPERATOR_ALLOW_ENROLMENT),
             entry("/operators/reset-second-factor", AdminOperation.OPERATOR_RESET_SECOND_FACTOR),
             entry("/operators/end-sessions", AdminOperation.OPERATOR_END_SESSIONS),
             entry("/operators/roles/grant", AdminOperation.ROLE_GRANT),

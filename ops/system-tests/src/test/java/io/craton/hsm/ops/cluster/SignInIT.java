@@ -91,7 +91,6 @@ class SignInIT {
 
     @Test
     void aSignInOfTheDirectoryCountsAtEveryNode() {
-        allowEnrolment("corp", "alice");
         try (ApiClient first = api("n1");
                 ApiClient second = api("n2");
                 ApiClient third = api("n3")) {
@@ -120,13 +119,13 @@ class SignInIT {
                         ApiClient node = nodes.get(turn.getAndIncrement() % nodes.size());
                         assertThat(node.post("/api/v1/sign-in", entered("bob", "wrong"))
                                         .status())
-                                .isEqualTo(401);
+                                .isIn(401, 429);
                         return isLocked("bob");
                     });
             for (ApiClient node : nodes) {
                 assertThat(node.post("/api/v1/sign-in", entered("bob", "right-bob"))
                                 .status())
-                        .isEqualTo(401);
+                        .isEqualTo(429);
             }
             officer("unlock", "corp", "bob");
             Reply signedIn = nodes.get(2).post("/api/v1/sign-in", entered("bob", "right-bob"));
@@ -184,7 +183,6 @@ class SignInIT {
 
     @Test
     void aBrowserSignsInWithAPasswordEnrolsACodeAndIsKnownAtTheNextNode() {
-        allowEnrolment("corp", "dave");
         try (BrowserContext context = browser.stranger()) {
             Page page = context.newPage();
             page.navigate(console("n1") + "/nodes");
@@ -302,10 +300,6 @@ class SignInIT {
 
     private static Reply operator(ApiClient api, String token) {
         return api.get("/api/v1/operator", "Authorization", "Bearer " + token);
-    }
-
-    private static void allowEnrolment(String provider, String name) {
-        officer("allow-enrolment", provider, name);
     }
 
     private static void officer(String act, String provider, String name) {

@@ -37,9 +37,6 @@ class StrictSignInIT {
     private static TestCluster cluster;
     private static ConsoleBrowser browser;
 
-    /** Signed in with a password, because a certificate alone is not enough without a code. */
-    private static String officer;
-
     @BeforeAll
     static void start() {
         cluster = TestCluster.up(
@@ -49,7 +46,6 @@ class StrictSignInIT {
                         "sign-in.certificate.second-factor = required\n",
                         StandardOpenOption.APPEND));
         browser = new ConsoleBrowser(cluster);
-        officer = cluster.signIn("n1");
     }
 
     @AfterAll
@@ -72,7 +68,6 @@ class StrictSignInIT {
             assertThat(anybody.post("/api/v1/sign-in/certificate", "{}").status())
                     .isEqualTo(401);
 
-            allowEnrolment("olga");
             String token = loggedInWithCertificate("olga");
             assertThat(operator(strict, token).at("/name").asText()).isEqualTo("olga");
             assertThat(operator(anybody, token).status()).isEqualTo(401);
@@ -83,7 +78,6 @@ class StrictSignInIT {
     @Test
     void aBrowserShowsACertificateAndEntersACodeIfTheNodeAsksForOne() {
         cluster.makeOperator("petra");
-        allowEnrolment("petra");
         try (BrowserContext context = browser.operatorNamed("petra", "n1")) {
             Page page = context.newPage();
             page.navigate(browser.url("n1") + "/nodes");
@@ -143,17 +137,6 @@ class StrictSignInIT {
         String kept = Files.readAllLines(directory.resolve("olga/admin.token")).getFirst();
         assertThat(kept).endsWith(" certificate");
         return kept.replace(" certificate", "");
-    }
-
-    private static void allowEnrolment(String name) {
-        try (ApiClient anybody = ApiClient.anonymous(cluster.home(), "n1")) {
-            Reply done = anybody.post(
-                    "/api/v1/operators/allow-enrolment",
-                    "{\"provider\":\"certificate\",\"name\":\"" + name + "\"}",
-                    "Authorization",
-                    "Bearer " + officer);
-            assertThat(done.at("/changed").asBoolean()).as(done.body()).isTrue();
-        }
     }
 
     private static Reply operator(ApiClient api, String token) {

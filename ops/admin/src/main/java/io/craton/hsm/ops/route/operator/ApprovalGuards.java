@@ -48,7 +48,6 @@ import static io.craton.hsm.core.admin.AdminOperation.MIGRATION_START;
 import static io.craton.hsm.core.admin.AdminOperation.NODE_DRAIN;
 import static io.craton.hsm.core.admin.AdminOperation.NODE_REMOVE;
 import static io.craton.hsm.core.admin.AdminOperation.OBJECT_DESTROY;
-import static io.craton.hsm.core.admin.AdminOperation.OPERATOR_ALLOW_ENROLMENT;
 import static io.craton.hsm.core.admin.AdminOperation.OPERATOR_CERTIFICATE_CREATE;
 import static io.craton.hsm.core.admin.AdminOperation.OPERATOR_CERTIFICATE_RENEW;
 import static io.craton.hsm.core.admin.AdminOperation.OPERATOR_CERTIFICATE_REVOKE;
@@ -134,7 +133,6 @@ final class ApprovalGuards {
             strictest(OPERATOR_CERTIFICATE_CREATE).when(Proposal::enrolsMoreThanNewViewer),
             like(OPERATOR_CERTIFICATE_CREATE, List.of(AdminOperation.values())).when(it -> !it.renewsOwnCertificate()),
             strictest(OPERATOR_RESET_SECOND_FACTOR).when(Proposal::concernsAnotherOperator),
-            strictest(OPERATOR_ALLOW_ENROLMENT).when(Proposal::concernsAnotherOperator),
             strictest(SIGN_IN_POLICY_SET).when(Proposal::waivesSecondFactor));
 
     /** The first operation of a row can have the effect of the others. */

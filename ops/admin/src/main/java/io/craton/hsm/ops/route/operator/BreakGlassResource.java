@@ -35,9 +35,8 @@ public final class BreakGlassResource {
                                 Nothing.class,
                                 NewPassword.class,
                                 _ -> OptionalServices.ofSignIn(node, BreakGlassResource::rotate))
-                        .describedAs(
-                                _ ->
-                                        "Give the requester a new break-glass password: its holder can change roles and approval rules without approval"),
+                        .describedAs(_ -> "Give the requester a new break-glass password: its holder can change roles"
+                                + " and approval rules without approval"),
                 new Route<>(
                                 AdminOperation.BREAK_GLASS_DISABLE,
                                 Nothing.class,
@@ -54,7 +53,7 @@ public final class BreakGlassResource {
     }
 
     private static ActionResult disable(OperatorSignInService signIn) {
-        boolean changed = signIn.register().disableBreakGlass().changed();
+        boolean changed = signIn.register().disableBreakGlass();
         return new ActionResult(
                 changed, changed ? "Break-glass account disabled." : "The break-glass account is already disabled.");
     }

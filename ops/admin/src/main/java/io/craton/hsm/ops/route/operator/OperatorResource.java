@@ -3,12 +3,10 @@ package io.craton.hsm.ops.route.operator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.signin.OperatorRegister;
-import io.craton.hsm.auth.signin.OperatorRegister.Act;
 import io.craton.hsm.auth.signin.OperatorRegister.Entry;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.route.ApiCall;
@@ -18,9 +16,7 @@ import io.craton.hsm.ops.route.OperatorEntry;
 import io.craton.hsm.ops.route.OptionalServices;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.ServingNode;
-import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -34,8 +30,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class OperatorResource {
     private static final Logger LOG = LoggerFactory.getLogger(OperatorResource.class);
-    private static final int DEFAULT_HOURS = 24;
-    private static final int MAX_HOURS = 168;
 
     record PageRequest(@Nullable String cursor, @Nullable Integer limit) {}
 
@@ -49,9 +43,6 @@ public final class OperatorResource {
             return Wording.quote(name) + " of provider " + Wording.quote(provider);
         }
     }
-
-    /** @param hours how long enrolment is allowed; default 24, at most 168 */
-    record Allowance(String provider, String name, @Nullable Integer hours) implements OnRecord {}
 
     /**
      * @param changed false if there was nothing to change
@@ -75,24 +66,17 @@ public final class OperatorResource {
                                         "Operator unlocked.",
                                         "The operator has no failed sign-in attempts."))
                         .describedAs(call -> "Unlock operator " + call.request().quoted()),
-                new Route<>(AdminOperation.OPERATOR_ALLOW_ENROLMENT, Allowance.class, ActionResult.class, this::allow)
-                        .describedAs(call -> "Allow operator "
-                                + new Subject(
-                                                call.request().provider(),
-                                                call.request().name())
-                                        .quoted() + " to enrol a second factor within "
-                                + Wording.count(
-                                        Objects.requireNonNullElse(
-                                                call.request().hours(), DEFAULT_HOURS),
-                                        "hour")),
                 act(
                                 AdminOperation.OPERATOR_RESET_SECOND_FACTOR,
                                 (register, subject) -> done(
                                         register.resetSecondFactor(subject),
-                                        "Second factor removed and all sessions ended.",
+                                        "Second factor removed and all sessions ended. The operator enrols a new one"
+                                                + " at the next sign-in.",
                                         "The operator has no second factor and no sessions."))
                         .describedAs(call -> "Remove the second factor of operator "
-                                + call.request().quoted() + " and end their sessions"),
+                                + call.request().quoted()
+                                + " and end their sessions; their password or certificate then suffices to"
+                                + " enrol a new one"),
                 act(
                                 AdminOperation.OPERATOR_END_SESSIONS,
                                 (register, subject) -> done(
@@ -113,30 +97,8 @@ public final class OperatorResource {
                         call, call.request().provider(), call.request().name(), act));
     }
 
-    private static ActionResult done(Act.Done done, String changed, String unchanged) {
-        return new ActionResult(done.changed(), done.changed() ? changed : unchanged);
-    }
-
-    private ActionResult allow(ApiCall<Allowance> call) {
-        Allowance request = call.request();
-        int hours = request.hours() == null ? DEFAULT_HOURS : request.hours();
-        if (hours < 1 || hours > MAX_HOURS) {
-            throw Refusal.malformed("The number of hours must be between 1 and " + MAX_HOURS + ".");
-        }
-        return forOperator(
-                call, request.provider(), request.name(), (register, subject) -> switch (register.allowEnrolment(
-                        subject, Duration.ofHours(hours))) {
-                    case Act.Allowed(long untilMillis) ->
-                        new ActionResult(true, "The operator may enrol until " + OperatorEntry.time(untilMillis) + ".");
-                    case Act.Done(boolean changed) ->
-                        throw new IllegalStateException("unexpected result of allowing enrolment: " + changed);
-                    case Act.Refused refused ->
-                        throw switch (refused) {
-                            case ENROLLED ->
-                                Refusal.conflict("The operator already has a second factor. Reset it first.");
-                            case FULL -> new Refusal(ProblemKind.FULL, "Too many enrolments are pending.");
-                        };
-                });
+    private static ActionResult done(boolean hasChanged, String changed, String unchanged) {
+        return new ActionResult(hasChanged, hasChanged ? changed : unchanged);
     }
 
     private ActionResult forOperator(

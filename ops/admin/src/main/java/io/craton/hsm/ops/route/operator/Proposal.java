@@ -78,7 +78,6 @@ record Proposal(NodeAccess node, CertificateDuties duties, ApiCall<?> call) {
     boolean concernsAnotherOperator() {
         Optional<OperatorId> subject = switch (call.request()) {
             case OperatorResource.Subject it -> OperatorId.of(it.provider(), it.name());
-            case OperatorResource.Allowance it -> OperatorId.of(it.provider(), it.name());
             case Object _ -> Optional.empty();
         };
         return subject.filter(call.caller().id()::equals).isEmpty();

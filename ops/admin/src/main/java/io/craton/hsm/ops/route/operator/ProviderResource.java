@@ -1,6 +1,8 @@
 package io.craton.hsm.ops.route.operator;
 
 import io.craton.hsm.auth.ProviderCheck.Result;
+import io.craton.hsm.auth.RoleMapping;
+import io.craton.hsm.auth.UserDirectory;
 import io.craton.hsm.auth.settings.Assignee;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.settings.ProviderDefinition;
@@ -12,13 +14,14 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.CertificatesPem;
-import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.config.NodeConfiguration.Admin;
 import io.craton.hsm.ops.config.NodeConfiguration.Operators;
 import io.craton.hsm.ops.operators.CertificateProvider;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
+import io.craton.hsm.ops.operators.OperatorSignInService;
+import io.craton.hsm.ops.operators.OperatorSignInService.PasswordProvider;
 import io.craton.hsm.ops.operators.ProviderClient;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
@@ -37,6 +40,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Lists, tests and changes the sign-in providers. No response contains a secret. */
 public final class ProviderResource {
@@ -54,8 +58,14 @@ public final class ProviderResource {
 
     record Group(String group, List<String> roles) {}
 
-    /** @param words the result, in one or two sentences */
-    record Check(boolean ok, String words) {}
+    /** @param user the sign-in name of a person to look up in an LDAP directory */
+    record TestRequest(@Nullable String user) implements OnRecord {}
+
+    /**
+     * @param words the result, in one or two sentences
+     * @param groups those of the user, if the test was for one
+     */
+    record Check(boolean ok, String words, List<Group> groups) {}
 
     record Removal(String provider) implements OnRecord {}
 
@@ -74,7 +84,7 @@ public final class ProviderResource {
                 settings.change(AdminOperation.PROVIDER_SET, ProviderSettings.class, this::set);
         return List.of(
                 settings.read(AdminOperation.PROVIDER_LIST, Providers.class, this::list),
-                new Route<>(AdminOperation.PROVIDER_TEST, Nothing.class, Check.class, this::test),
+                new Route<>(AdminOperation.PROVIDER_TEST, TestRequest.class, Check.class, this::test),
                 new Route<>(
                         AdminOperation.PROVIDER_TEST_SETTINGS, ProviderSettings.class, Check.class, this::testSettings),
                 set.handledBy(call -> {
@@ -226,8 +236,12 @@ public final class ProviderResource {
         });
     }
 
-    private Check test(ApiCall<Nothing> call) {
+    private Check test(ApiCall<TestRequest> call) {
         String provider = call.parameter("provider");
+        String user = call.request().user();
+        if (user != null) {
+            return OptionalServices.ofSignIn(node, signIn -> testUser(signIn, provider, user));
+        }
         if (provider.equals(CertificateProvider.NAME) && operators().isPresent()) {
             return answer(new CertificateCheck(operators().get(), TimeOfDay.CLOCK).check());
         }
@@ -238,7 +252,18 @@ public final class ProviderResource {
         }
     }
 
+    private static Check testUser(OperatorSignInService signIn, String provider, String user) {
+        if (signIn.directory(provider).orElse(null)
+                instanceof PasswordProvider(UserDirectory directory, RoleMapping mapping)) {
+            return UserCheck.of(directory, mapping, user);
+        }
+        throw new Refusal(
+                ProblemKind.NOT_FOUND,
+                "There is no LDAP directory with this name, and other providers cannot be asked about a user."
+                        + " If a user has no role, the node logs their groups when they try to sign in.");
+    }
+
     private static Check answer(Result result) {
-        return new Check(result.works(), result.words());
+        return new Check(result.works(), result.words(), List.of());
     }
 }

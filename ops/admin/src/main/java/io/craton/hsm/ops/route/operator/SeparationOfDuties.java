@@ -29,7 +29,6 @@ final class SeparationOfDuties {
             AdminOperation.PROVIDER_REMOVE,
             AdminOperation.OPERATOR_CERTIFICATE_CREATE,
             AdminOperation.OPERATOR_CERTIFICATE_REVOKE,
-            AdminOperation.OPERATOR_ALLOW_ENROLMENT,
             AdminOperation.OPERATOR_RESET_SECOND_FACTOR,
             AdminOperation.SIGN_IN_POLICY_SET,
             AdminOperation.APPROVAL_RULE_SET);

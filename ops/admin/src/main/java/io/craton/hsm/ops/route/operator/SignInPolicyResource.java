@@ -1,10 +1,8 @@
 package io.craton.hsm.ops.route.operator;
 
-import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.settings.SignInPolicy;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.config.ApiSettings;
 import io.craton.hsm.ops.route.ApiCall;
@@ -41,11 +39,9 @@ public final class SignInPolicyResource {
             @Nullable String certificateSecondFactor)
             implements OnRecord {}
 
-    private final NodeAccess node;
     private final SettingsRoutes settings;
 
     public SignInPolicyResource(NodeAccess node) {
-        this.node = node;
         this.settings = new SettingsRoutes(node);
     }
 
@@ -79,7 +75,6 @@ public final class SignInPolicyResource {
                     String.join(",", SettingsRoutes.labels(ApiSettings.roles(change.secondFactorRoles()))));
         }
         OperatorSettings next = now.with(ApiSettings.policy(values));
-        refuseLockOut(next.policy(), call.caller());
         PolicyView view = view(next);
         String words = "sessions end after " + view.idleMinutes() + " minutes without use or " + view.absoluteMinutes()
                 + " minutes in total; a one-time code is required for " + String.join(", ", view.secondFactorRoles())
@@ -88,19 +83,5 @@ public final class SignInPolicyResource {
                 next,
                 ChangeSummary.of("Change the sign-in policy: " + words),
                 "Sign-in policy changed: " + words + ".");
-    }
-
-    private void refuseLockOut(SignInPolicy policy, Operator caller) {
-        if (caller.secondFactor() == Operator.SecondFactorUse.NOT_REQUIRED
-                && policy.secondFactorOf(caller.id().provider()).requires(caller.roles())
-                && node.operators()
-                        .map(signIn -> signIn.register().find(caller.id()))
-                        .filter(entry -> entry.secondFactor()
-                                || entry.mayEnrolUntilMillis().isPresent())
-                        .isEmpty()) {
-            throw Refusal.conflict(
-                    "You would need a one-time code, but you have no second factor and may not enrol one."
-                            + " Allow your enrolment first.");
-        }
     }
 }

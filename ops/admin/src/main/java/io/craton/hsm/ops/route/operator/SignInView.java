@@ -60,17 +60,20 @@ record SignInView(
                 switch (refusal.reason()) {
                     case PENDING -> new SignInView("waiting", null, null, null);
                     case ASKED_TOO_OFTEN -> new SignInView("slow-down", null, null, null);
-                    case WRONG_CREDENTIALS,
-                            UNKNOWN_NAME,
-                            MALFORMED,
-                            ACCOUNT_UNUSABLE,
-                            CERTIFICATE_REFUSED,
+                    case WRONG_CREDENTIALS, UNKNOWN_NAME, MALFORMED, ACCOUNT_UNUSABLE, CERTIFICATE_REFUSED, REFERRAL ->
+                        throw new Refusal(ProblemKind.NOT_SIGNED_IN, refusal.message());
+                    // Not 401, whose message some HTTP clients discard. That of the command line is one of them.
+                    case WRONG_CODE,
+                            NOT_PENDING,
+                            PASSWORD_EXPIRED,
+                            GROUPS_UNREADABLE,
                             TOKEN_REFUSED,
-                            REFERRAL,
                             NO_ROLE,
-                            LOCKED_OUT,
-                            NO_SECOND_FACTOR,
-                            PROVIDER_UNAVAILABLE -> throw new Refusal(ProblemKind.NOT_SIGNED_IN, refusal.message());
+                            NO_SECOND_FACTOR -> throw new Refusal(ProblemKind.NOT_ALLOWED, refusal.message());
+                    case UNKNOWN_PROVIDER -> throw new Refusal(ProblemKind.NOT_FOUND, refusal.message());
+                    case LOCKED_OUT -> throw new Refusal(ProblemKind.TOO_MANY_ATTEMPTS, refusal.message());
+                    case PROVIDER_UNAVAILABLE, NOT_RECORDED ->
+                        throw new Refusal(ProblemKind.UNAVAILABLE, refusal.message());
                 };
         };
     }
@@ -81,7 +84,7 @@ record SignInView(
         }
     }
 
-    /** The response is the same for every reason, so that it reveals nothing. */
+    /** For a request without a usable certificate or pending token. */
     static Refusal refused() {
         return new Refusal(ProblemKind.NOT_SIGNED_IN, SignInRefusal.MESSAGE);
     }

@@ -27,7 +27,6 @@ import io.craton.hsm.ops.route.OperatorEntry;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.operator.OperatorResource.ActionResult;
-import io.craton.hsm.ops.route.operator.OperatorResource.Allowance;
 import io.craton.hsm.ops.route.operator.OperatorResource.Operators;
 import io.craton.hsm.ops.route.operator.OperatorResource.PageRequest;
 import io.craton.hsm.ops.route.operator.OperatorResource.Subject;
@@ -127,23 +126,11 @@ class OperatorResourceTest {
     }
 
     @Test
-    void allowsAnEnrolmentWithinItsBounds() {
-        assertThat(value(allow(1), ActionResult.class).words()).startsWith("The operator may enrol until 20");
-        assertThat(value(allow(168), ActionResult.class).changed()).isTrue();
-        assertThat(value(allow(null), ActionResult.class).changed()).isTrue();
-        assertThat(list(null, null).operators().getFirst().mayEnrolUntil()).isNotNull();
-        assertRefused(allow(0), 400, null);
-        assertRefused(allow(169), 400, null);
-    }
-
-    @Test
-    void resetsASecondFactorBeforeTheNextIsAllowed() {
+    void resetsASecondFactor() {
         enrol();
         assertThat(list(null, null).operators().getFirst().secondFactor()).isTrue();
-        assertRefused(allow(1), 409, null);
         assertThat(act("reset-second-factor").changed()).isTrue();
         assertThat(list(null, null).operators()).isEmpty();
-        assertThat(value(allow(1), ActionResult.class).changed()).isTrue();
     }
 
     @Test
@@ -168,7 +155,10 @@ class OperatorResourceTest {
                 .isEqualTo("The request failed: " + LocalOperators.CAUSE + ".");
         assertRefused(call("GET", "", new PageRequest(null, null)), 503, null);
         assertRefused(call("POST", "/end-sessions", new Subject("ldap", "anne")), 503, null);
-        assertRefused(call("POST", "/providers/{provider}/test", new Nothing(), "provider", "local"), 503, null);
+        assertRefused(
+                call("POST", "/providers/{provider}/test", new ProviderResource.TestRequest(null), "provider", "local"),
+                503,
+                null);
     }
 
     @Test
@@ -176,11 +166,24 @@ class OperatorResourceTest {
         Providers found = value(call("GET", "/providers", new Nothing()), Providers.class);
         assertThat(found.providers().getLast().groups().getFirst().roles())
                 .containsExactly("security-officer", "cluster-admin");
-        Check check =
-                value(call("POST", "/providers/{provider}/test", new Nothing(), "provider", "local"), Check.class);
+        Check check = value(
+                call("POST", "/providers/{provider}/test", new ProviderResource.TestRequest(null), "provider", "local"),
+                Check.class);
         assertThat(check.ok()).isFalse();
         assertThat(check.words()).isEqualTo("There is no break-glass account.");
-        assertRefused(call("POST", "/providers/{provider}/test", new Nothing(), "provider", "none"), 404, null);
+        assertRefused(
+                call("POST", "/providers/{provider}/test", new ProviderResource.TestRequest(null), "provider", "none"),
+                404,
+                null);
+        assertRefused(
+                call(
+                        "POST",
+                        "/providers/{provider}/test",
+                        new ProviderResource.TestRequest("anne"),
+                        "provider",
+                        "local"),
+                404,
+                null);
     }
 
     private Octets signIn(OperatorId id) {
@@ -199,7 +202,6 @@ class OperatorResourceTest {
         long now = System.currentTimeMillis();
         Octets pending = token();
         for (SignInCommand step : List.of(
-                new SignInCommand.AllowEnrolment(now, ANNE, now + 60_000),
                 new SignInCommand.StartSignIn(now, pending, ANNE, Set.of(Role.OPERATOR), "192.0.2.7", Optional.empty()),
                 new SignInCommand.PrepareEnrolment(now, pending, Octets.wrap(new byte[] {1})),
                 new SignInCommand.FinishSignIn(now, pending, 1, token(), SessionTerms.DEFAULT))) {
@@ -219,10 +221,6 @@ class OperatorResourceTest {
 
     private ActionResult act(String act) {
         return value(call("POST", "/" + act, new Subject("ldap", "anne")), ActionResult.class);
-    }
-
-    private RouteResult<?> allow(@Nullable Integer hours) {
-        return call("POST", "/allow-enrolment", new Allowance("ldap", "anne", hours));
     }
 
     private RouteResult<?> call(String method, String path, Record request, String... variables) {

@@ -3,7 +3,6 @@ package io.craton.hsm.ops.route.operator;
 import static io.craton.hsm.core.admin.AdminOperation.APPROVAL_LIST;
 import static io.craton.hsm.core.admin.AdminOperation.APPROVAL_RULE_LIST;
 import static io.craton.hsm.core.admin.AdminOperation.APPROVAL_RULE_SET;
-import static io.craton.hsm.core.admin.AdminOperation.OPERATOR_ALLOW_ENROLMENT;
 import static io.craton.hsm.core.admin.AdminOperation.PROVIDER_LIST;
 import static io.craton.hsm.core.admin.AdminOperation.PROVIDER_REMOVE;
 import static io.craton.hsm.core.admin.AdminOperation.PROVIDER_SET;
@@ -227,7 +226,6 @@ class OperatorSettingsTest {
         refused(node.post(olga(), ROLE_GRANT, roles("name", "puppet", "approver")), 202, "1 more");
         refused(node.post(anne(), ROLE_GRANT, roles("name", "puppet", "security-officer")), 202, "1 more");
         refused(node.post(olga(), AdminOperation.OPERATOR_RESET_SECOND_FACTOR, bob), 202, "1 more");
-        refused(node.post(olga(), OPERATOR_ALLOW_ENROLMENT, bob), 202, "1 more");
         refused(node.post(olga(), SIGN_IN_POLICY_SET, "{'secondFactorRoles':['auditor']}"), 202, "1 more");
         done(node.post(olga(), SIGN_IN_POLICY_SET, "{'idleMinutes':20}"));
     }
@@ -386,11 +384,6 @@ class OperatorSettingsTest {
                 node.post(olga(), ROLE_REVOKE, roles("group", "ou=officers", "security-officer")),
                 409,
                 "No security officer");
-
-        String strict = "{'certificateSecondFactor':'required'}";
-        refused(node.post(olga(), SIGN_IN_POLICY_SET, strict), 409, "no second factor");
-        done(node.post(olga(), OPERATOR_ALLOW_ENROLMENT, "{'provider':'certificate','name':'olga'}"));
-        done(node.post(olga(), SIGN_IN_POLICY_SET, strict));
     }
 
     @Test

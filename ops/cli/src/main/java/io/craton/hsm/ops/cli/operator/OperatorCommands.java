@@ -10,10 +10,8 @@ import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.Paging;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.program.ExitCode;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code operator} commands: operators, their sign-ins and identity providers. */
@@ -23,7 +21,6 @@ import picocli.CommandLine.Parameters;
         subcommands = {
             OperatorCommands.List.class,
             OperatorCommands.Unlock.class,
-            OperatorCommands.AllowEnrolment.class,
             OperatorCommands.ResetSecondFactor.class,
             OperatorCommands.EndSessions.class,
             RoleCommands.Roles.class,
@@ -78,17 +75,8 @@ public final class OperatorCommands {
                     session.path("openedAt").asText(),
                     session.path("lastUsed").asText(),
                     operator.path("lockedUntil").asText(),
-                    secondFactor(operator),
+                    operator.path("secondFactor").asBoolean() ? "enrolled" : "",
                     ClusterText.joined(operator.path("roles")));
-        }
-
-        private static String secondFactor(JsonNode operator) {
-            if (operator.path("secondFactor").asBoolean()) {
-                return "enrolled";
-            }
-            return operator.hasNonNull("mayEnrolUntil")
-                    ? "may enrol until " + operator.path("mayEnrolUntil").asText()
-                    : "";
         }
     }
 
@@ -104,14 +92,7 @@ public final class OperatorCommands {
         private String name = "";
 
         final int act(AdminOperation operation) throws CliException {
-            return act(operation, null);
-        }
-
-        final int act(AdminOperation operation, @Nullable Integer hours) throws CliException {
             try (RequestBody body = new RequestBody().put("provider", provider).put("name", name)) {
-                if (hours != null) {
-                    body.put("hours", hours);
-                }
                 JsonNode done = client().send(operation, body);
                 return done(
                         done, provider + ":" + name + ": " + done.path("words").asText());
@@ -131,25 +112,9 @@ public final class OperatorCommands {
     }
 
     @Command(
-            name = "allow-enrolment",
-            description = "Allow an operator without a second factor to enrol one at the next sign-in.")
-    static final class AllowEnrolment extends Act {
-        @Option(
-                names = "--hours",
-                paramLabel = "N",
-                description = "Hours during which the operator may enrol, 1 to 168 (default: 24).")
-        private @Nullable Integer hours;
-
-        @Override
-        public Integer call() throws CliException {
-            return act(AdminOperation.OPERATOR_ALLOW_ENROLMENT, hours);
-        }
-    }
-
-    @Command(
             name = "reset-second-factor",
-            description = "Delete an operator's second factor and end their sessions. Use allow-enrolment to let"
-                    + " them enrol a new one.")
+            description = "Delete an operator's second factor and end their sessions. They enrol a new one at"
+                    + " their next sign-in.")
     static final class ResetSecondFactor extends Act {
         @Mixin
         private Confirmation confirmation = new Confirmation();

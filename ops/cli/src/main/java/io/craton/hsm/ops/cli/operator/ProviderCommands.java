@@ -7,6 +7,7 @@ import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TlsFilesException;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
+import io.craton.hsm.ops.cli.client.PlainText;
 import io.craton.hsm.ops.cli.client.RequestBody;
 import io.craton.hsm.ops.cli.command.AdminCommand;
 import io.craton.hsm.ops.cli.command.ClusterText;
@@ -73,7 +74,8 @@ final class ProviderCommands {
                 names = "--secret-file",
                 paramLabel = "FILE",
                 description =
-                        "Read the password of the service account or the client secret from FILE, - (standard input) or fd:N. For a new provider, you are prompted if it is omitted.")
+                        "Read the password of the service account or the client secret from FILE, - (standard input)"
+                                + " or fd:N. For a new provider, you are prompted if it is omitted.")
         private @Nullable String secretFile;
 
         @Option(names = "--dry-run", description = "Test the connection with these settings, and do not save them.")
@@ -204,7 +206,9 @@ final class ProviderCommands {
         @Option(
                 names = "--member-attribute",
                 paramLabel = "NAME",
-                description = "The attribute with the members of a group (default: member).")
+                description =
+                        "The attribute with the members of a group: member (default), uniqueMember, or memberUid for"
+                                + " posixGroup.")
         void memberAttribute(String value) {
             fields.put("memberAttribute", value);
         }
@@ -389,12 +393,30 @@ final class ProviderCommands {
         @Parameters(paramLabel = "NAME", description = "Provider name, as shown by 'operator provider list'.")
         private String provider = "";
 
+        @Option(
+                names = "--user",
+                paramLabel = "NAME",
+                description =
+                        "Show the groups and roles of this user of an LDAP directory. Fails if they cannot sign in.")
+        private @Nullable String user;
+
         @Override
         public Integer call() throws CliException {
             progress("Testing " + provider + "...");
-            JsonNode found = client().call(AdminOperation.PROVIDER_TEST, provider);
-            done(found, provider + ": " + found.path("words").asText());
-            return found.path("ok").asBoolean() ? ExitCode.OK : ExitCode.FAILED;
+            try (RequestBody body = new RequestBody()) {
+                JsonNode found = client().send(
+                                AdminOperation.PROVIDER_TEST, user == null ? body : body.put("user", user), provider);
+                String words =
+                        PlainText.of(provider + ": " + found.path("words").asText());
+                print(found, () -> words + System.lineSeparator() + groups(found.path("groups")));
+                return found.path("ok").asBoolean() ? ExitCode.OK : ExitCode.FAILED;
+            }
+        }
+
+        private static String groups(JsonNode groups) {
+            TextTable table = new TextTable("GROUP", "ROLES");
+            groups.forEach(it -> table.row(it.path("group").asText(), ClusterText.joined(it.path("roles"))));
+            return groups.isEmpty() ? "" : table.toString();
         }
     }
 }

@@ -1,0 +1,43 @@
+package io.craton.hsm.ops.route.operator;
+
+import io.craton.hsm.auth.Authenticator.Identification;
+import io.craton.hsm.auth.Identity;
+import io.craton.hsm.auth.RoleMapping;
+import io.craton.hsm.auth.SignInRefusal;
+import io.craton.hsm.auth.UserDirectory;
+import io.craton.hsm.core.Wording;
+import io.craton.hsm.ops.route.operator.ProviderResource.Check;
+import io.craton.hsm.ops.route.operator.ProviderResource.Group;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** Tests a directory with one person: which groups it reports for them, and which roles a sign-in would give them. */
+final class UserCheck {
+    private UserCheck() {}
+
+    static Check of(UserDirectory directory, RoleMapping mapping, String name) {
+        return switch (directory.lookUp(name)) {
+            case Identification.Refused(SignInRefusal why) ->
+                new Check(
+                        false,
+                        "This user cannot sign in ("
+                                + why.reason().name().toLowerCase(Locale.ROOT).replace('_', ' ') + "): " + why.detail(),
+                        List.of());
+            case Identification.Identified(Identity identity) -> of(identity, mapping);
+        };
+    }
+
+    private static Check of(Identity identity, RoleMapping mapping) {
+        List<String> roles = SettingsRoutes.labels(mapping.rolesOf(identity));
+        List<Group> groups = identity.groups().stream()
+                .sorted()
+                .map(it -> new Group(SignInRefusal.printable(it), SettingsRoutes.labels(mapping.rolesOf(Set.of(it)))))
+                .toList();
+        String words = identity.id().name() + " is in " + Wording.count(groups.size(), "group")
+                + (roles.isEmpty()
+                        ? " and has no role, so cannot sign in."
+                        : " and has these roles: " + String.join(", ", roles) + ".");
+        return new Check(!roles.isEmpty(), words, groups);
+    }
+}

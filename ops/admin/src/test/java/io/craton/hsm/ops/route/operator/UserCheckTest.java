@@ -1,0 +1,41 @@
+package io.craton.hsm.ops.route.operator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.craton.hsm.auth.MemoryDirectory;
+import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.RoleMapping;
+import io.craton.hsm.ops.route.operator.ProviderResource.Check;
+import io.craton.hsm.ops.route.operator.ProviderResource.Group;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class UserCheckTest {
+    private static final RoleMapping MAPPING =
+            new RoleMapping(Map.of("audit", Set.of(Role.AUDITOR)), Map.of("anne", Set.of(Role.APPROVER)));
+
+    private final MemoryDirectory directory =
+            new MemoryDirectory(Map.of("anne", Set.of("staff", "audit"), "bert", Set.of("staff")));
+
+    @Test
+    void showsTheGroupsOfAUserAndTheRolesOfTheirGroupsAndName() {
+        assertThat(UserCheck.of(directory, MAPPING, "ANNE"))
+                .isEqualTo(new Check(
+                        true,
+                        "anne is in 2 groups and has these roles: auditor, approver.",
+                        List.of(new Group("audit", List.of("auditor")), new Group("staff", List.of()))));
+    }
+
+    @Test
+    void failsForAUserWhoCannotSignIn() {
+        assertThat(UserCheck.of(directory, MAPPING, "bert"))
+                .isEqualTo(new Check(
+                        false,
+                        "bert is in 1 group and has no role, so cannot sign in.",
+                        List.of(new Group("staff", List.of()))));
+        assertThat(UserCheck.of(directory, MAPPING, "carl"))
+                .isEqualTo(new Check(false, "This user cannot sign in (unknown name): 0 entries", List.of()));
+    }
+}
