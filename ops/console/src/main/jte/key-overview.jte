@@ -52,6 +52,9 @@
   @endif
   @template.ui.fact(name = "Kept in", value = shown.details().keptIn())
   @template.ui.fact(name = "Protection", value = String.join(" ", shown.details().protection()))
+  @if(shown.details().owner() != null)
+    @template.ui.fact(name = "Owner", value = shown.details().owner())
+  @endif
   @if(!key.id().isEmpty())
     @template.ui.fact(name = "ID", content = @`@template.ui.code(value = key.id(), what = "the ID", shown = Format.shortened(key.id()))`)
   @endif

@@ -5,10 +5,10 @@ import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The grants and rate limits of an application. Grants add up, and nothing else is permitted. Immutable. */
@@ -18,16 +18,27 @@ public final class AccessPolicy {
     /** The policy of a new or revoked application. */
     public static final AccessPolicy NONE = new AccessPolicy(List.of(), Rates.UNLIMITED);
 
+    /** Everything on shared objects. */
     public static final AccessPolicy UNRESTRICTED = unrestricted(SlotSet.ALL);
+
+    /** An operator looks after the objects of owners, but never signs or encrypts with one. */
+    public static final AccessPolicy OPERATOR = new AccessPolicy(
+            List.of(
+                    Grant.everything(SlotSet.ALL),
+                    Grant.ofAllOwners(Right.EXPORT, Right.CREATE, Right.DESTROY, Right.LIFECYCLE)),
+            Rates.UNLIMITED);
 
     private final List<Grant> grants;
     private final Rates rates;
     private final SlotSet slots;
 
-    /** The slots in which every object is granted, whatever the operation. */
+    /** The slots in which every shared object is granted, whatever the operation. */
     private final SlotSet openSlots;
 
-    /** The slots in which every operation is granted on every object. */
+    /** The slots in which the objects of every owner are granted, whatever the operation. */
+    private final SlotSet slotsOfAllOwners;
+
+    /** The slots in which every operation is granted on every shared object. */
     private final SlotSet unrestrictedSlots;
 
     /** @throws IllegalArgumentException if there are more than {@link #MAX_GRANTS} different grants */
@@ -49,10 +60,18 @@ public final class AccessPolicy {
             every = every.and(granted);
         }
         this.openSlots = any;
+        this.slotsOfAllOwners = grants.stream()
+                .filter(AccessPolicy::isForAllOwners)
+                .map(Grant::slots)
+                .reduce(SlotSet.NONE, SlotSet::or);
         this.unrestrictedSlots = every;
     }
 
-    /** All operations on all objects of these slots, without a rate limit. */
+    private static boolean isForAllOwners(Grant grant) {
+        return grant.keys().equals(List.of(KeyCondition.ANY_OWNER));
+    }
+
+    /** All operations on all shared objects of these slots, without a rate limit. */
     public static AccessPolicy unrestricted(SlotSet slots) {
         return slots.isEmpty() ? NONE : new AccessPolicy(List.of(Grant.everything(slots)), Rates.UNLIMITED);
     }
@@ -88,17 +107,21 @@ public final class AccessPolicy {
 
     /** Whether no object of the slot is hidden. */
     public boolean seesAllObjects(SlotId slot) {
+        return openSlots.has(slot) && slotsOfAllOwners.has(slot);
+    }
+
+    public boolean seesAllSharedObjects(SlotId slot) {
         return openSlots.has(slot);
     }
 
-    /** Whether this policy refuses nothing at all. */
-    public boolean isUnrestricted() {
-        return unrestrictedSlots.isAll() && rates.isUnlimited();
+    /** Whether a grant in the slot is for the objects of an owner. */
+    public boolean namesOwner(SlotId slot) {
+        return grants.stream().anyMatch(grant -> grant.covers(slot) && grant.namesOwner());
     }
 
-    /** Whether the grants refuse nothing in the slot. */
-    public boolean isUnrestricted(SlotId slot) {
-        return unrestrictedSlots.has(slot);
+    /** Whether this policy refuses no slot, no operation on a shared object, and no rate. */
+    public boolean isUnrestricted() {
+        return unrestrictedSlots.isAll() && rates.isUnlimited();
     }
 
     /** Whether a grant permits the operation on a token object. */
@@ -114,24 +137,27 @@ public final class AccessPolicy {
 
     /** The owner that the first grant to create objects names, if one does. */
     public Optional<AttributeValue> ownerOfNewObjects(SlotId slot) {
-        return ownersToCreate(slot)
-                .filter(it -> !it.isPrefix())
+        return grants.stream()
+                .filter(grant -> grant.rights().contains(Right.CREATE) && grant.covers(slot))
+                .flatMap(grant -> grant.keys().stream())
+                .filter(condition -> condition.type() == AttributeType.VENDOR_OWNER && !condition.isPrefix())
                 .map(KeyCondition::value)
                 .findFirst();
     }
 
-    /** Whether a new object may have its owner. A grant by label must not let an application plant keys on another. */
-    public boolean permitsOwner(SlotId slot, Attributes object) {
-        return !object.has(AttributeType.VENDOR_OWNER)
-                || permitsAll(Right.CREATE, slot)
-                || ownersToCreate(slot).anyMatch(it -> it.matches(object));
-    }
-
-    private Stream<KeyCondition> ownersToCreate(SlotId slot) {
-        return grants.stream()
-                .filter(grant -> grant.rights().contains(Right.CREATE) && grant.covers(slot))
-                .flatMap(grant -> grant.keys().stream())
-                .filter(condition -> condition.type() == AttributeType.VENDOR_OWNER);
+    /**
+     * Whether a shared object of this application is planted on another one, whose grant selects it by a label or ID.
+     * That name is this application's to give only if it may create all keys, or keys with that name.
+     */
+    public boolean plantsOn(Grant foreign, SlotId slot, Attributes object) {
+        if (!Owner.isShared(object) || !foreign.selects(slot, object)) {
+            return false;
+        }
+        Set<AttributeType> names = foreign.names();
+        return !names.isEmpty()
+                && grants.stream()
+                        .filter(own -> own.rights().contains(Right.CREATE) && own.selects(slot, object))
+                        .noneMatch(own -> own.keys().isEmpty() || !Collections.disjoint(own.names(), names));
     }
 
     /** Whether a grant permits at least one of the operations on a token object. */
@@ -139,8 +165,15 @@ public final class AccessPolicy {
         return rights.stream().anyMatch(right -> permits(right, slot, object));
     }
 
-    /** Whether a grant permits the operation on every object of the slot. */
+    /** Whether the grants permit the operation on every object of the slot, whoever owns it. */
     public boolean permitsAll(Right right, SlotId slot) {
+        return permitsAllShared(right, slot)
+                && grants.stream()
+                        .anyMatch(
+                                grant -> isForAllOwners(grant) && grant.rights().contains(right) && grant.covers(slot));
+    }
+
+    public boolean permitsAllShared(Right right, SlotId slot) {
         return grants.stream()
                 .anyMatch(grant -> grant.keys().isEmpty() && grant.rights().contains(right) && grant.covers(slot));
     }

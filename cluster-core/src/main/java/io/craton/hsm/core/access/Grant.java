@@ -10,11 +10,12 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 
 /**
  * Permits operations on the token objects of some slots. Grants with the same meaning are equal.
  *
- * @param keys the conditions that an object must all meet; empty for all objects
+ * @param keys the conditions that an object must all meet; empty for all shared objects
  */
 public record Grant(SlotSet slots, List<KeyCondition> keys, Set<Right> rights) {
     public static final int MAX_CONDITIONS = 8;
@@ -37,7 +38,12 @@ public record Grant(SlotSet slots, List<KeyCondition> keys, Set<Right> rights) {
         rights = Collections.unmodifiableSet(EnumSet.copyOf(rights));
     }
 
-    /** All operations on all objects of these slots. */
+    /** The operations on the objects of every owner in all slots. */
+    public static Grant ofAllOwners(Right... rights) {
+        return new Grant(SlotSet.ALL, List.of(KeyCondition.ANY_OWNER), Set.of(rights));
+    }
+
+    /** All operations on all shared objects of these slots. */
     public static Grant everything(SlotSet slots) {
         return new Grant(slots, List.of(), EnumSet.allOf(Right.class));
     }
@@ -83,23 +89,36 @@ public record Grant(SlotSet slots, List<KeyCondition> keys, Set<Right> rights) {
     }
 
     /**
-     * Whether this grant applies to a token object. An owner chooses its names freely, and could plant keys under the prefix
-     * of another application. A prefix therefore selects an object with an owner only if the grant names an owner too.
+     * Whether this grant applies to a token object. It applies to an object with an {@link Owner} only if it names the
+     * owner, so that no tenant can plant an object on others by choosing its name.
      */
     public boolean selects(SlotId slot, Attributes object) {
-        if (!covers(slot)) {
+        if (!covers(slot) || !(Owner.isShared(object) || namesOwner())) {
             return false;
         }
         for (int i = 0; i < keys.size(); i++) {
-            if (!keys.get(i).matches(object) || (keys.get(i).isPrefix() && hasUnnamedOwner(object))) {
+            if (!keys.get(i).matches(object)) {
                 return false;
             }
         }
         return true;
     }
 
-    private boolean hasUnnamedOwner(Attributes object) {
-        return object.has(AttributeType.VENDOR_OWNER)
-                && keys.stream().noneMatch(it -> it.type() == AttributeType.VENDOR_OWNER);
+    /** The names by which it selects: the label, the ID, both or neither. */
+    Set<AttributeType> names() {
+        return keys.stream()
+                .filter(KeyCondition::isName)
+                .map(KeyCondition::type)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Whether it is a mistake if no key matches: it selects some keys, and does not allow creating them. */
+    public boolean expectsKey() {
+        return !keys.isEmpty() && !rights.contains(Right.CREATE);
+    }
+
+    /** Whether it is for the objects of owners. Otherwise it is for shared objects. */
+    public boolean namesOwner() {
+        return keys.stream().anyMatch(it -> it.type() == AttributeType.VENDOR_OWNER);
     }
 }

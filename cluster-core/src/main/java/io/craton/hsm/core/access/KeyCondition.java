@@ -26,6 +26,10 @@ import org.jspecify.annotations.Nullable;
 public record KeyCondition(AttributeType type, AttributeValue value, boolean isPrefix) {
     public static final int MAX_VALUE_BYTES = 256;
 
+    /** {@code owner=*}, the only prefix that may be empty. */
+    public static final KeyCondition ANY_OWNER =
+            new KeyCondition(AttributeType.VENDOR_OWNER, AttributeValue.of(Octets.EMPTY), true);
+
     public KeyCondition {
         if (isPrefix && !(value instanceof AttributeValue.Bytes)) {
             throw new IllegalArgumentException("only a byte string can have a prefix");
@@ -86,6 +90,11 @@ public record KeyCondition(AttributeType type, AttributeValue value, boolean isP
         return value.equals(actual);
     }
 
+    /** Whether it is on the label or the ID, by which programs look for their keys. */
+    public boolean isName() {
+        return type == AttributeType.LABEL || type == AttributeType.ID;
+    }
+
     /** The attribute, as {@link #parse} reads it. */
     public String name() {
         return nameOf(type);
@@ -98,6 +107,9 @@ public record KeyCondition(AttributeType type, AttributeValue value, boolean isP
 
     /** For example {@code label starting with "web-"}. */
     String describe() {
+        if (equals(ANY_OWNER)) {
+            return "any owner";
+        }
         String attribute = type == AttributeType.ID ? "ID" : name().replace('-', ' ');
         String shown = isText(type) ? '"' + plainValue() + '"' : plainValue();
         return attribute + (isPrefix ? " starting with " : " ") + shown;
@@ -121,6 +133,9 @@ public record KeyCondition(AttributeType type, AttributeValue value, boolean isP
     private static KeyCondition bytes(AttributeType type, String text) {
         boolean isPrefix = text.endsWith("*");
         String plain = isPrefix ? text.substring(0, text.length() - 1) : text;
+        if (type == AttributeType.VENDOR_OWNER && text.equals("*")) {
+            return ANY_OWNER;
+        }
         if (plain.isEmpty()) {
             throw new IllegalArgumentException(nameOf(type) + " needs a value; to grant all keys, use keys=all");
         }

@@ -41,9 +41,10 @@ public final class PartGrants {
         return keys.stream().anyMatch(key -> policy.permitsOneOf(rights, slot, key));
     }
 
-    /** Whether this is a certificate without an ID, as those of CAs are, in a slot where some key may be used. */
+    /** Whether this is a shared certificate without an ID, as those of CAs are, in a slot where some key may be used. */
     public static boolean isGrantedIssuer(AccessPolicy policy, SlotId slot, Attributes object) {
         return object.objectClass().orElse(null) == ObjectClass.CERTIFICATE
+                && Owner.isShared(object)
                 && object.bytes(AttributeType.ID).orElse(Octets.EMPTY).isEmpty()
                 && Right.USE.stream().anyMatch(right -> policy.permitsAny(right, slot));
     }

@@ -56,7 +56,7 @@ public sealed interface Principal {
     record Operator(Caller caller, Actor.Person person, String request) implements Principal {
         @Override
         public AccessPolicy policy() {
-            return AccessPolicy.UNRESTRICTED;
+            return AccessPolicy.OPERATOR;
         }
     }
 
@@ -65,7 +65,9 @@ public sealed interface Principal {
         ITSELF;
 
         private static final AccessPolicy POLICY = new AccessPolicy(
-                List.of(new Grant(SlotSet.ALL, List.of(), Set.of(Right.CREATE, Right.DESTROY, Right.LIFECYCLE))),
+                List.of(
+                        new Grant(SlotSet.ALL, List.of(), Set.of(Right.CREATE, Right.DESTROY, Right.LIFECYCLE)),
+                        Grant.ofAllOwners(Right.CREATE, Right.DESTROY, Right.LIFECYCLE)),
                 Rates.UNLIMITED);
 
         @Override

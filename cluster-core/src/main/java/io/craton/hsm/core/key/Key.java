@@ -1,6 +1,7 @@
 package io.craton.hsm.core.key;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Owner;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.lifecycle.KeyHold;
@@ -23,6 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 
 /**
  * A key as people think of it: a name and versions, each of which consists of PKCS#11 objects. Every token object
@@ -41,6 +43,9 @@ public record Key(
         Optional<ScheduledDeletion> deletion) {
     /** The parts of one version. A further public key or certificate is a key of its own. */
     public static final int MAX_PARTS = 16;
+
+    /** The {@link #origin} of a key that an operator has generated. */
+    public static final String GENERATED = "generated";
 
     /** A key has at most one staged and one current version. */
     public enum Stage {
@@ -182,6 +187,11 @@ public record Key(
             return totals.created().map(UserAndTime::user);
         }
 
+        /** The application that created the main part; empty for an operator or a node. */
+        public Optional<String> application() {
+            return creator().filter(it -> !it.isOperator()).map(KeyUser::name).filter(name -> !name.isEmpty());
+        }
+
         public boolean isOfOperator() {
             return creator().filter(KeyUser::isOperator).isPresent();
         }
@@ -276,6 +286,29 @@ public record Key(
     /** The main part of the current version, whose attributes describe the key. */
     public Part main() {
         return current().main();
+    }
+
+    /**
+     * Where its values come from: {@link #GENERATED}, {@code imported} if an operator has supplied one, or for example
+     * {@code application shop} if that has created the oldest version or supplied a later one. A generated version
+     * inherits its attributes, so it does not matter who has asked for it. Several origins are separated by commas.
+     */
+    public String origin() {
+        String origins = versions.stream()
+                .filter(it -> it.equals(versions.getFirst()) || !it.main().isGenerated())
+                .map(it -> it.application()
+                        .map(name -> "application " + name)
+                        .orElse(it.main().isGenerated() ? GENERATED : "imported"))
+                .filter(it -> !it.equals(GENERATED))
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return origins.isEmpty() ? GENERATED : origins;
+    }
+
+    /** The same for all parts and versions; empty for a shared key. */
+    public Optional<Owner> owner() {
+        return Owner.of(main().attributes());
     }
 
     public KeyConstraints constraints() {

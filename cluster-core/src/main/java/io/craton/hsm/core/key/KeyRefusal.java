@@ -16,7 +16,7 @@ public enum KeyRefusal implements Reason.WithFault {
     NOT_A_KEY("This needs a private, public or secret key."),
     NOT_DESTROYABLE("A part of the key is marked as not destroyable."),
     WRONG_CERTIFICATE("The certificate or public key belongs to another key."),
-    OTHER_KIND("A new version must have the class, key type and privacy of the current one."),
+    OTHER_KIND("A new version must have the class, key type, privacy and owner of the current one."),
     NO_LOGIN(
             Fault.USER_NOT_LOGGED_IN,
             "No application is logged in to the token, so its private keys cannot be read or created."),
@@ -27,10 +27,10 @@ public enum KeyRefusal implements Reason.WithFault {
     ALREADY_STAGED("The next version is staged. Complete that rotation, or destroy the staged version."),
     NOT_STAGED("The key has no staged version."),
     NO_CERTIFICATE("The staged version has no certificate yet. Import it, or force the completion (--force)."),
-    NOT_TRUSTED(
-            "The security officer has not marked the staged version as trusted. Have it marked, or force the completion (--force)."),
-    WRONG_STATE(
-            "The state of the key does not allow this. A suspended or pre-active key is not rotated, and a schedule rotates only active keys."),
+    NOT_TRUSTED("The security officer has not marked the staged version as trusted. Have it marked, or force the"
+            + " completion (--force)."),
+    WRONG_STATE("The state of the key does not allow this. A suspended or pre-active key is not rotated, and a schedule"
+            + " rotates only active keys."),
     LABEL_IN_USE("Another object has the label that a version would get, such as NAME.v1. Rename that object."),
     TOO_MANY_VERSIONS("The key has " + VersionLedger.MAX_VERSIONS + " versions. Destroy some old ones."),
     TOO_LARGE("The token is full, or the key has too many public keys and certificates."),
@@ -38,40 +38,50 @@ public enum KeyRefusal implements Reason.WithFault {
     NOT_DUE("The scheduled rotation or deletion is not due."),
     DELETION_HELD("The key was restored after its deletion was scheduled. Cancel the deletion, or schedule it again."),
     AMBIGUOUS_LABEL(
-            "The label of the key ends like the suffix of the staged version, which would confuse grants. Rename the key."),
+            "The label of the key ends like the suffix of the staged version, which would confuse grants. Rename the"
+                    + " key."),
     NO_LIMITS("The staged version lacks usage limits of the current one. Set them, or force the completion (--force)."),
     DISABLED("The key or secret is disabled. Enable it first."),
     DELETED("The key or secret is waiting for its deletion. Recover it, or cancel the deletion."),
     DEVICE_UNAVAILABLE(
             Fault.DEVICE_ERROR,
-            "The token's device does not answer, or does not have the key. Try again. If this continues, see 'craton-admin device list'."),
+            "The token's device does not answer, or does not have the key. Try again. If this continues, see"
+                    + " 'craton-admin device list'."),
     DISABLED_BY_OPERATOR("The key or secret is disabled by an operator. Only an operator can enable or destroy it."),
     SUSPENDED_BY_OPERATOR("The key or secret is suspended by an operator. Only an operator can change or destroy it."),
     DELETED_BY_OPERATOR("An operator has scheduled the deletion of the key. Only an operator can change that."),
     DELETION_PROTECTED(
-            "Deletion is not allowed for this key. An application can allow it in the key's configuration, and an operator with \"craton-admin key constraint remove --kind deletion-protection\"."),
+            "Deletion is not allowed for this key. An application can allow it in the key's configuration, and an"
+                    + " operator with \"craton-admin key constraint remove --kind deletion-protection\"."),
     IMPORT_ONLY("This imported key does not allow generated versions. Import the next version."),
     NOT_MODIFIABLE("The key or secret is not modifiable (CKA_MODIFIABLE)."),
     INVALID_MINIMUM(
             Fault.ARGUMENTS_BAD,
-            "A minimum version must be between 1 and the latest version, and the minimum encryption version must not be below the minimum decryption version."),
+            "A minimum version must be between 1 and the latest version, and the minimum encryption version must not"
+                    + " be below the minimum decryption version."),
     INVALID_PERIOD(Fault.ARGUMENTS_BAD, "A version must not expire before it starts."),
     TOO_MANY_TAGS(Fault.ARGUMENTS_BAD, KeyTags.LIMITS),
     DEVICE_COPY("In a device, a key can be copied only from a token object to a token object."),
     NO_DEVICE("The token does not keep its keys in a device."),
     CURRENT_VERSION(
-            "The current version cannot be destroyed while the key has other versions. Destroy the whole key, or the other versions first. Or rotate the key, or have an operator undo its last rotation, and then destroy this version."),
+            "The current version cannot be destroyed while the key has other versions. Destroy the whole key, or the"
+                    + " other versions first. Or rotate the key, or have an operator undo its last rotation, and then"
+                    + " destroy this version."),
     WAITING_PERIOD(
-            "The key or secret is in a waiting period before its deletion, which only an operator can shorten. Wait until it ends, or cancel the deletion."),
+            "The key or secret is in a waiting period before its deletion, which only an operator can shorten. Wait"
+                    + " until it ends, or cancel the deletion."),
     NOT_DELETED("The key or secret is not waiting for its deletion, so it cannot be purged."),
-    FIXED_VALUE(
-            "The key was created through the AWS API, whose clients expect that its public key or MAC key never changes. Create another key, or have an operator rotate this one."),
+    FIXED_VALUE("The key was created through the AWS API, whose clients expect that its public key or MAC key never"
+            + " changes. Create another key, or have an operator rotate this one."),
     NEEDS_STAGING(
-            "A new version would lack the certificate, the trust, the usage limits or a grant of the current one, and this interface cannot stage it. Have an operator rotate the key."),
+            "A new version would lack the certificate, the trust, the usage limits or a grant of the current one, and"
+                    + " this interface cannot stage it. Have an operator rotate the key."),
     NOT_UNDOABLE(
-            "A rotation can be undone only while the previous version of the key exists and is active. Rotate the key again instead."),
+            "A rotation can be undone only while the previous version of the key exists and is active. Rotate the key"
+                    + " again instead."),
     UNDO_CONSTRAINED(
-            "A constraint stops the previous version, or it permits operations that the current one does not. See 'craton-admin key show'."),
+            "A constraint stops the previous version, or it permits operations that the current one does not. See"
+                    + " 'craton-admin key show'."),
     UNDO_LOSES_LIMITS("The previous version lacks usage limits of the current one. Set them first."),
     RENAME_WHOLE_KEY(
             "This label names a key with several versions, or an AWS key. An operator can rename the whole key."),
@@ -82,7 +92,9 @@ public enum KeyRefusal implements Reason.WithFault {
     OPERATORS_ONLY("Only an operator can make this change."),
     NOT_RECOVERABLE("The deletion was scheduled through another interface. Cancel it there."),
     RESTRICTION_LOST(
-            "The key is disabled, suspended, deactivated or compromised, or has dates, permitted operations, usage limits or a scheduled deletion. An import would undo that. Lift the restriction, or schedule the deletion of the key.");
+            "The key is disabled, suspended, deactivated or compromised, or has dates, permitted operations, usage"
+                + " limits or a scheduled deletion. An import would undo that. Lift the restriction, or schedule the"
+                + " deletion of the key.");
 
     private final Fault fault;
     private final String text;

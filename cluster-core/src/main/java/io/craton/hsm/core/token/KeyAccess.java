@@ -1,6 +1,7 @@
 package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.Owner;
 import io.craton.hsm.core.access.PartGrants;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
@@ -45,9 +46,9 @@ record KeyAccess(TokenKeys keys, Requester by, AccessPolicy policy) {
         return isShownByLogin(object)
                 && (policy.seesAllObjects(state().slot())
                         || keys.part(object)
-                                .filter(it -> PartGrants.isVisible(
+                                .map(it -> PartGrants.isVisible(
                                         policy, state().slot(), it.attributes(), () -> holdersOf(object)))
-                                .isPresent());
+                                .orElseGet(() -> policy.seesAllSharedObjects(state().slot())));
     }
 
     private List<Attributes> holdersOf(ObjectHandle object) {
@@ -58,12 +59,24 @@ record KeyAccess(TokenKeys keys, Requester by, AccessPolicy policy) {
                 .toList();
     }
 
-    /** An object that is unreadable or destroyed needs a grant on all objects. */
+    /** An object that is unreadable or destroyed needs a grant on all keys. */
     boolean permits(Right right, ObjectHandle object) {
         return policy.permitsAll(right, state().slot())
                 || keys.part(object)
-                        .filter(it -> policy.permits(right, state().slot(), it.attributes()))
-                        .isPresent();
+                        .map(it -> policy.permits(right, state().slot(), it.attributes()))
+                        .orElseGet(() -> policy.permitsAllShared(right, state().slot()));
+    }
+
+    /**
+     * Why the requester may add no version, schedule or certificate to a key, although it has the right. An application
+     * has a right on the key of an owner only through a grant that names the owner, but an operator may have meant
+     * another key with that name.
+     */
+    Optional<Decision<TokenEvent>> ownerRefusal(ObjectHandle main) {
+        return keys.part(main)
+                .filter(_ -> by.user().isOperator())
+                .flatMap(it -> Owner.of(it.attributes()))
+                .map(Decision::<TokenEvent>refused);
     }
 
     /**

@@ -77,7 +77,9 @@ final class KeyDecisions {
             case KeyCommand.Apply it -> apply(it.change());
             case KeyCommand.AddVersion it -> rotation().add(it);
             case KeyCommand.ReplaceCertificates it ->
-                access.refusal(version(), Right.CREATE, Right.DESTROY).orElseGet(() -> replaceCertificates(it));
+                access.refusal(version(), Right.CREATE, Right.DESTROY)
+                        .or(() -> access.ownerRefusal(keys.mainOf(key)))
+                        .orElseGet(() -> replaceCertificates(it));
         };
     }
 

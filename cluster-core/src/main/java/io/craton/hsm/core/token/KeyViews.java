@@ -1,6 +1,7 @@
 package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Owner;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.DueKeys;
@@ -112,13 +113,16 @@ public final class KeyViews {
                 keys.having(AttributeType.LABEL, utf8(it.name())).map(Part::handle);
         };
         List<ObjectHandle> oldest = named.limit(TokenKeys.MAX_MATCHES + 1).toList();
-        List<ObjectHandle> found = oldest.stream()
-                .limit(TokenKeys.MAX_MATCHES)
-                .filter(access::sees)
-                .map(part -> selector instanceof KeySelector.WithHandle ? part : firstSeenWith(part))
-                .distinct()
-                .limit(2)
-                .toList();
+        List<ObjectHandle> found =
+                meant(oldest.stream()
+                                .limit(TokenKeys.MAX_MATCHES)
+                                .filter(access::sees)
+                                .toList())
+                        .stream()
+                        .map(part -> selector instanceof KeySelector.WithHandle ? part : firstSeenWith(part))
+                        .distinct()
+                        .limit(2)
+                        .toList();
         if (found.size() == 1) {
             return key(found.getFirst())
                     .<KeyQuestion.Answer>map(KeyQuestion.Found::new)
@@ -133,6 +137,17 @@ public final class KeyViews {
                 && !state.objects().isEmpty()
                 && !(selector instanceof KeySelector.WithHandle);
         return new KeyQuestion.Refused(mayBeLocked ? KeyRefusal.NO_LOGIN : KeyRefusal.NO_SUCH_KEY);
+    }
+
+    /** An operator sees the objects of all owners, whose names must not make that of a shared key ambiguous. */
+    private List<ObjectHandle> meant(List<ObjectHandle> namesakes) {
+        if (namesakes.size() < 2 || !access.by().user().isOperator()) {
+            return namesakes;
+        }
+        List<ObjectHandle> shared = namesakes.stream()
+                .filter(it -> keys.part(it).stream().allMatch(part -> Owner.isShared(part.attributes())))
+                .toList();
+        return shared.isEmpty() ? namesakes : shared;
     }
 
     private static Octets utf8(String text) {
@@ -474,7 +489,7 @@ public final class KeyViews {
     private KeyQuestion.Answer status(ObjectHandle key) {
         boolean isShown = state.object(key).isPresent()
                 ? access.sees(key)
-                : access.policy().seesAllObjects(state.slot());
+                : access.policy().seesAllSharedObjects(state.slot());
         return new KeyStateDecisions(keys)
                 .status(key)
                 .filter(_ -> isShown)

@@ -1,6 +1,7 @@
 package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Owner;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
@@ -276,14 +277,24 @@ record NameDecisions(TokenKeys keys) {
         }
         List<Part> renamed =
                 members.stream().flatMap(it -> it.renamed(former, name)).toList();
-        boolean isTaken = Stream.concat(
+        return Stream.concat(
                         keys.having(AttributeType.VENDOR_PERMANENT_NAME, name),
                         renamed.stream()
                                 .map(Part::label)
                                 .distinct()
                                 .flatMap(label -> keys.having(AttributeType.LABEL, label)))
-                .anyMatch(other -> !isOfSameKey(other, main));
-        return isTaken ? Decision.refused(KeyRefusal.NAME_TAKEN) : written(renamed);
+                .filter(other -> !isOfSameKey(other, main))
+                .findFirst()
+                .map(other -> taken(other, main, KeyRefusal.NAME_TAKEN))
+                .orElseGet(() -> written(renamed));
+    }
+
+    /** Refuses a name, and says whose it is if its holder has another owner. */
+    static Decision<TokenEvent> taken(Part holder, Part claimant, KeyRefusal otherwise) {
+        return Owner.of(holder.attributes())
+                .filter(_ -> !Owner.isSame(holder.attributes(), claimant.attributes()))
+                .map(Decision::<TokenEvent>refused)
+                .orElseGet(() -> Decision.refused(otherwise));
     }
 
     private Decision<TokenEvent> written(List<Part> renamed) {

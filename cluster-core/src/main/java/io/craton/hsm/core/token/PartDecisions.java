@@ -2,6 +2,7 @@ package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.Owner;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
@@ -71,10 +72,14 @@ final class PartDecisions {
                 .orElseGet(() -> accepted.followedBy(EditDecisions.recording(created, constraints)));
     }
 
-    /** Whether a public key or certificate is that of a key. One that states no public key belongs by its ID. */
+    /**
+     * Whether a public key or certificate is that of a key. One that states no public key belongs by its ID. All parts of
+     * a key have the same owner.
+     */
     static boolean matches(Part companion, Part main) {
         boolean isCertificate = companion.is(ObjectClass.CERTIFICATE);
         if (!isCompanion(companion)
+                || !Owner.isSame(companion.attributes(), main.attributes())
                 || !(main.is(ObjectClass.PRIVATE_KEY) || (isCertificate && main.is(ObjectClass.PUBLIC_KEY)))) {
             return false;
         }
@@ -265,15 +270,14 @@ final class PartDecisions {
         if (!keys.state().hasDataKey()) {
             return Optional.of(Decision.refused(KeyRefusal.NO_LOGIN));
         }
-        if (isTaken(AttributeType.LABEL)) {
-            return Optional.of(Decision.refused(KeyRefusal.NAME_TAKEN));
-        }
-        return isTaken(AttributeType.ID) ? Optional.of(Decision.refused(KeyRefusal.ID_TAKEN)) : Optional.empty();
+        return taken(AttributeType.LABEL, KeyRefusal.NAME_TAKEN).or(() -> taken(AttributeType.ID, KeyRefusal.ID_TAKEN));
     }
 
-    private boolean isTaken(AttributeType name) {
+    private Optional<Decision<TokenEvent>> taken(AttributeType name, KeyRefusal refusal) {
         return created.stream()
-                .anyMatch(part -> keys.having(name, part.bytes(name))
-                        .anyMatch(other -> !mainOf(other.handle()).equals(mainOf(part.handle()))));
+                .flatMap(part -> keys.having(name, part.bytes(name))
+                        .filter(other -> !mainOf(other.handle()).equals(mainOf(part.handle())))
+                        .map(other -> NameDecisions.taken(other, part, refusal)))
+                .findFirst();
     }
 }

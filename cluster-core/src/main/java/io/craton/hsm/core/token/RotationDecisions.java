@@ -1,6 +1,7 @@
 package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Owner;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -93,6 +94,7 @@ final class RotationDecisions {
             return Optional.of(Decision.refused(Fault.ARGUMENTS_BAD));
         }
         return access.refusal(List.of(current.get().key()), Right.LIFECYCLE)
+                .or(() -> access.ownerRefusal(current.get().key()))
                 .or(() -> unsuitable(current.get(), isGenerated)
                         .or(() -> terms.flatMap(_ -> fixed(current.get())))
                         .or(() -> obstacle(keys.member(current.get()).orElseThrow(), terms))
@@ -231,7 +233,9 @@ final class RotationDecisions {
         Attributes before = current.parts().getFirst().attributes();
         Part main = parts.getFirst();
         if (!Stream.of(AttributeType.CLASS, AttributeType.KEY_TYPE, AttributeType.PRIVATE)
-                .allMatch(type -> before.get(type).equals(main.attributes().get(type)))) {
+                        .allMatch(type ->
+                                before.get(type).equals(main.attributes().get(type)))
+                || !parts.stream().allMatch(part -> Owner.isSame(before, part.attributes()))) {
             return Optional.of(KeyRefusal.OTHER_KIND);
         }
         if (!parts.stream().skip(1).allMatch(part -> PartDecisions.matches(part, main))) {
@@ -520,6 +524,7 @@ final class RotationDecisions {
         RotationSchedule schedule = new RotationSchedule(
                 it.everyMillis(), it.overlapMillis(), it.isStaged(), clock.millis() + it.firstMillis());
         return access.refusal(List.of(version.key()), Right.LIFECYCLE)
+                .or(() -> access.ownerRefusal(version.key()))
                 .or(() -> unsuitable(version, true).or(() -> fixed(version)).map(Decision::<TokenEvent>refused))
                 .orElseGet(() -> Decision.accepted(recording(version.with(Optional.of(schedule))), Result.NOTHING));
     }

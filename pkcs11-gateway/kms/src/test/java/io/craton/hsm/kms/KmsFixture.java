@@ -95,9 +95,13 @@ public final class KmsFixture {
             }
         };
         this.access = new KmsAccess(new Credentials(), recording, node.admin().time(), new KeyGrants(this::policies));
+        node.reserveNamesOf(this::policies);
         this.adapters = Protocols.all(access, NODE);
         addUnattendedToken(0, TOKEN);
-        application("owner", "slot=0 keys=all allow=use,export,create,destroy,lifecycle");
+        application(
+                "owner",
+                "slot=0 keys=all allow=use,export,create,destroy,lifecycle",
+                "slot=0 owner=* allow=use,export,create,destroy,lifecycle");
     }
 
     public void addUnattendedToken(int slotNumber, String label) {
@@ -167,7 +171,13 @@ public final class KmsFixture {
 
     /** The owner's view of {@link #TOKEN}. */
     public KeyService keys() {
-        return access.keys(request("GET", "/", Map.of(), new byte[0]), requireNonNull(applications.get(OWNER)), TOKEN);
+        return keys(OWNER);
+    }
+
+    /** The view of the application with this bearer token. */
+    public KeyService keys(String credential) {
+        return access.keys(
+                request("GET", "/", Map.of(), new byte[0]), requireNonNull(applications.get(credential)), TOKEN);
     }
 
     /** An operator's view of {@link #TOKEN} without a session, which is enough to change states. */

@@ -28,6 +28,7 @@ import io.craton.hsm.actors.token.TokenEnvironment;
 import io.craton.hsm.actors.token.WholeTokens;
 import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.actors.view.OperationUse;
+import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -42,7 +43,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -59,6 +64,7 @@ public final class HsmNode implements AutoCloseable {
     private final ClusterClock time;
     private final HsmService service;
     private final ApplicationTraffic traffic;
+    private final AtomicReference<Supplier<Map<String, AccessPolicy>>> applications;
 
     private HsmNode(
             Consensus consensus,
@@ -71,7 +77,9 @@ public final class HsmNode implements AutoCloseable {
             KeyCustodian custodian,
             Devices devices,
             ClusterClock time,
+            AtomicReference<Supplier<Map<String, AccessPolicy>>> applications,
             GuardedHsm service) {
+        this.applications = applications;
         this.shards = shards;
         this.dispatcher = dispatcher;
         this.endedSessions = endedSessions;
@@ -143,6 +151,7 @@ public final class HsmNode implements AutoCloseable {
         TokenClient tokens = new TokenClient(consensus, shards.router(), directory);
         loginSecrets.start(tokens);
         KeyCustodian custodian = new SoftwareCustodian(crypto);
+        AtomicReference<Supplier<Map<String, AccessPolicy>>> applications = new AtomicReference<>(Map::of);
         Edge edge = Edge.start(
                 system,
                 consensus,
@@ -156,6 +165,7 @@ public final class HsmNode implements AutoCloseable {
                 slots,
                 minority,
                 time,
+                () -> Objects.requireNonNull(applications.get()).get(),
                 isOperational);
         runs.start(system, edge.incarnation());
         return new HsmNode(
@@ -169,6 +179,7 @@ public final class HsmNode implements AutoCloseable {
                 custodian,
                 devices,
                 time,
+                applications,
                 new GuardedHsm(edge.service(), system));
     }
 
@@ -176,6 +187,16 @@ public final class HsmNode implements AutoCloseable {
     public ClusterAdmin startAdmin(NodeSystem system, Consensus consensus, NodeFacts facts, Clock clock) {
         return ClusterAdmin.start(
                 system, edge.tokens(), edge.service().slots(), edge.newPins(), facts, edge::indicator, clock, time);
+    }
+
+    /**
+     * Reserves the labels and IDs that grants name. The registry of applications starts after this node, and must be
+     * passed here before any application is served.
+     *
+     * @param policies the present ones, by the name of the application; must not block
+     */
+    public void reserveNamesOf(Supplier<Map<String, AccessPolicy>> policies) {
+        applications.set(policies);
     }
 
     public ClusterClock time() {

@@ -232,7 +232,7 @@ public record KeyConfiguration(KeyService keys) {
             throw Refusal.conflict(
                     "The key already has this value, as version " + same.get().version() + ".");
         }
-        NewObjects.requireUsable(key.versions().getLast().main().attributes(), checked);
+        new NewObjects(keys.token()).requireUsable(key.versions().getLast(), checked);
         return keys.editVersion(key.selecting(key.versions().getLast()), edits);
     }
 

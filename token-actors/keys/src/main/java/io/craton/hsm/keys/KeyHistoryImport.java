@@ -17,6 +17,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -105,12 +106,16 @@ public record KeyHistoryImport(String name, KeySpec spec, KeyProperties properti
                 && present.getLast().stage() == Key.Stage.CURRENT
                 // A check value can be forged, which must not get a known version into a generated key.
                 && present.stream().noneMatch(it -> it.main().isGenerated())
+                && present.stream()
+                        .allMatch(it ->
+                                it.creator().equals(Optional.of(keys.token().user())))
                 && found.constraints().equals(constraints())
                 && IntStream.range(0, present.size())
                         .allMatch(i -> present.get(i).number() == first + i
                                 && isSame(keys.object(present.get(i).handle()), facts.get(i)));
         if (!isSame) {
-            throw keys.token().taken("named " + Wording.quote(name) + " with other versions or settings");
+            throw keys.token()
+                    .taken("named " + Wording.quote(name) + " with other versions or settings, or from someone else");
         }
         return found;
     }

@@ -1,13 +1,16 @@
 package io.craton.hsm.keys;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.ModeRefusal;
 import io.craton.hsm.core.x509.Der;
@@ -72,17 +75,25 @@ public record NewObjects(TokenAccess token) {
     }
 
     /**
-     * Why a stored key cannot stand in for the import of the same value: it belongs to the other mode.
+     * Why a stored key cannot stand in for the import of the same value: it belongs to the other mode, or it is a secret
+     * key of an application other than the caller. A secret key is recognised by its check value, which can be forged.
      *
      * @param checked the result of {@link #check} for the imported key
      */
-    public static Optional<String> unusable(Attributes stored, Attributes checked) {
-        return ModeRefusal.ofKey(stored, checked.flag(AttributeType.VENDOR_FIPS_APPROVED))
-                .map(it -> "The token already has this key. " + it.text() + " Destroy it, and import it again.");
+    public Optional<String> unusable(Key.Version stored, Attributes checked) {
+        return stored.application()
+                .filter(_ -> stored.main().is(ObjectClass.SECRET_KEY)
+                        && !stored.creator().equals(Optional.of(token.user())))
+                .map(name -> "The token already has a key with this name, which the application " + Wording.quote(name)
+                        + " has created. Choose another name, or rename that key.")
+                .or(() -> ModeRefusal.ofKey(
+                                stored.main().attributes(), checked.flag(AttributeType.VENDOR_FIPS_APPROVED))
+                        .map(it ->
+                                "The token already has this key. " + it.text() + " Destroy it, and import it again."));
     }
 
     /** @throws Refusal if the key is {@link #unusable} */
-    public static void requireUsable(Attributes stored, Attributes checked) {
+    public void requireUsable(Key.Version stored, Attributes checked) {
         unusable(stored, checked).ifPresent(reason -> {
             throw Refusal.conflict(reason);
         });

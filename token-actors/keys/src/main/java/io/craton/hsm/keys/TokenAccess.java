@@ -2,6 +2,7 @@ package io.craton.hsm.keys;
 
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.Owner;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.device.DeviceHealth;
@@ -155,6 +156,9 @@ public final class TokenAccess {
             return caller.call(
                     call -> valueOf(hsm.ask(call, request.apply(session).asKey(creation)), call, explanation));
         } catch (Refusal refusal) {
+            if (refusal.reason().orElse(null) instanceof Owner owner) {
+                throw taken("with the name " + Wording.quote(name) + " or its ID", owner);
+            }
             if (refusal.kind() != ProblemKind.NAME_TAKEN) {
                 throw refusal;
             }
@@ -167,6 +171,25 @@ public final class TokenAccess {
     /** @param what for example {@code named "web"} */
     public Refusal taken(String what) {
         return new Refusal(ProblemKind.NAME_TAKEN, "Token " + name() + " already has a key " + what + ".");
+    }
+
+    /** As {@link #taken(String)}, if the key belongs to an owner. */
+    public Refusal taken(String what, Owner owner) {
+        return new Refusal(
+                        ProblemKind.NAME_TAKEN,
+                        "Token " + name() + " already has a key " + what + ". It belongs to the owner "
+                                + Wording.quote(owner.text()) + ".")
+                .because(owner);
+    }
+
+    private static Refusal refusal(Owner owner) {
+        return new Refusal(
+                        ProblemKind.CONFLICT,
+                        owner.fault(),
+                        "The key or secret with this name belongs to the owner " + Wording.quote(owner.text())
+                                + ". Only applications with a grant for that owner can use it or add to it. Choose"
+                                + " another name, or rename it (docs/concepts/owners.md).")
+                .because(owner);
     }
 
     String label() {
@@ -202,6 +225,7 @@ public final class TokenAccess {
     Refusal explained(Outcome.Refused<?> refused, Call call) {
         return (isOfApplication(call) ? TokenRefusals.of(refused) : Optional.<Refusal>empty())
                 .or(() -> refused.reason(KeyRefusal.class).map(TokenAccess::refusal))
+                .or(() -> refused.reason(Owner.class).map(TokenAccess::refusal))
                 .orElseGet(() -> Refusal.of(refused));
     }
 

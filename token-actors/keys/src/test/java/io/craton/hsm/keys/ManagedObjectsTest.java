@@ -93,7 +93,7 @@ class ManagedObjectsTest {
 
     @Test
     void acceptsEachRevisionOnceAndShowsItOnEveryNode() {
-        ManagedObjects elsewhere = new ManagedObjects(token.at("n2"));
+        ManagedObjects elsewhere = new ManagedObjects(token.at("n2", "spare", "owner=nas allow=use,lifecycle"));
         assertThat(elsewhere.lookUp("tape", it -> it.metadata().revision(), _ -> true))
                 .containsExactly(1L);
 
@@ -105,7 +105,7 @@ class ManagedObjectsTest {
 
     @Test
     void passesTheOwnerAndOnlyTheInheritedMetadataToTheNextVersion() {
-        token.at("n2").rotate(waiting.key(), Duration.ZERO, Staging.NEVER);
+        token.at("n2", "spare", "owner=nas allow=use,lifecycle").rotate(waiting.key(), Duration.ZERO, Staging.NEVER);
 
         assertThat(objects.search("tape"))
                 .map(it -> List.of(it.metadata().inherited(), it.metadata().own()))
@@ -113,10 +113,10 @@ class ManagedObjectsTest {
     }
 
     @Test
-    void keepsAnOwnerFromPlantingKeysUnderAPrefix() {
-        assertThat(List.of("label=k*", "label=k", "label=k* owner=nas"))
+    void showsTheKeyOfAnOwnerOnlyThroughAGrantThatNamesTheOwner() {
+        assertThat(List.of("label=k*", "label=k", "keys=all", "owner=other", "label=k* owner=nas", "owner=*"))
                 .map(it -> token.at("n1", "shop", it).list("").keys().size())
-                .containsExactly(0, 1, 1);
+                .containsExactly(0, 0, 0, 0, 1, 1);
     }
 
     private ObjectHandle copy(Attributes changes) {

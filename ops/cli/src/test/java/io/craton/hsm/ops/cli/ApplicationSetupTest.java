@@ -18,18 +18,19 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code apply} and {@code application onboard}, as a security officer of a cluster whose node n3 is down. */
 class ApplicationSetupTest {
     private static final String WEB = """
-            "name": "web", "description": "", "profile": "none", "state": "active", "limits": {}, "grants": [],
-            "credentials": [{"text": "cn:web"}], "blockedCredentials": [],
-            "settings": {"hints": [], "silentNodes": ["n3"],
-              "interfaces": [{"name": "pkcs11", "text": "ca.pem client.pem client.key"}]}
-            """;
+        "name": "web", "description": "", "profile": "none", "state": "active", "limits": {}, "grants": [],
+        "credentials": [{"text": "cn:web"}], "blockedCredentials": [],
+        "keys": {"found": [], "complete": true, "unmatchedGrants": ["slot=0 label=tsl allow=sign"]},
+        "settings": {"hints": [], "silentNodes": ["n3"],
+          "interfaces": [{"name": "pkcs11", "text": "ca.pem client.pem client.key"}]}
+        """;
 
     /** Has the fields of all responses. */
     private static final String ANSWER = "{" + WEB + ", \"applications\": [{" + WEB + "}]," + """
-            "slots": [{"slot": 0, "answers": true, "token": {"initialized": true, "label": "shop",
-                "policy": {"keyPolicy": "strict", "allow": [], "words": "strict"}}}],
-            "missingPermissions": [{"permission": "MANAGE_OBJECTS", "roles": "crypto-officer"}]}
-            """;
+        "slots": [{"slot": 0, "answers": true, "token": {"initialized": true, "label": "shop",
+            "policy": {"keyPolicy": "strict", "allow": [], "words": "strict"}}}],
+        "missingPermissions": [{"permission": "MANAGE_OBJECTS", "roles": "crypto-officer"}]}
+        """;
 
     private static final String LIMITED_GRANT =
             "applications: {web: {signatures-per-second: 5, grants: [{token: shop, key: tls, allow: [sign]}]}}";
@@ -54,6 +55,17 @@ class ApplicationSetupTest {
         run(202, ExitCode.APPROVAL_PENDING, apply(LIMITED_GRANT));
 
         assertThat(changes).containsExactly(AdminOperation.APPLICATION_SET.pathWith("web"));
+    }
+
+    @Test
+    void warnsOfAGrantThatMatchesNoKeyOfTheFileOrOfTheCluster() throws Exception {
+        String file = "tokens: {shop: {keys: {tls: {type: ed25519}}}}\n"
+                + "applications: {web: {grants: [{token: shop, key: tsl}, {token: shop, key: 'tl*'}]}}";
+
+        assertThat(run(200, ExitCode.OK, apply(file) + " --only applications"))
+                .containsOnlyOnce("no key of the file matches the grant: Use keys with label \"tsl\"")
+                .containsOnlyOnce("no key of the file")
+                .contains("no key matches this grant of \"web\": Sign with keys with label \"tsl\"");
     }
 
     @Test

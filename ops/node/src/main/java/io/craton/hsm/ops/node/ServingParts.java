@@ -282,6 +282,7 @@ final class ServingParts implements AutoCloseable {
                     listener -> raft.addChangeListener(GroupId.META, listener),
                     node.traffic()::denied,
                     TimeOfDay.CLOCK));
+            node.reserveNamesOf(applications::policies);
             HsmService audited = audit.of(node.service());
             new PendingRevocations(
                             admin,

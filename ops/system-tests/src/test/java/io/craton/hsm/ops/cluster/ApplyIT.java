@@ -10,6 +10,7 @@ import io.craton.hsm.ops.program.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPairGenerator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -142,6 +143,21 @@ class ApplyIT {
     }
 
     @Test
+    void adoptsAnImportedKeyOnlyIfTheFileStatesItsOrigin() throws Exception {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("Ed25519");
+        Path file = Files.write(
+                directory.resolve("known.der"),
+                generator.generateKeyPair().getPrivate().getEncoded());
+        admin.done("key import " + file + " --label known" + login);
+
+        assertThat(ended(ExitCode.FAILED, apply(keys("known: {type: ed25519}"), "--yes")))
+                .contains("its origin is \"imported\"");
+        assertThat(converge(keys("known: {type: ed25519, origin: imported}"))).contains("No changes");
+        assertThat(converge(application("store-typo", "cn:store-typo", "knwon", "sign")))
+                .contains("no key matches this grant");
+    }
+
+    @Test
     void neverDestroysReplacesOrReactivatesAKey() throws IOException {
         converge(keys("kept: {type: aes}"));
         admin.done("key suspend kept --reason test" + login);
@@ -161,9 +177,8 @@ class ApplyIT {
 
     @Test
     void changesTagsLimitsAndSchedulesButNotTheSettingsOfClients() throws IOException {
-        converge(
-                keys(
-                        "tuned: {type: ec, tags: {a: b}, limits: {sign: {total: 9, per-day: 5}}, rotation: {every: 48h, stage: true}}"));
+        converge(keys("tuned: {type: ec, tags: {a: b}, limits: {sign: {total: 9, per-day: 5}}, rotation: {every:"
+                + " 48h, stage: true}}"));
         admin.done("key tags tuned --set client=1" + login);
 
         converge(keys("tuned: {type: ec, tags: {c: d}, limits: {sign: {total: 7}}, rotation: {every: 3d}}"));

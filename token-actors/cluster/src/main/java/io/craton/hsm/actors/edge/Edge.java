@@ -45,6 +45,7 @@ import io.craton.hsm.actors.usage.CountingHsm;
 import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.actors.view.OperationUse;
 import io.craton.hsm.actors.view.SessionIndicator;
+import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -58,12 +59,14 @@ import io.craton.hsm.crypto.seal.Sealer;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -143,6 +146,7 @@ public final class Edge implements AutoCloseable {
             int slots,
             MinorityPolicy minority,
             ClusterTime time,
+            Supplier<Map<String, AccessPolicy>> applications,
             BooleanSupplier isOperational) {
         Sealer transit = clusterKey.sealer(Purpose.LEASE);
         Sealer kept = clusterKey.sealer(Purpose.OBJECT);
@@ -182,6 +186,7 @@ public final class Edge implements AutoCloseable {
                 custodian.isInApprovedMode(),
                 new TokenSearch(client, consensus.self()),
                 new KeyStateGate(client, tokens, time, consensus.self()),
+                applications,
                 consensus.self());
         Custodians custodians = new Custodians(registry, custodian, dispatcher, devices);
         KeyMaker maker = new KeyMaker(client, registry, custodians);

@@ -3,6 +3,7 @@ package io.craton.hsm.actors.token;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.Owner;
 import io.craton.hsm.core.access.PartGrants;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -183,9 +184,10 @@ final class TokenReader {
         };
     }
 
+    /** Finds only shared objects. An object with an owner needs {@link #findGranted}. */
     Read find(TokenState state, TokenMessage.FindObjects it) {
         ReadSet readSet = ReadSet.of(vault.keys(state), it.wanted());
-        return new Read(find(readSet.keys(), it, false, _ -> true), readSet);
+        return new Read(find(readSet.keys(), it, false, object -> Owner.isShared(object.attributes())), readSet);
     }
 
     Read findGranted(TokenState state, TokenMessage.FindGranted it) {

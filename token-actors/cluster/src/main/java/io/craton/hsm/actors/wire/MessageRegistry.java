@@ -33,6 +33,7 @@ import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.actors.view.TokenDetails;
 import io.craton.hsm.actors.view.TokenUsage;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Owner;
 import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.device.Arrangement;
 import io.craton.hsm.core.device.DeviceBinding;
@@ -440,6 +441,7 @@ public final class MessageRegistry {
             new Entry(769, TokenReply.LookedUp.class),
             new Entry(705, KeyChangeResult.class),
             new Entry(706, KeyRefusal.class),
+            new Entry(770, Owner.class),
             new Entry(707, DueKeys.class),
             new Entry(708, DueKeys.Due.class),
             new Entry(709, KeyHold.class),

@@ -19,6 +19,7 @@ import io.craton.hsm.actors.token.WholeTokens;
 import io.craton.hsm.actors.usage.KeyUseCollector;
 import io.craton.hsm.actors.view.ApplicationView;
 import io.craton.hsm.actors.view.TokenDescription;
+import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -61,6 +62,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 
@@ -306,6 +308,11 @@ public final class InMemoryNode {
     /** Moves the cluster time, until the node is reset. */
     public void clockOffset(Duration offset) {
         clockOffset = offset;
+    }
+
+    /** See {@link HsmNode#reserveNamesOf}. */
+    public void reserveNamesOf(Supplier<Map<String, AccessPolicy>> policies) {
+        node.reserveNamesOf(policies);
     }
 
     public HsmService service() {

@@ -65,6 +65,7 @@ public final class BatchImport implements AutoCloseable {
 
     private final TokenAccess token;
     private final NewObjects objects;
+    private final TokenNames names;
     private final Migration migration;
     private final List<Template> templates = new ArrayList<>();
     private final List<Missing> missing = new ArrayList<>();
@@ -73,6 +74,7 @@ public final class BatchImport implements AutoCloseable {
     public BatchImport(KeyService keys, Migration migration) {
         this.token = keys.token();
         this.objects = new NewObjects(token);
+        this.names = new TokenNames(keys);
         this.migration = migration;
     }
 
@@ -113,7 +115,8 @@ public final class BatchImport implements AutoCloseable {
         Optional<ObjectHandle> known = claim(same).or(() -> claim(renamed(expected)));
         if (known.isPresent()) {
             TokenObject stored = token.object(known.get());
-            Optional<String> unusable = NewObjects.unusable(stored.attributes(), expected);
+            Optional<String> unusable =
+                    stored.isKey() ? objects.unusable(names.versionOf(known.get()), expected) : Optional.empty();
             if (unusable.isPresent()) {
                 return refused(unusable.get());
             }

@@ -147,7 +147,7 @@ public final class KeyFileImport {
             throw Refusal.conflict("The token already has this key: "
                     + TokenObject.of(known.get().main()).inWords() + ".");
         }
-        known.ifPresent(it -> NewObjects.requireUsable(it.main().attributes(), facts));
+        known.ifPresent(it -> new NewObjects(keys.token()).requireUsable(it, facts));
         ImportedKey key = known.map(it -> addedTo(it, it.label())).orElseGet(() -> created(label, same));
         key.adopted.addAll(names.partsToRename(key, same));
         byPublicKey.put(publicKey, key);
@@ -163,7 +163,7 @@ public final class KeyFileImport {
         Optional<Key.Version> known = label.isEmpty()
                 ? Optional.empty()
                 : keys.token().find(same.build()).stream().findFirst().map(names::versionOf);
-        known.ifPresent(it -> NewObjects.requireUsable(it.main().attributes(), facts));
+        known.ifPresent(it -> new NewObjects(keys.token()).requireUsable(it, facts));
         ImportedKey key = known.map(it -> addedTo(it, label)).orElseGet(() -> created(label, List.of()));
         part(key, entry, entry.template(), known.isPresent());
     }

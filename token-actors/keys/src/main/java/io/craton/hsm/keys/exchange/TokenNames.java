@@ -73,10 +73,12 @@ record TokenNames(KeyService keys) {
         } catch (Refusal refusal) {
             throw refusal.kind() == ProblemKind.AMBIGUOUS_NAME ? keys.token().taken(words) : refusal;
         }
-        if (other.filter(key -> own.stream().noneMatch(it -> it.handles().contains(key.selected())))
-                .isPresent()) {
-            throw keys.token().taken(words);
-        }
+        other.filter(key -> own.stream().noneMatch(it -> it.handles().contains(key.selected())))
+                .ifPresent(key -> {
+                    throw key.owner()
+                            .map(owner -> keys.token().taken(words, owner))
+                            .orElseGet(() -> keys.token().taken(words));
+                });
     }
 
     /** Refuses the label of a key for a certificate that matches no key. */

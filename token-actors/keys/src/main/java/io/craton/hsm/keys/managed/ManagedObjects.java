@@ -1,6 +1,7 @@
 package io.craton.hsm.keys.managed;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Owner;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
@@ -45,6 +46,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +83,23 @@ public record ManagedObjects(KeyService keys) {
         return known.isEmpty() && !first.hits().isEmpty()
                 ? search(term).map(view).filter(isWanted).limit(MAX_NAMESAKES).toList()
                 : known;
+    }
+
+    /**
+     * The objects that a name means for the caller: those of its own owner, or else the shared ones, or else those of
+     * other owners. So a grant for another owner does not let that one shadow a name.
+     */
+    public <T> Stream<T> nearest(List<T> namesakes, Function<T, ManagedObject> object) {
+        if (namesakes.size() < 2) {
+            return namesakes.stream();
+        }
+        Optional<AttributeValue> own = token().policy().ownerOfNewObjects(keys.slot());
+        ToIntFunction<T> distance = it -> {
+            Attributes attributes = object.apply(it).attributes();
+            return attributes.get(AttributeType.VENDOR_OWNER).equals(own) ? 0 : Owner.isShared(attributes) ? 1 : 2;
+        };
+        int least = namesakes.stream().mapToInt(distance).min().orElseThrow();
+        return namesakes.stream().filter(it -> distance.applyAsInt(it) == least);
     }
 
     private SearchPage page(String term, ObjectHandle after) {
@@ -280,7 +299,8 @@ public record ManagedObjects(KeyService keys) {
         if (!object.isExtractable()) {
             throw Refusal.of(
                     Fault.KEY_UNEXTRACTABLE,
-                    "The object is not extractable. A key is extractable only if its application had the right export when it created the key.");
+                    "The object is not extractable. A key is extractable only if its application had the right export"
+                            + " when it created the key.");
         }
         if (object.isSensitive()) {
             throw Refusal.of(

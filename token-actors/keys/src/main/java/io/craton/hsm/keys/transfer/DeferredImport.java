@@ -143,7 +143,7 @@ public record DeferredImport(KeyService keys, String name) {
                         .equals(check)) {
             return false;
         }
-        NewObjects.requireUsable(present.current().main().attributes(), facts);
+        new NewObjects(keys.token()).requireUsable(present.current(), facts);
         Announced.of(present).ifPresent(announced -> {
             Attributes own = KeyEdits.describedLike(
                     present.main().attributes(),

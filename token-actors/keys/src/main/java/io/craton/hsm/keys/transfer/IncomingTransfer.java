@@ -107,8 +107,10 @@ public final class IncomingTransfer {
         Attributes template = TransferredObjects.key(manifest.key(), mayBeExtractable);
         Optional<ObjectHandle> known = find(keys.token(), template);
         // An unwrapped key would belong to the mode of the transport key.
-        known.ifPresent(it -> NewObjects.requireUsable(
-                keys.object(it).attributes(), keys.object(transportKey).attributes()));
+        known.ifPresent(it -> new NewObjects(keys.token())
+                .requireUsable(
+                        keys.find(new KeySelector.WithHandle(it)).selectedVersion(),
+                        keys.object(transportKey).attributes()));
         ObjectHandle key = known.orElseGet(() -> unwrap(keys.token(), transportKey, template));
         List<Attributes> related = manifest.related().stream()
                 .map(it -> TransferredObjects.related(it).orElseThrow())

@@ -4,7 +4,6 @@ import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Grant;
-import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.fault.Refusal;
@@ -37,9 +36,7 @@ final class GrantHint {
     static Optional<String> of(NodeAccess node, ApiCall<?> call, Grant grant) {
         ApiCall<?> brief = call.withDeadline(System.nanoTime() + TIMEOUT.toNanos());
         try {
-            return node.admin()
-                    .filter(_ -> !grant.keys().isEmpty() && !grant.rights().contains(Right.CREATE))
-                    .flatMap(admin -> of(node, admin, brief, grant));
+            return node.admin().filter(_ -> grant.expectsKey()).flatMap(admin -> of(node, admin, brief, grant));
         } catch (Refusal unanswered) {
             // The grant is in effect, so its reply must not be a failure.
             return Optional.empty();
@@ -93,14 +90,17 @@ final class GrantHint {
                                 + " were not checked, because nobody is logged in.");
     }
 
-    /** The other parts of a version that is not current are listed with their class only. */
     static Stream<Attributes> objects(Key key) {
-        return key.versions().stream()
-                .flatMap(version -> version.parts().stream()
-                        .map(part -> version.stage() == Key.Stage.CURRENT
-                                ? part.attributes()
-                                : version.main().attributes().toBuilder()
-                                        .putAll(part.attributes())
-                                        .build()));
+        return key.versions().stream().flatMap(GrantHint::objects);
+    }
+
+    /** The other parts of a version that is not current are listed with their class only. */
+    static Stream<Attributes> objects(Key.Version version) {
+        return version.parts().stream()
+                .map(part -> version.stage() == Key.Stage.CURRENT
+                        ? part.attributes()
+                        : version.main().attributes().toBuilder()
+                                .putAll(part.attributes())
+                                .build());
     }
 }

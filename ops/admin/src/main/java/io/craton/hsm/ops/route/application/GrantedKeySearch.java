@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.route.application;
 
 import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -31,33 +32,55 @@ final class GrantedKeySearch {
     static GrantedKeys of(NodeAccess node, ApiCall<?> call, AccessPolicy policy) {
         ApiCall<?> brief = call.withDeadline(System.nanoTime() + TIMEOUT.toNanos());
         List<GrantedKey> found = new ArrayList<>();
+        List<Grant> unmatched = new ArrayList<>(
+                policy.grants().stream().filter(Grant::expectsKey).toList());
         boolean complete;
         try {
             TokenSlots slots = ServingNode.admin(node).tokenSlots(brief.deadlineNanos());
             complete = slots.isComplete();
             for (SlotId slot : slots.all().stream().filter(policy::sees).toList()) {
-                complete &= search(node, brief, slot, policy, found);
+                if (!search(node, brief, slot, policy, found, unmatched)) {
+                    complete = false;
+                    unmatched.removeIf(it -> it.covers(slot));
+                }
+            }
+            if (!slots.isComplete()) {
+                unmatched.removeIf(it ->
+                        slots.all().stream().noneMatch(it::covers) || it.slots().isAll());
             }
         } catch (Refusal unanswered) {
             // Applications must stay manageable while a token is unavailable.
             complete = false;
+            unmatched.clear();
         }
-        return new GrantedKeys(found.stream().limit(MAX_KEYS).toList(), complete && found.size() <= MAX_KEYS);
+        return new GrantedKeys(
+                found.stream().limit(MAX_KEYS).toList(),
+                complete && found.size() <= MAX_KEYS,
+                unmatched.stream().map(Grant::text).toList());
     }
 
     /** Returns whether it has checked every key of the token. */
     private static boolean search(
-            NodeAccess node, ApiCall<?> call, SlotId slot, AccessPolicy policy, List<GrantedKey> found) {
+            NodeAccess node,
+            ApiCall<?> call,
+            SlotId slot,
+            AccessPolicy policy,
+            List<GrantedKey> found,
+            List<Grant> unmatched) {
         boolean complete = true;
         ObjectHandle after = new ObjectHandle(0);
-        while (found.size() <= MAX_KEYS && call.deadlineNanos() - System.nanoTime() > 0) {
+        while ((found.size() <= MAX_KEYS || unmatched.stream().anyMatch(it -> it.covers(slot)))
+                && call.deadlineNanos() - System.nanoTime() > 0) {
             KeyPage page = OperatorApplication.keys(node, call, slot).page("", after, PAGE_KEYS);
             for (Key key : page.keys()) {
                 if (key.selectedVersion().isLocked()) {
                     complete = false;
                 } else if (GrantHint.objects(key)
                         .anyMatch(object -> policy.grants().stream().anyMatch(it -> it.selects(slot, object)))) {
-                    found.add(new GrantedKey(slot.value(), page.token(), key.name()));
+                    unmatched.removeIf(grant -> GrantHint.objects(key).anyMatch(it -> grant.selects(slot, it)));
+                    if (found.size() <= MAX_KEYS) {
+                        found.add(new GrantedKey(slot.value(), page.token(), key.name()));
+                    }
                 }
             }
             if (page.isLast()) {

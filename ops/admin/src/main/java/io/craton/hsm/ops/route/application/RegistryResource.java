@@ -75,7 +75,12 @@ public final class RegistryResource {
                         ApplicationApi.GRANT,
                         call -> new ApplicationCommand.AddGrant(
                                 call.parameter(NAME),
-                                inExistingSlots(Grant.parse(call.request().grant())))),
+                                PlantedKeyCheck.checked(
+                                        access,
+                                        call,
+                                        call.parameter(NAME),
+                                        inExistingSlots(
+                                                Grant.parse(call.request().grant()))))),
                 change(
                         ApplicationApi.UNGRANT,
                         call -> new ApplicationCommand.RemoveGrant(

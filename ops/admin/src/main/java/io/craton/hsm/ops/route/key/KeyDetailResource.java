@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.route.key;
 
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.access.Owner;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.key.Key;
@@ -79,6 +80,8 @@ final class KeyDetailResource {
                 KeyConstraintResource.of(key),
                 objects.stream().map(KeyRecords::whole).toList(),
                 device.map(it -> "device " + it).orElse("the cluster"),
+                key.owner().map(Owner::text).orElse(null),
+                key.origin(),
                 new KeyDescription(version).protection(),
                 new KeyDescription(version).mechanisms(),
                 ManagedObject.uniqueId(key.selecting(version)),

@@ -48,8 +48,11 @@ public record ApplicationEntry(
     public record Limits(
             int signaturesPerSecond, int operationsPerSecond, int connections, int sessions, int requestMegabytes) {}
 
-    /** @param complete false if there are more, or some keys could not be checked in time or without a PIN */
-    public record GrantedKeys(List<GrantedKey> found, boolean complete) {}
+    /**
+     * @param complete false if there are more, or some keys could not be checked in time or without a PIN
+     * @param unmatchedGrants those that are known to match no key, and do not allow creating one
+     */
+    public record GrantedKeys(List<GrantedKey> found, boolean complete, List<String> unmatchedGrants) {}
 
     /** @param token its label */
     public record GrantedKey(int slot, String token, String label) {}

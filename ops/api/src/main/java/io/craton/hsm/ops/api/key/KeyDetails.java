@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param aliasOf the name of the key that an AWS alias refers to; otherwise absent
  * @param uri the PKCS#11 URI of the main object (RFC 7512)
  * @param keptIn where the value of the main object is: {@code the cluster}, or {@code device NAME}
+ * @param owner absent for a shared key
+ * @param origin {@code generated} or {@code imported} by an operator, or for example {@code application shop}
  * @param protection sentences on whether the key can leave the token, and on its origin
  * @param mechanisms the only ones that the key allows; empty if it allows all
  * @param publicKey PEM; absent if there is none
@@ -34,6 +36,8 @@ public record KeyDetails(
         List<Constraint> constraints,
         List<ObjectView> objects,
         String keptIn,
+        @Nullable String owner,
+        String origin,
         List<String> protection,
         List<String> mechanisms,
         String uniqueId,

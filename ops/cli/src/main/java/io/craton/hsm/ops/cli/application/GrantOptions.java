@@ -32,21 +32,21 @@ final class GrantOptions extends TokenOption {
             description = "Keys with this attribute, such as key-type=ec. Repeatable.")
     private Map<String, String> attributes = new LinkedHashMap<>();
 
-    @Option(names = "--all-keys", description = "All objects of the token.")
+    @Option(names = "--all-keys", description = "All objects of the token that have no owner.")
     private boolean allKeys;
 
     @Option(
             names = "--owner",
             paramLabel = "NAME",
-            description = "Objects that KMIP clients have created with this owner.")
+            description = "Objects of this owner, or of every owner with *. No other grant covers them.")
     private @Nullable String owner;
 
     @Option(
             names = "--allow",
             split = ",",
             paramLabel = "OPERATION",
-            description =
-                    "Operations: use (or some of encrypt, decrypt, sign, verify, derive, wrap, unwrap), export, create, destroy, lifecycle, so.")
+            description = "Operations: use (or some of encrypt, decrypt, sign, verify, derive, wrap, unwrap), export,"
+                    + " create, destroy, lifecycle, so.")
     private List<String> allow = new ArrayList<>();
 
     @Option(

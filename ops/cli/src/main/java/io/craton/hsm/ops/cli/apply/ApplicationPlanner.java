@@ -13,12 +13,14 @@ import io.craton.hsm.ops.cli.apply.DesiredState.Access;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.program.ExitCode;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,7 @@ final class ApplicationPlanner {
     private final List<ApplicationEntry> registered;
     private final String name;
     private final Plan.Subject subject;
+    private final List<Access> granted = new ArrayList<>();
 
     ApplicationPlanner(AdminClient client, Tokens tokens, Plan plan, List<ApplicationEntry> registered, String name) {
         this.registered = registered;
@@ -54,13 +57,19 @@ final class ApplicationPlanner {
         });
     }
 
-    void plan(DesiredState.Application wanted) throws CliException {
+    /** @param isUnmatched whether the file suggests that a grant matches no key */
+    void plan(DesiredState.Application wanted, Predicate<Access> isUnmatched) throws CliException {
         Optional<ApplicationEntry> present =
                 registered.stream().filter(it -> it.name().equals(name)).findFirst();
         if (present.isPresent()) {
             change(present.get(), wanted);
         } else {
             create(wanted);
+        }
+        for (Access access : granted) {
+            if (isUnmatched.test(access)) {
+                subject.warn("no key of the file matches the grant: " + described(access) + ".");
+            }
         }
     }
 
@@ -193,10 +202,15 @@ final class ApplicationPlanner {
         return List.copyOf(missing);
     }
 
+    private static String described(Access access) {
+        return access.in(0).describe(_ -> Tokens.name(access.token()));
+    }
+
     private void grant(Access access) {
+        granted.add(access);
         subject.add(
                         Plan.Action.add,
-                        "grant: " + access.in(0).describe(_ -> Tokens.name(access.token())),
+                        "grant: " + described(access),
                         () -> client.call(
                                 ApplicationApi.GRANT,
                                 new GrantRequest(

@@ -36,7 +36,8 @@ import picocli.CommandLine.Parameters;
         name = "apply",
         description = {
             "Make tokens, keys, applications, grants and the backup schedule match a file.",
-            "It shows the difference and asks first. What the file leaves out stays as it is, and no key or token is ever destroyed. After a failure or an approval, repeat the command."
+            "It shows the difference and asks first. What the file leaves out stays as it is, and no key or token is"
+                    + " ever destroyed. After a failure or an approval, repeat the command."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -109,7 +110,11 @@ public final class ApplyCommand extends AdminCommand {
         try (Tokens tokens = new Tokens(client, pinDirectory)) {
             compare(client, tokens, wanted);
             try {
-                return apply(tokens, cluster);
+                int exitCode = apply(tokens, cluster);
+                if (sections.contains(Section.applications) && wanted.applications() != null) {
+                    new UnmatchedGrants(client, tokens, wanted, this::note).inCluster();
+                }
+                return exitCode;
             } finally {
                 print(Response.of(new Plan.Report(cluster, plan.entries())).document(), () -> "");
             }
@@ -129,7 +134,7 @@ public final class ApplyCommand extends AdminCommand {
             }
         }
         if (sections.contains(Section.applications) && wanted.applications() != null) {
-            compareApplications(client, tokens, wanted.applications());
+            compareApplications(client, tokens, wanted);
         }
         if (sections.contains(Section.backups) && wanted.backups() != null) {
             compareBackups(client, wanted.backups());
@@ -157,14 +162,15 @@ public final class ApplyCommand extends AdminCommand {
         }
     }
 
-    private void compareApplications(AdminClient client, Tokens tokens, Map<String, DesiredState.Application> wanted)
-            throws CliException {
+    private void compareApplications(AdminClient client, Tokens tokens, DesiredState file) throws CliException {
+        Map<String, DesiredState.Application> wanted = DesiredState.orEmpty(file.applications());
         List<ApplicationEntry> present = AdminClient.whileLimited(
                         () -> client.call(ApplicationApi.LIST, new ApplicationApi.KeyFilter(null, null, null)))
                 .value()
                 .applications();
         for (var application : wanted.entrySet()) {
-            new ApplicationPlanner(client, tokens, plan, present, application.getKey()).plan(application.getValue());
+            new ApplicationPlanner(client, tokens, plan, present, application.getKey())
+                    .plan(application.getValue(), it -> UnmatchedGrants.isMissingIn(file, it));
         }
         List<Plan.Change> replacements = plan.changes(Section.applications);
         for (ApplicationEntry entry : present) {

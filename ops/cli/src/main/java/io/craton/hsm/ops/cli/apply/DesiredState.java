@@ -48,9 +48,13 @@ record DesiredState(
         }
     }
 
-    /** @param limits by operation */
+    /**
+     * @param origin as {@code key show} has it
+     * @param limits by operation
+     */
     record Key(
             String type,
+            @Nullable String origin,
             @Nullable List<String> usage,
             @Nullable Boolean extractable,
             @Nullable Boolean bound,
@@ -65,6 +69,10 @@ record DesiredState(
                     "the usage of this type must be one or more of: " + KeyPurpose.words(possible));
             KeyTags.check(orEmpty(tags));
             orEmpty(limits).keySet().forEach(LimitRequest::operationNamed);
+        }
+
+        String expectedOrigin() {
+            return origin == null ? io.craton.hsm.core.key.Key.GENERATED : origin;
         }
 
         @Nullable
@@ -106,7 +114,8 @@ record DesiredState(
                         .toList();
                 require(
                         credentials.stream().allMatch(Application::isManaged),
-                        "API tokens, access keys and enrolled certificates cannot be listed; create them with 'craton-admin application onboard'");
+                        "API tokens, access keys and enrolled certificates cannot be listed; create them with"
+                                + " 'craton-admin application onboard'");
             }
         }
 

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.cli.apply;
 
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.key.Availability;
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
@@ -10,6 +11,7 @@ import io.craton.hsm.ops.api.Endpoint;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.key.GenerateRequest;
 import io.craton.hsm.ops.api.key.KeyApi;
+import io.craton.hsm.ops.api.key.KeyDetails;
 import io.craton.hsm.ops.api.key.KeyEntry;
 import io.craton.hsm.ops.api.key.KeyLimitView;
 import io.craton.hsm.ops.api.key.LimitRemoval;
@@ -46,7 +48,15 @@ final class KeyPlanner {
 
     /** @param warnings gets a sentence if the key matches but cannot be used */
     void plan(DesiredState.Key wanted, Consumer<String> warnings) throws CliException {
-        KeyEntry present = tokens.find(token).isEmpty() ? null : find();
+        KeyDetails details = tokens.find(token).isEmpty() ? null : find();
+        if (details != null && !isExpected(details, wanted)) {
+            return;
+        }
+        KeyEntry present = details == null ? null : details.key();
+        if (present == null && !wanted.expectedOrigin().equals(Key.GENERATED)) {
+            subject.conflict("it does not exist, and only a key without an origin in the file is generated");
+            return;
+        }
         if (present == null) {
             generate(wanted);
         } else if (matchesFixedProperties(present, wanted)) {
@@ -69,9 +79,24 @@ final class KeyPlanner {
         }
     }
 
-    private @Nullable KeyEntry find() throws CliException {
+    /** Whoever has created a key may know its value, so it is adopted only if the file says where it comes from. */
+    private boolean isExpected(KeyDetails present, DesiredState.Key wanted) {
+        if (present.owner() != null) {
+            subject.conflict("it belongs to the owner " + Wording.quote(present.owner())
+                    + "; rename that key, or choose another name in the file");
+            return false;
+        }
+        if (!List.of(Key.GENERATED, wanted.expectedOrigin()).contains(present.origin())) {
+            subject.conflict("its origin is " + Wording.quote(present.origin())
+                    + "; if it is the key that you mean, state that origin in the file, and otherwise rename it");
+            return false;
+        }
+        return true;
+    }
+
+    private @Nullable KeyDetails find() throws CliException {
         try {
-            return read(KeyApi.SHOW).key();
+            return read(KeyApi.SHOW);
         } catch (CliException e) {
             if (e.isMissingKey()) {
                 return null;

@@ -135,6 +135,8 @@ final class KeyText {
                 .row(cells("Usage", key.usages()))
                 .row("Kept in", details.keptIn())
                 .row("Protection", String.join(" ", details.protection()));
+        table.row("Origin", details.origin());
+        Optional.ofNullable(details.owner()).ifPresent(it -> table.row("Owner", it));
         Optional.ofNullable(details.aliasOf()).ifPresent(it -> table.row("Alias of", it));
         Optional.ofNullable(details.awsKeyId()).ifPresent(it -> table.row("AWS key ID", it));
         table.row("State", KeyStateCommands.describe(state(key), details.stateRecord()));

@@ -1,5 +1,6 @@
 package io.craton.hsm.kms.kmip.management;
 
+import io.craton.hsm.keys.managed.ManagedObjects;
 import io.craton.hsm.kms.KmsRequest;
 import io.craton.hsm.kms.kmip.KmipAttributes;
 import io.craton.hsm.kms.kmip.KmipCall;
@@ -78,18 +79,20 @@ public final class Locate {
                         && byTag.stream().allMatch(wanted -> meets(it, wanted));
         boolean isByName = criteria.stream()
                 .anyMatch(it -> it.is(Tag.NAME) && AttributeTable.term(it).isPresent());
-        // Of several objects with a name, the one that has it as its label had it first.
-        (isByName
-                        ? KmipObject.lookUp(call, term, isWanted)
-                                .sorted(Comparator.comparing(
-                                        it -> it.stored().object().label().equals(term)))
-                        : KmipObject.search(call, term).filter(isWanted))
-                .forEach(it -> {
-                    bytes[0] += TtlvCodec.size(it.identifier());
-                    KmsRequest.reserveResult(bytes[0]);
-                    found.add(it.identifier());
-                });
+        (isByName ? named(call, term, isWanted) : KmipObject.search(call, term).filter(isWanted)).forEach(it -> {
+            bytes[0] += TtlvCodec.size(it.identifier());
+            KmsRequest.reserveResult(bytes[0]);
+            found.add(it.identifier());
+        });
         return found;
+    }
+
+    /** Of several objects with a name, the one that has it as its label had it first. */
+    private static Stream<KmipObject> named(KmipCall call, String name, Predicate<KmipObject> isWanted) {
+        List<KmipObject> namesakes = KmipObject.lookUp(call, name, isWanted).toList();
+        return new ManagedObjects(call.keys())
+                .nearest(namesakes, KmipObject::stored)
+                .sorted(Comparator.comparing(it -> it.stored().object().label().equals(name)));
     }
 
     /** @param wanted with the same tag; two dates are a range */

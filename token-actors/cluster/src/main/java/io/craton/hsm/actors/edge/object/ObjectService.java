@@ -243,11 +243,11 @@ public final class ObjectService {
     }
 
     /**
-     * A missing object is still passed to the state machine, because an earlier attempt of this request may have
+     * A missing session object is still passed to the state machine, because an earlier attempt of this request may have
      * destroyed it.
      */
     public Outcome<Outcome.Unit> destroy(Call call, SessionHandle session, ObjectHandle handle) {
-        if (isRestricted(call, session, handle)) {
+        if (ObjectResolver.needsGrant(handle)) {
             return withGranted(call, session, handle, object -> destroyGranted(call, session, handle, object));
         }
         Outcome<Outcome.Unit> allowed = access.open(call, session, handle)
@@ -264,9 +264,7 @@ public final class ObjectService {
                 owner.markChangedByOthers();
             }
         }
-        return handle.isSessionObject()
-                ? inOwner(call, session, handle, new SessionCommand.DestroyObject(sessions.request(call), handle))
-                : tokenChange(call, session, destruction(call, session, handle));
+        return inOwner(call, session, handle, new SessionCommand.DestroyObject(sessions.request(call), handle));
     }
 
     private TokenCommand destruction(Call call, SessionHandle session, ObjectHandle handle) {
@@ -290,13 +288,8 @@ public final class ObjectService {
                     .flatMap(resolved -> ObjectRules.changed(resolved.object().attributes(), changes))
                     .map(_ -> Outcome.Unit.UNIT);
         }
-        if (isRestricted(call, session, handle)) {
+        if (ObjectResolver.needsGrant(handle)) {
             return withGranted(call, session, handle, before -> changeGranted(call, session, handle, before, changes));
-        }
-        if (!handle.isSessionObject()) {
-            // Only notes the object's present name for the audit log. The leader decides, also about a retry.
-            var _ = access.open(call, session, handle);
-            return changeOnToken(call, session, handle, changes);
         }
         Outcome<Attributes> changed = access.open(call, session, handle)
                 .flatMap(resolved -> changed(call, session, resolved.object(), changes));
@@ -322,14 +315,8 @@ public final class ObjectService {
                 .flatMap(_ -> changeOnToken(call, session, handle, changes));
     }
 
-    private static boolean isRestricted(Call call, SessionHandle session, ObjectHandle handle) {
-        return !handle.isSessionObject()
-                && !handle.isBuiltIn()
-                && !call.policy().isUnrestricted(session.slot());
-    }
-
     /**
-     * Changes a token object for an application with grants. The change of a missing object is not passed to the
+     * Changes a token object under the caller's grants. The change of a missing object is not passed to the
      * leader, because a concurrent login or creation could make the object appear there unchecked. The leader is only
      * asked whether an earlier attempt of the request has succeeded.
      */

@@ -204,9 +204,7 @@ public final class MultiPartOperations {
 
     /** Returns the result if the keys may still be used. If a key was lost, reports the reason for that instead. */
     private <T> Outcome<T> released(Call call, EdgeSession session, ActiveOperation operation, Outcome<T> result) {
-        return result.isDone() || operation.hasLostKey() || isRestricted(call, session)
-                ? checkKeys(call, session, operation).flatMap(_ -> result)
-                : result;
+        return checkKeys(call, session, operation).flatMap(_ -> result);
     }
 
     private Outcome<Outcome.Unit> checkKeys(Call call, EdgeSession session, ActiveOperation operation) {
@@ -224,9 +222,7 @@ public final class MultiPartOperations {
      */
     private Outcome<Outcome.Unit> checkKey(
             Call call, EdgeSession session, ActiveOperation operation, ActiveOperation.KeyInUse key) {
-        if (key.resolved().isValid() && !isRestricted(call, session)) {
-            return Outcome.OK;
-        }
+        // The grants may have changed since the operation began.
         return access.openKey(call, session, key.handle(), operation.purpose())
                 .flatMap(_ -> key.resolved().isValid() ? Outcome.OK : Outcome.refused(Fault.OPERATION_NOT_INITIALIZED));
     }
@@ -239,11 +235,6 @@ public final class MultiPartOperations {
         return access.states()
                 .permits(call, slot, object, operation.operation(), operation.use())
                 .flatMap(_ -> access.policies().permits(call, slot, object, operation.operation(), operation.use()));
-    }
-
-    /** The grants may have changed since the operation began. */
-    private static boolean isRestricted(Call call, EdgeSession session) {
-        return !call.policy().isUnrestricted(session.handle().slot());
     }
 
     public Outcome<Outcome.Unit> cancel(Call call, SessionHandle handle, long number) {

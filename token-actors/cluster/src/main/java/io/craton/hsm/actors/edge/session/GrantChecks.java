@@ -4,6 +4,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.access.MissingRight;
+import io.craton.hsm.core.access.Owner;
 import io.craton.hsm.core.access.PartGrants;
 import io.craton.hsm.core.access.RequiredRights;
 import io.craton.hsm.core.access.Right;
@@ -12,6 +13,7 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Outcome.Unit;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.FoundObjects;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SlotId;
@@ -23,8 +25,10 @@ import io.craton.hsm.core.object.VersionLabels;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -50,8 +54,16 @@ public final class GrantChecks {
     private final TokenSearch search;
     private final SessionService sessions;
     private final ReplicaObjects replica;
+    private final Supplier<Map<String, AccessPolicy>> applications;
 
-    GrantChecks(ObjectSource source, TokenSearch search, SessionService sessions, ReplicaObjects replica) {
+    /** @param applications the present policies of all applications, by name; must not block */
+    GrantChecks(
+            ObjectSource source,
+            TokenSearch search,
+            SessionService sessions,
+            ReplicaObjects replica,
+            Supplier<Map<String, AccessPolicy>> applications) {
+        this.applications = applications;
         this.source = source;
         this.search = search;
         this.sessions = sessions;
@@ -70,6 +82,9 @@ public final class GrantChecks {
         for (Right right : rights) {
             if (call.policy().permits(right, slot(session), object.attributes())) {
                 continue;
+            }
+            if (call.principal() instanceof Principal.Operator && !Owner.isShared(object.attributes())) {
+                return Outcome.refused(fault, Owner.of(object.attributes()).orElseThrow());
             }
             Denial reason = right == Right.EXPORT ? Denial.EXPORT_NOT_GRANTED : Denial.USE_NOT_GRANTED;
             Outcome<Unit> related = hasOneOf(call, session, Set.of(right), object)
@@ -123,10 +138,11 @@ public final class GrantChecks {
     /** Like {@link TokenSearch#find}, without the objects that the application may not see. */
     public Outcome<List<ObjectHandle>> find(
             Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
-        if (wanted.has(AttributeType.VALUE) && !call.policy().permitsAll(Right.EXPORT, slot(session))) {
+        if (call.policy().namesOwner(slot(session))
+                || (wanted.has(AttributeType.VALUE) && !call.policy().permitsAllShared(Right.EXPORT, slot(session)))) {
             return search.findGranted(call, session, wanted, after, limit);
         }
-        if (call.policy().seesAllObjects(slot(session))) {
+        if (call.policy().seesAllSharedObjects(slot(session))) {
             return search.find(call, session, wanted, after, limit);
         }
         if (!after.equals(FoundObjects.START)) {
@@ -158,9 +174,6 @@ public final class GrantChecks {
     public Outcome<Unit> checkCreate(Call call, EdgeSession session, Attributes object) {
         if (!object.flag(AttributeType.TOKEN)) {
             return Outcome.OK;
-        }
-        if (!call.policy().permitsOwner(slot(session), object)) {
-            return Outcome.refused(Fault.ACTION_PROHIBITED, new MissingRight(Denial.CREATE_NOT_GRANTED, Right.CREATE));
         }
         return require(call, slot(session), Right.CREATE, object, Denial.CREATE_NOT_GRANTED)
                 .flatMap(_ -> checkNames(call, session, Attributes.NONE, object));
@@ -228,10 +241,13 @@ public final class GrantChecks {
     }
 
     /**
-     * Refuses a new label or ID that a foreign object has, because its users could then find the wrong object. A setting
+     * Refuses a new label or ID that a foreign shared object has, because its users could then find the wrong object. A setting
      * of the token can make other applications destroy versions, so its label needs the right to destroy.
      */
     private Outcome<Unit> checkNames(Call call, EdgeSession session, Attributes before, Attributes after) {
+        if (isPlanted(call, slot(session), before, after)) {
+            return Outcome.refused(Fault.ACTION_PROHIBITED, Denial.NAME_IN_USE);
+        }
         Octets label = after.bytes(AttributeType.LABEL).orElse(Octets.EMPTY);
         Outcome<Unit> outcome = NameRules.isSetting(new String(label.toByteArray(), StandardCharsets.UTF_8))
                 ? require(call, slot(session), Right.DESTROY, setting(label), Denial.CHANGE_NOT_GRANTED)
@@ -248,6 +264,17 @@ public final class GrantChecks {
             }
         }
         return outcome;
+    }
+
+    /** Whether the object would come under a label or ID that is granted to another application. */
+    private boolean isPlanted(Call call, SlotId slot, Attributes before, Attributes after) {
+        AccessPolicy own = call.policy();
+        return !own.permitsAllShared(Right.CREATE, slot)
+                && applications.get().entrySet().stream()
+                        .filter(it ->
+                                !it.getKey().equals(call.principal().caller().name()))
+                        .flatMap(it -> it.getValue().grants().stream())
+                        .anyMatch(grant -> own.plantsOn(grant, slot, after) && !grant.selects(slot, before));
     }
 
     /** Without the attributes that a caller could choose to match a grant. */

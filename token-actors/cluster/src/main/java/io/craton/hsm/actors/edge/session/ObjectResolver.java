@@ -3,6 +3,7 @@ package io.craton.hsm.actors.edge.session;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.token.TokenClient;
+import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Denial;
 import io.craton.hsm.core.access.RequiredRights;
 import io.craton.hsm.core.access.Right;
@@ -17,10 +18,12 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.rules.ModeRefusal;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Resolves a session's object handles, under a lease for token objects, and checks afterwards whether a result computed
@@ -104,6 +107,7 @@ public final class ObjectResolver {
             boolean isInApprovedMode,
             TokenSearch search,
             KeyStateGate states,
+            Supplier<Map<String, AccessPolicy>> applications,
             String self) {
         this.states = states;
         this.tokens = tokens;
@@ -112,7 +116,7 @@ public final class ObjectResolver {
         this.replica = replica;
         this.builtIn = builtIn;
         this.isInApprovedMode = isInApprovedMode;
-        this.grants = new GrantChecks(this::leased, search, sessions, replica);
+        this.grants = new GrantChecks(this::leased, search, sessions, replica, applications);
         this.self = self;
     }
 
@@ -175,7 +179,7 @@ public final class ObjectResolver {
     }
 
     /** Whether grants apply to the object. Session objects belong to the caller. */
-    private static boolean needsGrant(ObjectHandle handle) {
+    public static boolean needsGrant(ObjectHandle handle) {
         return !handle.isSessionObject() && !handle.isBuiltIn();
     }
 
@@ -192,7 +196,7 @@ public final class ObjectResolver {
 
     public Outcome<Resolved> openKey(Call call, EdgeSession session, ObjectHandle handle, Purpose purpose) {
         Outcome<Resolved> opened = withOriginals(call, session, asKey(open(call, session, handle)));
-        if (!needsGrant(handle) || call.policy().isUnrestricted(session.handle().slot())) {
+        if (!needsGrant(handle)) {
             return opened;
         }
         return opened.map(Resolved::object)

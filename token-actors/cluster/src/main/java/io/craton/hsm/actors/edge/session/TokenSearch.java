@@ -4,6 +4,8 @@ import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.access.Owner;
 import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
@@ -34,11 +36,9 @@ public final class TokenSearch {
         this.self = self;
     }
 
-    /** The positions of at most {@code limit} matches after {@code after}; see {@link FoundObjects}. */
+    /** The positions of at most {@code limit} shared matches after {@code after}; see {@link FoundObjects}. */
     Outcome<List<ObjectHandle>> find(Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
-        return findsRetired(call)
-                ? findGranted(call, session, wanted, after, limit)
-                : inSteps(after, limit, (last, size) -> page(call, session, wanted, last, size));
+        return inSteps(after, limit, (last, size) -> page(call, session, wanted, last, size));
     }
 
     /** Operators also find the certificates of deactivated versions, which cached results lack. */
@@ -46,11 +46,13 @@ public final class TokenSearch {
         return call.principal() instanceof Principal.Operator;
     }
 
-    /** Like {@link #find}, without the objects that the caller's grants hide. Always asks the leader. */
+    /** Like {@link #find}, for the objects that the caller's grants show. Always asks the leader. */
     Outcome<List<ObjectHandle>> findGranted(
             Call call, EdgeSession session, Attributes wanted, ObjectHandle after, int limit) {
         SlotId slot = session.handle().slot();
-        List<String> grants = Requester.grantsOf(call.policy(), slot);
+        // An operator searches for what an import already finds in the token. No owner's object may stand in for that.
+        boolean omitsOwners = call.principal() instanceof Principal.Operator && Owner.isShared(wanted);
+        List<String> grants = Requester.grantsOf(omitsOwners ? AccessPolicy.UNRESTRICTED : call.policy(), slot);
         return inSteps(
                 after,
                 limit,
