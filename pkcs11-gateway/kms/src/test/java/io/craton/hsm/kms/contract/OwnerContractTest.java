@@ -132,7 +132,7 @@ class OwnerContractTest {
 
     @Test
     void letsAnOperatorStopAndRenameAPlantedKeyButNotAddToIt() {
-        plantKey();
+        Ttlv planted = plantKey();
         Key other = operator.generate(name + "2", KeySpec.named("aes"), KeyProperties.DEFAULT);
 
         try (SuppliedKey value = aesValue(operator)) {
@@ -148,6 +148,7 @@ class OwnerContractTest {
         operator.states().set(planted(), KeyState.SUSPENDED, "planted");
         operator.rename(planted(), name + "3");
         assertThat(operator.rename(other, name).owner()).isEmpty();
+        assertThat(located(tenant)).containsExactly(planted);
     }
 
     @Test

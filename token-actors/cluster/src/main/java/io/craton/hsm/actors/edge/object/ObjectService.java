@@ -252,7 +252,8 @@ public final class ObjectService {
         }
         Outcome<Outcome.Unit> allowed = access.open(call, session, handle)
                 .flatMap(resolved -> ObjectRules.destroyable(resolved.object().attributes()));
-        boolean perhapsDestroyed = handle.isWellFormed() && allowed.isRefused(Fault.OBJECT_HANDLE_INVALID);
+        boolean perhapsDestroyed =
+                handle.isSessionObject() && handle.isWellFormed() && allowed.isRefused(Fault.OBJECT_HANDLE_INVALID);
         if (!allowed.isDone() && !perhapsDestroyed) {
             return allowed;
         }
