@@ -29,6 +29,7 @@ import io.craton.hsm.keys.NewObjects;
 import io.craton.hsm.keys.SuppliedKey;
 import io.craton.hsm.keys.certificate.CertificateSigner;
 import io.craton.hsm.keys.certificate.KeyCertificates;
+import io.craton.hsm.keys.exchange.ReadableKey;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.contract.ProtocolClient.Answer;
 import io.craton.hsm.kms.contract.ProtocolClient.KeyKind;
@@ -131,7 +132,7 @@ class OwnerContractTest {
     }
 
     @Test
-    void letsAnOperatorStopAndRenameAPlantedKeyButNotAddToIt() {
+    void letsAnOperatorExportStopAndRenameAPlantedKeyButNotAddToIt() {
         Ttlv planted = plantKey();
         Key other = operator.generate(name + "2", KeySpec.named("aes"), KeyProperties.DEFAULT);
 
@@ -145,6 +146,10 @@ class OwnerContractTest {
                     () -> operator.scheduleRotation(planted(), DAY, DAY, DAY, false));
         }
 
+        try (ReadableKey exported =
+                ReadableKey.readInAnyState(operator, operator.object(planted().selected()))) {
+            assertThat(exported.encoded()).hasSize(32);
+        }
         operator.states().set(planted(), KeyState.SUSPENDED, "planted");
         operator.rename(planted(), name + "3");
         assertThat(operator.rename(other, name).owner()).isEmpty();

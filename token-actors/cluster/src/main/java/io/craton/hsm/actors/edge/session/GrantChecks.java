@@ -269,10 +269,10 @@ public final class GrantChecks {
     /** Whether the object would come under a label or ID that is granted to another application. */
     private boolean isPlanted(Call call, SlotId slot, Attributes before, Attributes after) {
         AccessPolicy own = call.policy();
+        String name = call.principal().caller().name();
         return !own.permitsAllShared(Right.CREATE, slot)
                 && applications.get().entrySet().stream()
-                        .filter(it ->
-                                !it.getKey().equals(call.principal().caller().name()))
+                        .filter(it -> !it.getKey().equals(name))
                         .flatMap(it -> it.getValue().grants().stream())
                         .anyMatch(grant -> own.plantsOn(grant, slot, after) && !grant.selects(slot, before));
     }
