@@ -1,5 +1,5 @@
 @import com.fasterxml.jackson.databind.JsonNode
-@import io.craton.hsm.core.admin.Permission
+@import io.craton.hsm.core.admin.AdminOperation
 @import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
 @import io.craton.hsm.ops.console.page.Listing
@@ -9,7 +9,7 @@
 @param Listing<JsonNode> list
 @param Boolean revoked
 !{String path = "/operators/certificates";}
-!{boolean may = frame.may(Permission.MANAGE_OPERATORS);}
+!{boolean may = frame.may(AdminOperation.OPERATOR_CERTIFICATE_CREATE);}
 @template.layout(frame = frame, actions = @`
 @if(may)
   @template.ui.dialog(frame = frame, label = "Enrol certificate", submit = "Enrol", action = path + "/enrol", style = "primary", cli = "craton-admin operator certificate create NAME --request NAME.pem", content = @`

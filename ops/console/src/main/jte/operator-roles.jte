@@ -25,6 +25,7 @@
         @template.ui.check(label = role.label(), name = "roles[]", value = role.label())
       @endfor
     </fieldset>
+    @template.ui.field(label = "Only in token", name = "tokens", hint = "The label of a token. Leave it empty for the whole cluster.")
   `)
 @endif
 `, content = @`
@@ -33,7 +34,7 @@
   @template.ui.empty(title = "No one has a role", text = "Only the break-glass account can sign in.")
 @else
   <table class="stack" aria-label="Role assignments">
-    <thead><tr><th scope="col">Group or operator</th><th scope="col">Provider</th><th scope="col">Roles</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
+    <thead><tr><th scope="col">Group or operator</th><th scope="col">Provider</th><th scope="col">Roles</th><th scope="col">Tokens</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
     <tbody>
       @for(JsonNode entry : list.rows())
         !{String type = entry.has("group") ? "group" : "operator";}
@@ -42,9 +43,13 @@
           <th scope="row">${name} <small class="muted">${type}</small></th>
           <td data-label="Provider">${entry.path("provider").asText()}</td>
           <td data-label="Roles">${Format.joined(entry.path("roles"))}</td>
+          <td data-label="Tokens">${entry.has("tokens") ? Format.joined(entry.path("tokens")) : "Whole cluster"}</td>
           <td class="do">@template.ui.menu(about = name, content = @`
             @if(frame.may(AdminOperation.ROLE_REVOKE))
               @template.ui.confirm(frame = frame, label = "Revoke roles", about = "from " + name, action = "/operators/roles/revoke", loss = "The selected roles end at once on all nodes, also in open sessions. Roles from other groups are not affected.", fields = Map.of("provider", entry.path("provider").asText(), "type", type, "assignee", name), content = @`
+                @for(JsonNode token : entry.path("tokens"))
+                  @template.ui.check(label = "In token " + token.asText(), name = "tokens[]", value = token.asText(), checked = true)
+                @endfor
                 <fieldset>
                   <legend>Roles to revoke</legend>
                   @for(JsonNode role : entry.path("roles"))

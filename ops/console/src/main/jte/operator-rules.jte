@@ -1,17 +1,17 @@
 @import com.fasterxml.jackson.databind.JsonNode
 @import io.craton.hsm.auth.Role
 @import io.craton.hsm.core.admin.AdminOperation
+@import io.craton.hsm.core.admin.ApprovalPreset
+@import io.craton.hsm.ops.api.operator.ApprovalRuleApi.RuleEntry
 @import io.craton.hsm.ops.console.page.Format
 @import io.craton.hsm.ops.console.page.Frame
-@import io.craton.hsm.ops.console.page.Listing
 @import java.util.List
 @import java.util.Map
 @import java.util.stream.Stream
 @param Frame frame
 @param JsonNode policy
-@param JsonNode all
-@param Listing<JsonNode> list
-!{List<String> numbers = List.of("1", "1", "2", "2", "3", "3", "4", "4", "5", "5", "6", "6", "7", "7", "8", "8");}
+@param List<RuleEntry> rules
+!{List<String> numbers = List.of("0", "None", "1", "1", "2", "2", "3", "3", "4", "4", "5", "5", "6", "6", "7", "7", "8", "8");}
 @template.layout(frame = frame, actions = @`
 @if(frame.may(AdminOperation.SIGN_IN_POLICY_SET))
   @template.ui.dialog(frame = frame, label = "Change sign-in policy", submit = "Save", action = "/operators/sign-in-policy", cli = "craton-admin operator policy --help", content = @`
@@ -29,9 +29,10 @@
   `)
 @endif
 @if(frame.may(AdminOperation.APPROVAL_RULE_SET))
-  @template.ui.dialog(frame = frame, label = "Require approval", submit = "Save", action = "/operators/approval-rules", cli = "craton-admin approval require OPERATION N", content = @`
-    @template.ui.select(label = "Change", name = "operation", options = all.valueStream().flatMap(rule -> Stream.of(rule.path("operation").asText(), rule.path("operation").asText() + ": " + rule.path("title").asText())).toList())
-    @template.ui.select(label = "Approvals", name = "approvers", options = numbers, hint = "Approvers need the role approver and a role that allows the change. Changing this rule later needs as many approvals.")
+  @template.ui.dialog(frame = frame, label = "Use a preset", submit = "Save", action = "/operators/approval-rules", cli = "craton-admin approval require PRESET", content = @`
+    @template.ui.select(label = "Preset", name = "preset", value = ApprovalPreset.TWO_PERSON.label(),
+      options = Stream.of(ApprovalPreset.values()).flatMap(it -> Stream.of(it.label(), it.label() + ": " + it.meaning())).toList())
+    @template.ui.field(label = "Only in token", name = "token", hint = "The label of a token. Leave it empty for the whole cluster.")
   `)
 @endif
 `, content = @`
@@ -49,30 +50,33 @@
 </section>
 <section aria-labelledby="approval-rules">
   <h2 id="approval-rules">Approval rules</h2>
-  @if(list.rows().isEmpty())
-    @template.ui.empty(title = "No approval rules", text = "Only initialising a token without its SO PIN, and some new operator certificates and role grants, need approval.")
-  @else
-    <table class="stack" aria-labelledby="approval-rules">
-      <thead><tr><th scope="col">Change</th><th scope="col" class="num">Approvals</th><th scope="col"><span class="unseen">Actions</span></th></tr></thead>
-      <tbody>
-        @for(JsonNode rule : list.rows())
-          !{String id = rule.path("operation").asText();}
-          <tr>
-            <th scope="row">${rule.path("title").asText()} <small class="muted">${id}</small></th>
-            <td class="num" data-label="Approvals">${rule.path("approvers").asText()}</td>
-            <td class="do">@template.ui.menu(about = id, content = @`
-              @if(frame.may(AdminOperation.APPROVAL_RULE_SET))
-                @template.ui.dialog(frame = frame, label = "Change rule", about = "for " + id, submit = "Save", action = "/operators/approval-rules", fields = Map.of("operation", id), cli = "craton-admin approval require " + id + " N", content = @`
-                  @template.ui.select(label = "Approvals", name = "approvers", options = numbers, value = rule.path("approvers").asText())
-                `)
-                @template.ui.confirm(frame = frame, label = "Remove rule", about = "for " + id, action = "/operators/approval-rules", loss = "This rule then no longer applies to the change. Removing the rule needs the approvals that it requires.", fields = Map.of("operation", id, "approvers", "0"), cli = "craton-admin approval require " + id + " 0")
-              @endif
-            `)</td>
-          </tr>
-        @endfor
-      </tbody>
-    </table>
-    @template.ui.pager(list = list)
-  @endif
+  <p class="muted">A change needs the approvals of the strictest rule for anything that it could lead to.</p>
+  <table class="stack" aria-labelledby="approval-rules">
+    <thead><tr>
+      <th scope="col">Effect</th><th scope="col">Token</th><th scope="col" class="num">Rule</th><th scope="col" class="num">Approvals needed</th>
+      <th scope="col"><span class="unseen">Actions</span></th>
+    </tr></thead>
+    <tbody>
+      @for(RuleEntry rule : rules)
+        !{String token = rule.token() == null ? "" : rule.token();}
+        !{String about = rule.effect() + (token.isEmpty() ? "" : " in " + token);}
+        <tr>
+          <th scope="row">${rule.effect()} <small class="muted">${rule.meaning()}</small></th>
+          <td data-label="Token">${token.isEmpty() ? "All" : token}</td>
+          <td class="num" data-label="Rule">${rule.approvers()}</td>
+          <td class="num" data-label="Approvals needed">${rule.needed()}</td>
+          <td class="do">@template.ui.menu(about = about, content = @`
+            @if(frame.may(AdminOperation.APPROVAL_RULE_SET))
+              @template.ui.dialog(frame = frame, label = "Change rule", about = "for " + about, submit = "Save", action = "/operators/approval-rules",
+                fields = Map.of("effect", rule.effect(), "token", token), cli = "craton-admin approval require --help", content = @`
+                @template.ui.select(label = "Approvals", name = "approvers", options = numbers, value = String.valueOf(rule.approvers()),
+                  hint = "Weakening this rule later needs as many approvals.")
+              `)
+            @endif
+          `)</td>
+        </tr>
+      @endfor
+    </tbody>
+  </table>
 </section>
 `)

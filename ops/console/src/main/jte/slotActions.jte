@@ -1,5 +1,5 @@
 <%-- The changes of a token. --%>
-@import io.craton.hsm.core.admin.Permission
+@import io.craton.hsm.core.admin.AdminOperation
 @import io.craton.hsm.core.limit.StatefulSigning
 @import io.craton.hsm.core.object.rules.Exemption
 @import io.craton.hsm.ops.console.TokenRow
@@ -13,7 +13,7 @@
 !{String about = "token " + row.name();}
 !{String minimum = "At least " + row.token().minPinLength() + " bytes.";}
 !{Map<String, String> serial = Map.of("serial", row.serial());}
-@if(frame.may(Permission.MANAGE_TOKENS))
+@if(frame.may(AdminOperation.TOKEN_RENAME))
   @if(row.hasUserPinFailures())
     @template.ui.action(frame = frame, label = "Unlock user PIN", action = path + "/unlock", style = row.state().text().contains("locked") ? "primary" : "quiet", fields = Map.of("pin", "user"))
   @endif

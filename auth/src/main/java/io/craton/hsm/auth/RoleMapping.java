@@ -2,7 +2,6 @@ package io.craton.hsm.auth;
 
 import io.craton.hsm.core.Octets;
 import java.util.Collection;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -15,13 +14,13 @@ import java.util.function.UnaryOperator;
 public final class RoleMapping {
     public static final int MAX_ENTRIES = 1_024;
 
-    private final Map<String, Set<Role>> rolesByGroup;
+    private final Map<String, Roles> rolesByGroup;
 
-    private final Map<Octets, Set<Role>> rolesByDigest = new HashMap<>();
-    private final Map<String, Set<Role>> rolesByName;
+    private final Map<Octets, Roles> rolesByDigest = new HashMap<>();
+    private final Map<String, Roles> rolesByName;
 
     /** @param rolesByGroup in the spelling that the provider returns */
-    public RoleMapping(Map<String, Set<Role>> rolesByGroup, Map<String, Set<Role>> rolesByName) {
+    public RoleMapping(Map<String, Roles> rolesByGroup, Map<String, Roles> rolesByName) {
         this.rolesByGroup = Map.copyOf(rolesByGroup);
         this.rolesByName = Map.copyOf(rolesByName);
         rolesByGroup.forEach((group, roles) -> rolesByDigest.put(Membership.digest(group), roles));
@@ -38,12 +37,12 @@ public final class RoleMapping {
             throw new IllegalArgumentException(
                     "roles: expected 1 to " + MAX_ENTRIES + " groups, found " + entries.size());
         }
-        Map<String, Set<Role>> checked = new TreeMap<>();
+        Map<String, Roles> checked = new TreeMap<>();
         entries.forEach((group, roles) -> {
             if (group.isBlank() || roles.isEmpty()) {
                 throw new IllegalArgumentException("roles: the group '" + group + "' has no roles or an empty name");
             }
-            if (checked.put(canonical.apply(group), Set.copyOf(roles)) != null) {
+            if (checked.put(canonical.apply(group), Roles.of(roles)) != null) {
                 throw new IllegalArgumentException("roles: the group '" + group + "' is listed twice");
             }
         });
@@ -55,24 +54,22 @@ public final class RoleMapping {
     }
 
     /** The roles of a member of {@code groups}. Empty if no group is mapped; the sign-in is then refused. */
-    public Set<Role> rolesOf(Collection<String> groups) {
-        Set<Role> roles = EnumSet.noneOf(Role.class);
-        groups.forEach(group -> roles.addAll(rolesByGroup.getOrDefault(group, Set.of())));
-        return roles;
+    public Roles rolesOf(Collection<String> groups) {
+        return sum(groups, rolesByGroup);
     }
 
     /** The roles of the operator and of their groups. */
-    public Set<Role> rolesOf(Identity identity) {
-        Set<Role> roles = rolesOf(identity.groups());
-        roles.addAll(rolesByName.getOrDefault(identity.id().name(), Set.of()));
-        return roles;
+    public Roles rolesOf(Identity identity) {
+        return rolesOf(identity.groups())
+                .plus(rolesByName.getOrDefault(identity.id().name(), Roles.NONE));
     }
 
     /** The roles of a signed-in operator and of the groups that were recorded at sign-in. */
-    public Set<Role> rolesOf(OperatorId operator, Membership groups) {
-        Set<Role> roles = EnumSet.noneOf(Role.class);
-        roles.addAll(rolesByName.getOrDefault(operator.name(), Set.of()));
-        groups.digests().forEach(group -> roles.addAll(rolesByDigest.getOrDefault(group, Set.of())));
-        return roles;
+    public Roles rolesOf(OperatorId operator, Membership groups) {
+        return sum(groups.digests(), rolesByDigest).plus(rolesByName.getOrDefault(operator.name(), Roles.NONE));
+    }
+
+    private static <G> Roles sum(Collection<G> groups, Map<G, Roles> roles) {
+        return groups.stream().filter(roles::containsKey).map(roles::get).reduce(Roles.NONE, Roles::plus);
     }
 }

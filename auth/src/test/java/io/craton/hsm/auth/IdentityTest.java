@@ -15,11 +15,11 @@ final class IdentityTest {
         RoleMapping mapping = RoleMapping.of(
                 Map.of("hsm-officers", Set.of(Role.SECURITY_OFFICER, Role.APPROVER), "hsm-view", Set.of(Role.VIEWER)));
 
-        assertThat(mapping.rolesOf(Set.of("hsm-officers", "staff")))
+        assertThat(mapping.rolesOf(Set.of("hsm-officers", "staff")).names())
                 .containsExactlyInAnyOrder(Role.SECURITY_OFFICER, Role.APPROVER);
-        assertThat(mapping.rolesOf(Set.of("HSM-VIEW", "hsm-view ", "hsm-", "*")))
+        assertThat(mapping.rolesOf(Set.of("HSM-VIEW", "hsm-view ", "hsm-", "*")).names())
                 .isEmpty();
-        assertThat(mapping.rolesOf(Set.of())).isEmpty();
+        assertThat(mapping.rolesOf(Set.of()).names()).isEmpty();
     }
 
     @Test

@@ -2,8 +2,8 @@ package io.craton.hsm.auth.settings;
 
 import io.craton.hsm.auth.Membership;
 import io.craton.hsm.auth.Operator;
-import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.RoleMapping;
+import io.craton.hsm.auth.Roles;
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.auth.state.SessionTerms;
 import io.craton.hsm.auth.state.SignInLimits;
@@ -11,7 +11,6 @@ import io.craton.hsm.auth.state.SignInSession;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** One revision of the operator settings, prepared for checking requests. Immutable. */
@@ -30,9 +29,9 @@ public final class AccessRules {
                         provider -> provider, provider -> mapping(settings.rolesAt(provider))));
     }
 
-    private static RoleMapping mapping(Map<Assignee, Set<Role>> assignments) {
-        Map<String, Set<Role>> groups = new HashMap<>();
-        Map<String, Set<Role>> operators = new HashMap<>();
+    private static RoleMapping mapping(Map<Assignee, Roles> assignments) {
+        Map<String, Roles> groups = new HashMap<>();
+        Map<String, Roles> operators = new HashMap<>();
         assignments.forEach((assignee, roles) ->
                 (assignee.kind() == Assignee.Kind.GROUP ? groups : operators).put(assignee.name(), roles));
         return new RoleMapping(groups, operators);
@@ -82,8 +81,12 @@ public final class AccessRules {
 
     /** The operator with the roles that they have now; empty if they are no longer allowed to be signed in. */
     public Optional<Operator> revised(Operator operator) {
-        if (revision() == 0 || operator.id().equals(BreakGlass.ID)) {
+        if (revision() == 0) {
             return Optional.of(operator);
+        }
+        if (operator.id().equals(BreakGlass.ID)) {
+            return Optional.of(new Operator(
+                    operator.id(), Roles.of(operator.roles()), operator.secondFactor(), operator.groups()));
         }
         Membership groups = operator.groups();
         if (groups.revision() == 0) {
@@ -91,12 +94,12 @@ public final class AccessRules {
             return revision() == OperatorSettings.IMPORTED ? Optional.of(operator) : Optional.empty();
         }
         String provider = operator.id().provider();
-        Set<Role> roles = mapping(provider).rolesOf(operator.id(), groups);
+        Roles roles = mapping(provider).rolesOf(operator.id(), groups);
         boolean providerChanged = settings.provider(provider)
                 .filter(it -> it.revision() > groups.revision())
                 .isPresent();
         boolean lacksCode = operator.secondFactor() != Operator.SecondFactorUse.SHOWN
-                && settings.policy().secondFactorOf(provider).requires(roles);
+                && settings.policy().secondFactorOf(provider).requires(roles.names());
         return roles.isEmpty() || providerChanged || lacksCode
                 ? Optional.empty()
                 : Optional.of(new Operator(operator.id(), roles, operator.secondFactor(), groups));

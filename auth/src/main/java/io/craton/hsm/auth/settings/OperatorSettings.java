@@ -1,13 +1,15 @@
 package io.craton.hsm.auth.settings;
 
 import io.craton.hsm.auth.OperatorId;
-import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.Roles;
 import io.craton.hsm.auth.approval.ApprovalLimits;
 import io.craton.hsm.auth.ldap.LdapSettings;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,21 +24,20 @@ import org.pcollections.TreePMap;
  * @param revision 0 for the settings of a configuration file, {@link #IMPORTED} after the import, then one more for
  *     each change
  * @param importedDigest identifies the settings that were imported; empty if there were none
- * @param approvals the number of approvers, by operation ID
  */
 public record OperatorSettings(
         long revision,
         Octets importedDigest,
         SignInPolicy policy,
         PSortedMap<String, ProviderDefinition> providers,
-        PSortedMap<Assignee, Set<Role>> roles,
-        PSortedMap<String, Integer> approvals) {
+        PSortedMap<Assignee, Roles> roles,
+        ApprovalRules approvals) {
     public static final long IMPORTED = 1;
     public static final int MAX_PROVIDERS = 16;
     public static final int MAX_ASSIGNMENTS = 2_048;
 
     public static final OperatorSettings BLANK = new OperatorSettings(
-            0, Octets.EMPTY, SignInPolicy.DEFAULT, TreePMap.empty(), TreePMap.empty(), TreePMap.empty());
+            0, Octets.EMPTY, SignInPolicy.DEFAULT, TreePMap.empty(), TreePMap.empty(), ApprovalRules.STANDARD);
 
     /** The only event. The settings are small and rarely change, so each event holds all of them. */
     public record Replaced(OperatorSettings settings) {}
@@ -62,25 +63,33 @@ public record OperatorSettings(
     }
 
     /** Replaces the roles of an assignee; no roles remove the assignment. */
-    public OperatorSettings withRoles(Assignee assignee, Set<Role> changed) {
+    public OperatorSettings withRoles(Assignee assignee, Roles changed) {
         return new OperatorSettings(
                 revision,
                 importedDigest,
                 policy,
                 providers,
-                changed.isEmpty() ? roles.minus(assignee) : roles.plus(assignee, Set.copyOf(changed)),
+                changed.isEmpty() ? roles.minus(assignee) : roles.plus(assignee, changed),
                 approvals);
     }
 
-    /** @param approvers 0 removes the rule */
-    public OperatorSettings withApprovers(AdminOperation operation, int approvers) {
-        return new OperatorSettings(
-                revision,
-                importedDigest,
-                policy,
-                providers,
-                roles,
-                approvers == 0 ? approvals.minus(operation.id()) : approvals.plus(operation.id(), approvers));
+    /** Replaces the roles of an assignee by roles that cover the whole cluster. */
+    public OperatorSettings withRoles(Assignee assignee, Set<Role> changed) {
+        return withRoles(assignee, Roles.of(changed));
+    }
+
+    /** Takes a token out of all roles that are limited to it, so that the next token in its slot does not inherit them. */
+    public OperatorSettings withoutRolesIn(SlotId token) {
+        Roles removed = Roles.of(EnumSet.allOf(Role.class), SlotSet.of(token));
+        OperatorSettings next = this;
+        for (Map.Entry<Assignee, Roles> entry : roles.entrySet()) {
+            next = next.withRoles(entry.getKey(), entry.getValue().minus(removed));
+        }
+        return next;
+    }
+
+    public OperatorSettings with(ApprovalRules changed) {
+        return new OperatorSettings(revision, importedDigest, policy, providers, roles, changed);
     }
 
     /** These settings as the revision after the current one. */
@@ -119,44 +128,38 @@ public record OperatorSettings(
         return new Assignee(provider, Assignee.Kind.GROUP, isDn ? LdapSettings.canonicalGroup(group) : group);
     }
 
-    public Set<Role> rolesOf(Assignee assignee) {
-        return roles.getOrDefault(assignee, Set.of());
+    public Roles rolesOf(Assignee assignee) {
+        return roles.getOrDefault(assignee, Roles.NONE);
     }
 
     /** The assignments of one provider, in order. */
-    public Map<Assignee, Set<Role>> rolesAt(String provider) {
-        Map<Assignee, Set<Role>> found = new TreeMap<>(roles);
+    public Map<Assignee, Roles> rolesAt(String provider) {
+        Map<Assignee, Roles> found = new TreeMap<>(roles);
         found.keySet().removeIf(assignee -> !assignee.provider().equals(provider));
         return found;
     }
 
-    /** The number of approvals that an operation needs; 0 if it has no rule. */
-    public int approvers(AdminOperation operation) {
-        return approvals.getOrDefault(operation.id(), 0);
-    }
-
-    /** The number of approvals of the strictest rule. */
-    public int mostApprovers() {
-        return approvals.values().stream().mapToInt(Integer::intValue).max().orElse(0);
-    }
-
-    /** Whether any group or operator has the permission. */
+    /** Whether any group or operator has the permission in the whole cluster. */
     public boolean grants(Permission permission) {
-        return roles.values().stream().anyMatch(given -> PermissionTable.allows(given, permission));
+        return roles.values().stream()
+                .anyMatch(given -> given.tokensWith(permission).isAll());
     }
 
     /**
-     * An upper bound on the number of people who could approve an operation that requires {@code permission}. A person
-     * can be in every group of a provider, and the size of a group is unknown.
+     * An upper bound on the number of security officers who could approve a change of the rules. With their help, every
+     * other approver can be appointed. A person can be in every group of a provider, and the size of a group is unknown.
      */
-    public long possibleApprovers(Permission permission) {
-        Set<String> permitted = roles.entrySet().stream()
-                .filter(entry -> PermissionTable.allows(entry.getValue(), permission))
+    public long possibleApprovers() {
+        Set<String> withOfficers = roles.entrySet().stream()
+                .filter(entry ->
+                        entry.getValue().tokensWith(Permission.MANAGE_OPERATORS).isAll())
                 .map(entry -> entry.getKey().provider())
                 .collect(Collectors.toSet());
         return roles.entrySet().stream()
-                .filter(entry -> permitted.contains(entry.getKey().provider())
-                        && entry.getValue().contains(Role.APPROVER))
+                .filter(entry -> withOfficers.contains(entry.getKey().provider())
+                        && entry.getValue()
+                                .tokensWith(Permission.APPROVE_REQUESTS)
+                                .isAll())
                 .mapToLong(entry -> entry.getKey().isOnePerson() ? 1 : ApprovalLimits.MAX_APPROVERS)
                 .sum();
     }

@@ -2,17 +2,22 @@ package io.craton.hsm.auth.settings;
 
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.Roles;
 import io.craton.hsm.auth.SecondFactorPolicy;
 import io.craton.hsm.auth.approval.ApprovalLimits;
 import io.craton.hsm.auth.settings.proto.ApprovalRuleProto;
 import io.craton.hsm.auth.settings.proto.AssignmentProto;
+import io.craton.hsm.auth.settings.proto.LimitedRoleProto;
 import io.craton.hsm.auth.settings.proto.OperatorSettingsProto;
 import io.craton.hsm.auth.settings.proto.ProviderDefinitionProto;
 import io.craton.hsm.auth.settings.proto.ProviderSettingProto;
 import io.craton.hsm.auth.state.SessionTerms;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.codec.Check;
 import io.craton.hsm.core.codec.CorruptRecordException;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -54,15 +59,8 @@ public final class OperatorSettingsCodec {
                 .addAllSecondFactorRoles(ids(policy.secondFactor().requiredFor()))
                 .setCertificatesNeedCode(policy.certificatesNeedCode());
         settings.providers().values().forEach(provider -> proto.addProviders(write(provider)));
-        settings.roles()
-                .forEach((assignee, roles) -> proto.addAssignments(AssignmentProto.newBuilder()
-                        .setProvider(assignee.provider())
-                        .setIsOperator(assignee.kind() == Assignee.Kind.OPERATOR)
-                        .setName(assignee.name())
-                        .addAllRoles(ids(roles))));
-        settings.approvals()
-                .forEach((operation, approvers) -> proto.addApprovals(
-                        ApprovalRuleProto.newBuilder().setOperation(operation).setApprovers(approvers)));
+        settings.roles().forEach((assignee, roles) -> proto.addAssignments(write(assignee, roles)));
+        settings.approvals().approvers().forEach((subject, approvers) -> proto.addApprovals(write(subject, approvers)));
         return proto.build();
     }
 
@@ -83,6 +81,49 @@ public final class OperatorSettingsCodec {
         return proto.build();
     }
 
+    private static AssignmentProto write(Assignee assignee, Roles roles) {
+        AssignmentProto.Builder proto = AssignmentProto.newBuilder()
+                .setProvider(assignee.provider())
+                .setIsOperator(assignee.kind() == Assignee.Kind.OPERATOR)
+                .setName(assignee.name());
+        roles.names().stream().sorted(Comparator.comparingInt(Role::id)).forEach(role -> {
+            if (roles.tokensOf(role).isAll()) {
+                proto.addRoles(role.id());
+            } else {
+                proto.addLimitedRoles(LimitedRoleProto.newBuilder()
+                        .setRole(role.id())
+                        .addAllSlots(roles.tokensOf(role).numbers()));
+            }
+        });
+        return proto.build();
+    }
+
+    private static ApprovalRuleProto write(ApprovalRules.Subject subject, int approvers) {
+        ApprovalRuleProto.Builder proto = ApprovalRuleProto.newBuilder()
+                .setEffect(subject.effect().label())
+                .setApprovers(approvers);
+        if (subject.token() instanceof SlotId token) {
+            proto.setSlot(token.value());
+        }
+        return proto.build();
+    }
+
+    private static ApprovalRules.Subject subject(ApprovalRuleProto proto) {
+        return new ApprovalRules.Subject(
+                Effect.withLabel(proto.getEffect()).orElseThrow(() -> new CorruptRecordException("unknown effect")),
+                proto.hasSlot() ? new SlotId(proto.getSlot()) : null);
+    }
+
+    private static Roles roles(AssignmentProto proto) {
+        Roles roles = Roles.of(roles(proto.getRolesList()));
+        for (LimitedRoleProto limited : proto.getLimitedRolesList()) {
+            Check.known(limited);
+            Check.within(1, SlotId.MAX_SLOTS, limited.getSlotsCount(), "tokens of a role");
+            roles = roles.plus(Roles.of(roles(List.of(limited.getRole())), SlotSet.of(limited.getSlotsList())));
+        }
+        return roles;
+    }
+
     private static List<Integer> ids(Set<Role> roles) {
         return roles.stream().map(Role::id).sorted().toList();
     }
@@ -101,9 +142,9 @@ public final class OperatorSettingsCodec {
                             new SecondFactorPolicy(roles(proto.getSecondFactorRolesList())),
                             proto.getCertificatesNeedCode()),
                     sorted(proto.getProvidersList(), ProviderDefinitionProto::getName, OperatorSettingsCodec::read),
-                    sorted(proto.getAssignmentsList(), OperatorSettingsCodec::assignee, it -> roles(it.getRolesList())),
-                    sorted(proto.getApprovalsList(), ApprovalRuleProto::getOperation, it ->
-                            (int) Check.within(1, ApprovalLimits.MAX_APPROVERS, it.getApprovers(), "approvers")));
+                    sorted(proto.getAssignmentsList(), OperatorSettingsCodec::assignee, it -> roles(it)),
+                    new ApprovalRules(sorted(proto.getApprovalsList(), OperatorSettingsCodec::subject, it ->
+                            (int) Check.within(1, ApprovalLimits.MAX_APPROVERS, it.getApprovers(), "approvers"))));
         } catch (IllegalArgumentException e) {
             throw new CorruptRecordException("invalid " + WHAT, e);
         }

@@ -131,7 +131,7 @@ public final class SignInService {
     }
 
     private SignIn admit(Identity identity, RoleMapping mapping, SecondFactorPolicy policy, SourceAddress source) {
-        Set<Role> roles = mapping.rolesOf(identity);
+        Set<Role> roles = mapping.rolesOf(identity).names();
         if (roles.isEmpty()) {
             return new SignIn.Refused(SignInRefusal.noRole(identity));
         }

@@ -337,7 +337,8 @@ final class LdapAuthenticatorTest {
         RoleMapping mapping =
                 LdapSettings.roleMapping(Map.of("CN=Officers, OU=Groups,DC=Example,DC=com", Set.of(Role.APPROVER)));
 
-        assertThat(mapping.rolesOf(Set.of("cn=officers,ou=groups,dc=example,dc=com")))
+        assertThat(mapping.rolesOf(Set.of("cn=officers,ou=groups,dc=example,dc=com"))
+                        .names())
                 .containsExactly(Role.APPROVER);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> LdapSettings.roleMapping(Map.of("officers", Set.of(Role.APPROVER))))

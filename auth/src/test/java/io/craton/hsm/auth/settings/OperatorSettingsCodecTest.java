@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.craton.hsm.auth.Membership;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.Roles;
 import io.craton.hsm.auth.SecondFactorPolicy;
 import io.craton.hsm.auth.SessionToken;
 import io.craton.hsm.auth.state.PendingSignIn;
@@ -14,8 +15,10 @@ import io.craton.hsm.auth.state.SignInEvent;
 import io.craton.hsm.auth.state.SignInEventCodec;
 import io.craton.hsm.auth.state.SignInSession;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.codec.CorruptRecordException;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +51,13 @@ final class OperatorSettingsCodecTest {
                     "sso", ProviderDefinition.Kind.OIDC, TreePMap.empty(), "", Octets.ofHex("bb"), 2))
             .withRoles(new Assignee("sso", Assignee.Kind.GROUP, "staff"), Set.of(Role.APPROVER, Role.VIEWER))
             .withRoles(new Assignee("corp", Assignee.Kind.OPERATOR, "anne"), Set.of(Role.AUDITOR))
-            .withApprovers(AdminOperation.NODE_REMOVE, 2)
+            .withRoles(
+                    new Assignee("corp", Assignee.Kind.GROUP, "payments"),
+                    Roles.of(Set.of(Role.CRYPTO_OFFICER), SlotSet.of(List.of(1, 200)))
+                            .plus(Roles.of(Set.of(Role.VIEWER))))
+            .with(ApprovalRules.NONE
+                    .with(Effect.CLUSTER, 2)
+                    .with(new ApprovalRules.Subject(Effect.ACCESS, new SlotId(0)), 1))
             .next();
 
     private static final Membership GROUPS =

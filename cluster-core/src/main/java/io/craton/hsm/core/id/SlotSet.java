@@ -28,6 +28,14 @@ public record SlotSet(BigInteger bits) {
         return new SlotSet(bits);
     }
 
+    public static SlotSet of(SlotId slot) {
+        return new SlotSet(BigInteger.ZERO.setBit(slot.value()));
+    }
+
+    public boolean hasAll(SlotSet other) {
+        return other.without(this).isEmpty();
+    }
+
     public boolean has(SlotId slot) {
         return bits.testBit(slot.value());
     }
@@ -52,6 +60,10 @@ public record SlotSet(BigInteger bits) {
 
     public SlotSet without(SlotId slot) {
         return new SlotSet(bits.clearBit(slot.value()));
+    }
+
+    public SlotSet without(SlotSet other) {
+        return new SlotSet(bits.andNot(other.bits));
     }
 
     /** In ascending order. */

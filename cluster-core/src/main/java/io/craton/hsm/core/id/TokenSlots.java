@@ -21,6 +21,13 @@ public record TokenSlots(List<SlotId> found, List<SlotId> silent) {
         return silent.isEmpty();
     }
 
+    /** Only the slots that are in {@code wanted}. */
+    public TokenSlots within(SlotSet wanted) {
+        return new TokenSlots(
+                found.stream().filter(wanted::has).toList(),
+                silent.stream().filter(wanted::has).toList());
+    }
+
     /** In ascending order. */
     public List<SlotId> all() {
         return Stream.concat(found.stream(), silent.stream()).sorted().toList();

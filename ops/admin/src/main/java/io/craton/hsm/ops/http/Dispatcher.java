@@ -1,7 +1,6 @@
 package io.craton.hsm.ops.http;
 
 import io.craton.hsm.auth.Operator;
-import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.SignInRefusal;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.hsm.IndicatorMark;
@@ -119,7 +118,7 @@ final class Dispatcher {
         }
         return switch (route.access()) {
             case Access.Open _ -> handle(route, request, id, Optional.empty());
-            case Access.Needs(var permission) ->
+            case Access.Needs _ ->
                 switch (gate.identify(request.chain(), request.authorization())) {
                     case CallerGate.Decision.Anonymous _ ->
                         problem(
@@ -137,11 +136,11 @@ final class Dispatcher {
                         yield problem(notSignedIn(refusal), id);
                     }
                     case CallerGate.Decision.Known(Operator operator) -> {
-                        if (operator.may(permission)) {
+                        if (operator.may(route.operation())) {
                             yield permitted.apply(operator);
                         }
                         audit.denied(route, operator, request.source(), request.pathParameters(), id);
-                        yield problem(Problem.of(ProblemKind.NOT_ALLOWED, PermissionTable.denial(permission)), id);
+                        yield problem(Problem.of(ProblemKind.NOT_ALLOWED, operator.denial(route.operation())), id);
                     }
                 };
         };

@@ -9,7 +9,6 @@ import io.craton.hsm.auth.settings.ProviderDefinition;
 import io.craton.hsm.auth.settings.ProviderDefinition.Kind;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Sha256;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.tls.CertificatesPem;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TlsFilesException;
@@ -56,9 +55,7 @@ final class FileSettings {
                     it.name(),
                     it.roles());
         }
-        for (Map.Entry<AdminOperation, Integer> rule : configuration.approvals().entrySet()) {
-            read = read.withApprovers(rule.getKey(), rule.getValue());
-        }
+        read = read.with(configuration.approvals());
         if (!OperatorSettingsCodec.fits(read)) {
             throw new IllegalArgumentException(
                     "the roles and sign-in providers exceed " + OperatorSettingsCodec.MAX_BYTES / 1024 + " KiB");

@@ -159,13 +159,14 @@ public final class OperatorSettingsService {
         });
         if (isFirst.get()) {
             LOG.info(
-                    "imported roles, sign-in settings and approval rules from {}; from now on, change them with craton-admin",
+                    "imported roles, sign-in settings and approval rules from {}; from now on, change them with"
+                            + " craton-admin",
                     configurationFile);
             trail.byItself(Act.of(
                     "ImportOperatorSettings",
                     Act.detail("providers", settings.providers().size()),
                     Act.detail("assignments", settings.roles().size()),
-                    Act.detail("approvalRules", settings.approvals().size())));
+                    Act.detail("approvalRules", settings.approvals().approvers().size())));
         }
         return settings;
     }
@@ -184,8 +185,8 @@ public final class OperatorSettingsService {
             }
             if (!confirmed && file.differsFrom(settings)) {
                 LOG.warn(
-                        "ignoring admin.operators.roles, sign-in and approvals in {}: they differ from the cluster's settings."
-                                + " Change those with craton-admin, and remove them from the file",
+                        "ignoring admin.operators.roles, sign-in and approvals in {}: they differ from the cluster's"
+                                + " settings. Change those with craton-admin, and remove them from the file",
                         configurationFile);
             }
             rules = new AccessRules(settings);

@@ -25,7 +25,6 @@ import io.craton.hsm.auth.state.SignInSession;
 import io.craton.hsm.auth.totp.TotpEnrolment;
 import io.craton.hsm.auth.totp.TotpSecrets;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
@@ -46,6 +45,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -317,7 +317,8 @@ public final class OperatorSignInService implements AutoCloseable {
                     act = act.with(List.of(Act.detail("second_factor", "enrolled")));
                 }
                 if (trail.write(person, act, AuditEntry.SUCCESS, "")) {
-                    yield result;
+                    yield new SignIn.Accepted(
+                            inForce.current().terms().rules().revised(operator).orElse(operator), token);
                 }
                 signIns().signOut(token);
                 token.close();
@@ -364,7 +365,7 @@ public final class OperatorSignInService implements AutoCloseable {
     }
 
     /**
-     * Checks whether an operator who was authenticated earlier could still use {@code permission}; empty if not, or if
+     * Checks whether an operator who was authenticated earlier could still make a call; empty if not, or if
      * that cannot be determined. The operator must not be locked. A certificate is validated and mapped to roles again.
      * Other providers cannot be asked without the operator, so a sign-in from that time must still be active.
      *
@@ -372,7 +373,7 @@ public final class OperatorSignInService implements AutoCloseable {
      * @param authenticatedMillis later sign-ins do not count, so ending an operator's sessions is final
      */
     public Optional<Operator> reauthorize(
-            OperatorId id, List<X509Certificate> chain, long authenticatedMillis, Permission permission) {
+            OperatorId id, List<X509Certificate> chain, long authenticatedMillis, Predicate<Operator> isAllowed) {
         OperatorRegister.Entry entry = register().find(id);
         if (entry.lockedUntilMillis().isPresent()) {
             return Optional.empty();
@@ -381,7 +382,7 @@ public final class OperatorSignInService implements AutoCloseable {
                 .map(OperatorRegister.SignedIn::session)
                 .filter(session -> session.openedMillis() <= authenticatedMillis)
                 .map(SignInSession::operator)
-                .filter(operator -> operator.may(permission))
+                .filter(isAllowed)
                 .findFirst();
         if (!id.provider().equals(CertificateProvider.NAME)) {
             return signedIn;
@@ -389,7 +390,7 @@ public final class OperatorSignInService implements AutoCloseable {
         return inForce.current()
                 .certificate()
                 .flatMap(provider -> provider.holder(chain)
-                        .filter(holder -> holder.id().equals(id) && holder.may(permission))
+                        .filter(holder -> holder.id().equals(id) && isAllowed.test(holder))
                         .flatMap(holder ->
                                 provider.needsCode(holder, entry.secondFactor()) ? signedIn : Optional.of(holder)));
     }

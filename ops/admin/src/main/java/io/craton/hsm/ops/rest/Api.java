@@ -95,10 +95,10 @@ public final class Api {
         boolean openMetrics =
                 configuration.admin().map(NodeConfiguration.Admin::openMetrics).orElse(false);
         TokenBackupFiles tokenFiles = new TokenBackupFiles(configuration.node().dataDirectory());
-        ApprovalGate approvals = new ApprovalGate(configuration.approvals(), node, sessions);
+        ApprovalGate approvals = new ApprovalGate(node, sessions);
         List<Route<?, ?>> routes = new ArrayList<>(Stream.of(
                         new HealthResource(node).routes(),
-                        new SignInResource(node).routes(),
+                        new SignInResource(node, cluster).routes(),
                         new OpenIdResource(node).routes(),
                         new ClusterResource(node, cluster).routes(),
                         new AlertResource(node, configuration.node().name()).routes(),

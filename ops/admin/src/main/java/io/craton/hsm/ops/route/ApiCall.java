@@ -2,6 +2,7 @@ package io.craton.hsm.ops.route;
 
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.auth.settings.ApprovalRules;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.Caller;
@@ -55,6 +56,12 @@ public record ApiCall<Q>(
         return new ApiCall<>(requestId, source, chain, operator, parameters, request, newDeadlineNanos, clearance);
     }
 
+    /** This call with the caller's roles as they are now. */
+    public ApiCall<Q> by(Operator caller) {
+        return new ApiCall<>(
+                requestId, source, chain, Optional.of(caller), parameters, request, deadlineNanos, clearance);
+    }
+
     public ApiCall<Q> approvedAs(ChangeSummary change, int approvals) {
         return new ApiCall<>(
                 requestId,
@@ -65,6 +72,12 @@ public record ApiCall<Q>(
                 request,
                 deadlineNanos,
                 new Clearance(approvals, Optional.of(change)));
+    }
+
+    /** Whether the caller's roles and the approvals of this call are enough for an impact. */
+    public boolean isClearedFor(Impact impact, ApprovalRules rules) {
+        return caller().may(impact.operation(), impact.tokens())
+                && impact.approvals(rules, caller()) <= clearance.approvals();
     }
 
     /** The authenticated caller. Not available on open routes. */

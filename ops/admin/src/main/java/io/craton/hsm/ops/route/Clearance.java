@@ -1,6 +1,8 @@
 package io.craton.hsm.ops.route;
 
+import io.craton.hsm.core.fault.Refusal;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The approvals with which a call has passed the {@code ApprovalGate}. If the state that a change modifies determines how
@@ -13,9 +15,16 @@ public record Clearance(int approvals, Optional<ChangeSummary> approved) {
 
     /** The refusal of a change that its clearance does not cover. */
     public static final String OVERTAKEN =
-            "Nothing was changed: another change came first, and this one now needs a new approval. Repeat the request.";
+            "Nothing was changed: another change came first, and this one now needs a new approval. Repeat the"
+                    + " request.";
 
-    public boolean covers(int needed, ChangeSummary change) {
-        return needed <= approvals && approved.map(change::equals).orElse(true);
+    /** Refuses an approved call that would now do something else than its approvers were told. */
+    public void requireAsApproved(Supplier<ChangeSummary> change) {
+        approved.ifPresent(told -> {
+            ChangeSummary now = change.get();
+            if (now.mayBeReworded() ? !now.basis().equals(told.basis()) : !now.equals(told)) {
+                throw Refusal.conflict(OVERTAKEN);
+            }
+        });
     }
 }

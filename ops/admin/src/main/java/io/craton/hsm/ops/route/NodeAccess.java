@@ -5,6 +5,7 @@ import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.usage.KeyUseCollector;
+import io.craton.hsm.auth.settings.ApprovalRules;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.keys.KeyGrants;
 import io.craton.hsm.keys.attest.AttestationService;
@@ -43,6 +44,13 @@ public interface NodeAccess {
     /** Roles, sign-in providers and approval rules. A running node always has them, even while it rejoins. */
     default Optional<OperatorSettingsService> operatorSettings() {
         return Optional.empty();
+    }
+
+    /** The approval rules in force. */
+    default ApprovalRules approvalRules() {
+        return operatorSettings()
+                .map(service -> service.current().settings().approvals())
+                .orElse(ApprovalRules.STANDARD);
     }
 
     /** The approval service. */

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.auth.approval.ChangeText;
 import io.craton.hsm.core.Sha256;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.ops.api.Digested;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.Unrecorded;
@@ -56,8 +57,8 @@ public record RequestText(String shown, List<Pin> secrets) {
     }
 
     /** The text to store for this request. */
-    public ChangeText with(ChangeSummary summary) {
-        return new ChangeText(shown, visible(summary.words()), summary.basis());
+    public ChangeText with(ChangeSummary summary, SlotSet tokens) {
+        return new ChangeText(shown, visible(summary.words()), summary.basis(), tokens);
     }
 
     private static JsonNode json(Object value, List<Pin> secrets) {

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.route;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.HttpMethod;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.ops.api.Endpoint;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param response written as JSON unless it is a {@link Text}
  * @param status the HTTP status of a successful response
  * @param describer required if the operation supports approval
+ * @param assessor null if a call has all effects of the operation, in the token of its path or else in all tokens
  */
 public record Route<Q extends Record, R>(
         AdminOperation operation,
@@ -23,7 +25,8 @@ public record Route<Q extends Record, R>(
         Class<R> response,
         Handler<Q, R> handler,
         int status,
-        @Nullable Function<ApiCall<Q>, ChangeSummary> describer) {
+        @Nullable Function<ApiCall<Q>, ChangeSummary> describer,
+        @Nullable Function<ApiCall<Q>, Impact> assessor) {
     /** A route that responds with status 200. */
     public static <Q extends Record, R extends Record> Route<Q, R> of(
             Endpoint<Q, R> endpoint, Function<ApiCall<Q>, R> handler) {
@@ -52,7 +55,15 @@ public record Route<Q extends Record, R>(
             Class<R> response,
             Function<ApiCall<Q>, R> handler,
             int status) {
-        this(operation, access, request, response, call -> new RouteResult.Value<>(handler.apply(call)), status, null);
+        this(
+                operation,
+                access,
+                request,
+                response,
+                call -> new RouteResult.Value<>(handler.apply(call)),
+                status,
+                null,
+                null);
     }
 
     /**
@@ -86,7 +97,7 @@ public record Route<Q extends Record, R>(
 
     /** Returns this route with a different handler. */
     public Route<Q, R> handledBy(Handler<Q, R> next) {
-        return new Route<>(operation, access, request, response, next, status, describer);
+        return new Route<>(operation, access, request, response, next, status, describer, assessor);
     }
 
     /**
@@ -94,7 +105,20 @@ public record Route<Q extends Record, R>(
      * unread. If it refuses, the requester gets the refusal and no request is stored.
      */
     public Route<Q, R> describedBy(Function<ApiCall<Q>, ChangeSummary> next) {
-        return new Route<>(operation, access, request, response, handler, status, next);
+        return new Route<>(operation, access, request, response, handler, status, next, assessor);
+    }
+
+    /**
+     * Returns this route with a function that says what a call can cause. It must change nothing. If the answer depends
+     * on state that another call can change, the handler checks it again in its commit.
+     */
+    public Route<Q, R> assessedBy(Function<ApiCall<Q>, Impact> next) {
+        return new Route<>(operation, access, request, response, handler, status, describer, next);
+    }
+
+    /** Declares that the handler shows a caller nothing of tokens that their roles do not cover. */
+    public Route<Q, R> keptToOwnTokens() {
+        return assessedBy(_ -> Impact.of(operation, SlotSet.NONE));
     }
 
     /** As {@link #describedBy}, for a description that follows from the request alone. */

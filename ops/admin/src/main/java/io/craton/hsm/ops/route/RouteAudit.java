@@ -36,7 +36,7 @@ public final class RouteAudit {
     /** Calls the route's handler. Open routes are not audited here; the sign-in service writes its own records. */
     public <Q extends Record, R> RouteResult<R> handle(Route<Q, R> route, ApiCall<Q> call) {
         if (call.operator().isEmpty() || !isAudited(route)) {
-            return route.handle(call);
+            return recordingDenial(route, call);
         }
         Actor.Person person = call.principal().person();
         if (!trail.isWritable()) {
@@ -66,6 +66,17 @@ public final class RouteAudit {
                             call.requestId(), check, result -> trail.write(person, late, result, call.requestId())));
         }
         return isRecorded ? answer : notWritable("The change may have been made; check on another node.");
+    }
+
+    /** A read of another team's token is denied only after the route has found out which token it is. */
+    private <Q extends Record, R> RouteResult<R> recordingDenial(Route<Q, R> route, ApiCall<Q> call) {
+        RouteResult<R> answer = route.handle(call);
+        if (call.operator().isPresent()
+                && answer instanceof RouteResult.Refused<R>(Problem problem)
+                && problem.kind().equals(ProblemKind.NOT_ALLOWED.name())) {
+            denied(route, call.caller(), call.source(), call.parameters(), call.requestId());
+        }
+        return answer;
     }
 
     private static <R> RouteResult<R> notWritable(String advice) {

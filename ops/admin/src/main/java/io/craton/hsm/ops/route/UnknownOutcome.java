@@ -7,6 +7,7 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,10 @@ import org.jspecify.annotations.Nullable;
  * outcome is unknown, and {@link LateOutcomes} finds it out if there is a check. Used by the thread of the call only.
  */
 public final class UnknownOutcome {
+    /** The changes that matter although no approval rule applies to them. */
+    private static final Set<AdminOperation> WITHOUT_EFFECT = Set.of(
+            AdminOperation.MIGRATION_BATCH, AdminOperation.BACKUP_CREATE, AdminOperation.OPERATOR_CERTIFICATE_RENEW);
+
     private static final ScopedValue<UnknownOutcome> OF_CALL = ScopedValue.newInstance();
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(3);
 
@@ -54,8 +59,7 @@ public final class UnknownOutcome {
 
     /** Returns the route with a handler that reports a missing answer to its change as an unknown outcome. */
     public static <Q extends Record, R> Route<Q, R> reportedBy(Route<Q, R> route) {
-        // Every change that matters supports approval, or is covered by the approval of a migration.
-        if (!route.operation().supportsApproval() && route.operation() != AdminOperation.MIGRATION_BATCH) {
+        if (!route.operation().supportsApproval() && !WITHOUT_EFFECT.contains(route.operation())) {
             return route;
         }
         return route.handledBy(call -> reported(

@@ -25,7 +25,7 @@ class ApprovalServiceTest {
     private static final OperatorId ANNE = new OperatorId("ldap", "anne");
     private static final OperatorId BOB = new OperatorId("ldap", "bob");
     private static final ProposedChange CHANGE =
-            new ProposedChange(ANNE, AdminOperation.TOKEN_INIT, 1, "POST /api/v1/slots/1/token\n\n");
+            new ProposedChange(ANNE, AdminOperation.TOKEN_INIT, 1, "POST /api/v1/slots/1/token\n\n\n2");
 
     private final InMemoryApprovalState state = new InMemoryApprovalState();
     private final TestClock clock = new TestClock();
@@ -83,7 +83,8 @@ class ApprovalServiceTest {
 
     @Test
     void treatsARepeatAsARetryUntilTheWindowHasPassed() {
-        ProposedChange backup = new ProposedChange(ANNE, AdminOperation.BACKUP_CREATE, 1, "POST /api/v1/backups\n\n");
+        ProposedChange backup =
+                new ProposedChange(ANNE, AdminOperation.BACKUP_EXPIRE, 1, "POST /api/v1/backups/expire\n\n\n2");
         StoredRequest first = waits(here.ask(backup, "all".toCharArray(), "a"));
         var _ = there.approve(first.id(), BOB);
         var _ = here.begin(first, "a");

@@ -113,6 +113,9 @@ class RoutePermissionTest {
         Set<AdminOperation> harmless = Set.of(
                 AdminOperation.APPROVAL_APPROVE,
                 AdminOperation.APPROVAL_DENY,
+                AdminOperation.TOKEN_SESSION_OPEN,
+                AdminOperation.BACKUP_CREATE,
+                AdminOperation.OPERATOR_CERTIFICATE_RENEW,
                 AdminOperation.TOKEN_SESSION_CLOSE,
                 AdminOperation.KEY_IMPORT_CHECK,
                 // Creates only what an approved migration.start has announced.

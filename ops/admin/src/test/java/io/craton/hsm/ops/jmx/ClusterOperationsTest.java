@@ -8,7 +8,9 @@ import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.settings.ApprovalRules;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
@@ -21,7 +23,6 @@ import io.craton.hsm.ops.metrics.SlotReadings;
 import io.craton.hsm.ops.rest.Api;
 import io.craton.hsm.ops.route.ClusterOfTwo;
 import io.craton.hsm.ops.route.FakeNode;
-import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.PendingApproval;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteResult;
@@ -57,7 +58,7 @@ class ClusterOperationsTest {
     }
 
     private final ClusterOfTwo cluster = new ClusterOfTwo();
-    private final NodeAccess node = new FakeNode(
+    private FakeNode node = new FakeNode(
             Optional.of(cluster.admin()), Optional.empty(), Optional.empty(), cluster.self(), MemoryTrail.service());
     private final TokenSessions sessions = new TokenSessions(node);
     private final MemoryTrail trail = new MemoryTrail();
@@ -167,14 +168,8 @@ class ClusterOperationsTest {
     /** This node cannot file approval requests, so the approval gate fails closed. */
     @Test
     void refusesAChangeThatOthersHaveToApproveAndNoOther() throws Exception {
-        routes = routes(new NodeFiles(directory)
-                .write("operators.pem", "-----BEGIN CERTIFICATE-----" + System.lineSeparator())
-                .write("operators.crl", "DER")
-                .with("admin.port", "7103")
-                .with("admin.operators.authorities", "operators.pem")
-                .with("admin.operators.revocation-lists", "[operators.crl]")
-                .with("admin.operators.roles", "[{group = \"ou=ops\", roles = [cluster-admin, approver]}]")
-                .with("approvals.node.remove", "2"));
+        node = node.with(ApprovalRules.NONE.with(Effect.CLUSTER, 2));
+        routes = routes(new NodeFiles(directory));
 
         assertThatThrownBy(() -> as(Role.CLUSTER_ADMIN).removeNode("n2", true))
                 .isInstanceOf(IllegalStateException.class);

@@ -8,6 +8,7 @@ import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.Golden;
 import io.craton.hsm.core.Repository;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.admin.Permission;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,26 +28,28 @@ class AdminOperationTest {
             .toList();
 
     private static final String PAGE = """
-            # Admin operations
+        # Admin operations
 
-            <!-- Generated from AdminOperation by AdminOperationTest. Do not edit. -->
+        <!-- Generated from AdminOperation by AdminOperationTest. Do not edit. -->
 
-            Every request to the [API](admin-api.md), whether it comes from a script, the command line or
-            the console, is one of these operations. The ID names the operation in the
-            [audit log](../concepts/audit.md), in the [approval](../operate/approvals.md) settings and in the
-            OpenAPI document. *This node* is the node that receives the request.
+        Every request to the [API](admin-api.md), whether it comes from a script, the command line or
+        the console, is one of these operations. The ID names the operation in the
+        [audit log](../concepts/audit.md) and in the OpenAPI document. *This node* is the node that receives
+        the request. *Also for teams* means that the role may be [limited to tokens](../concepts/who-may-do-what.md).
 
-            ## Operations
+        ## Operations
 
-            %s
-            ## Operations that support approval
+        %s
+        ## Effects
 
-            After the last approval, either the cluster executes the change, or the requester must repeat the
-            request because it carries a secret or needs their token session.
+        [Approval rules](../operate/approvals.md) apply to these effects. Other operations have none.
+        After the last approval, either the cluster executes the change, or the requester must repeat the
+        request because it carries a secret or needs their token session.
 
-            | ID | After the last approval |
-            |---|---|
-            %s""";
+        | ID | Effects | After the last approval |
+        |---|---|---|
+        %s\
+        """;
 
     @Test
     void idsAreWellFormedAndUnambiguous() {
@@ -101,7 +104,8 @@ class AdminOperationTest {
                         operation.title(),
                         operation.method(),
                         operation.path(),
-                        operation.permission().map(AdminOperationTest::roles).orElse("no sign-in needed"));
+                        operation.permission().map(AdminOperationTest::roles).orElse("no sign-in needed")
+                                + (operation.isForTeams() ? "; also for teams" : ""));
     }
 
     private static String roles(Permission permission) {
@@ -119,6 +123,10 @@ class AdminOperationTest {
         String repeat = operation.carriesSecret() || !operation.variables().contains(AdminOperation.TOKEN_SESSION)
                 ? "repeat (secret)"
                 : "repeat (token session)";
-        return "| `%s` | %s |\n".formatted(operation.id(), operation.executesOnApproval() ? "executed" : repeat);
+        return "| `%s` | %s | %s |\n"
+                .formatted(
+                        operation.id(),
+                        operation.effects().stream().sorted().map(Effect::label).collect(Collectors.joining(", ")),
+                        operation.executesOnApproval() ? "executed" : repeat);
     }
 }

@@ -4,6 +4,7 @@ import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.edge.FakeConsensus;
 import io.craton.hsm.actors.memory.NodeMemory;
+import io.craton.hsm.auth.settings.ApprovalRules;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.ops.alerts.AlertBoard;
 import io.craton.hsm.ops.approvals.ApprovalService;
@@ -26,7 +27,8 @@ public record FakeNode(
         NodeDescription self,
         AuditLogService audit,
         Optional<ApprovalService> approvals,
-        Optional<OperatorSettingsService> operatorSettings)
+        Optional<OperatorSettingsService> operatorSettings,
+        ApprovalRules rulesWithoutSettings)
         implements NodeAccess {
     /** A node without an approval service. */
     public FakeNode(
@@ -35,7 +37,7 @@ public record FakeNode(
             Optional<OperatorSignInService> operators,
             NodeDescription self,
             AuditLogService audit) {
-        this(admin, hsm, operators, self, audit, Optional.empty(), Optional.empty());
+        this(admin, hsm, operators, self, audit, Optional.empty(), Optional.empty(), ApprovalRules.STANDARD);
     }
 
     /** A node whose serving part is restarting. */
@@ -70,12 +72,22 @@ public record FakeNode(
                 AWAY.self(),
                 AWAY.audit(),
                 Optional.of(approvals),
-                Optional.empty());
+                Optional.empty(),
+                ApprovalRules.STANDARD);
     }
 
     /** This node with operator settings. */
     public FakeNode with(OperatorSettingsService settings) {
-        return new FakeNode(admin, hsm, operators, self, audit, approvals, Optional.of(settings));
+        return new FakeNode(admin, hsm, operators, self, audit, approvals, Optional.of(settings), rulesWithoutSettings);
+    }
+
+    public FakeNode with(ApprovalRules rules) {
+        return new FakeNode(admin, hsm, operators, self, audit, approvals, operatorSettings, rules);
+    }
+
+    @Override
+    public ApprovalRules approvalRules() {
+        return operatorSettings.isPresent() ? NodeAccess.super.approvalRules() : rulesWithoutSettings;
     }
 
     @Override

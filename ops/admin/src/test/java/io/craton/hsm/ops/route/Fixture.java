@@ -9,6 +9,7 @@ import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.settings.ApprovalRules;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.crypto.custody.SoftwareCustodian;
@@ -113,6 +114,14 @@ public final class Fixture implements NodeAccess, AutoCloseable {
     @Override
     public Optional<OperatorSettingsService> operatorSettings() {
         return settings;
+    }
+
+    /** They apply while there are no settings. */
+    public ApprovalRules rules = ApprovalRules.STANDARD;
+
+    @Override
+    public ApprovalRules approvalRules() {
+        return settings.isPresent() ? NodeAccess.super.approvalRules() : rules;
     }
 
     @Override

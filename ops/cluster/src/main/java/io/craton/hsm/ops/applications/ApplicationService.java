@@ -48,6 +48,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -83,6 +84,12 @@ public final class ApplicationService implements AutoCloseable {
 
     /** Keeps one change small. The replacement of the cluster key repeats it until nothing is left. */
     static final int MAX_RESEALED = 64;
+
+    private static final Change<ApplicationEvent, Result> OVERTAKEN = new Change<>(
+            List.of(),
+            new Result.Refused(new Decision.Refused(
+                    ApplicationMachine.Reason.CONFLICT,
+                    "Nothing was changed: another change of the application came first. Repeat the request.")));
 
     /** The result of {@link #change}. */
     public sealed interface Result {
@@ -224,16 +231,23 @@ public final class ApplicationService implements AutoCloseable {
                 ? ApplicationMachine.decide(registry, command, author)
                 : new Decision.Refused(
                         ApplicationMachine.Reason.CONFLICT,
-                        "Applications are still read from the configuration file, because gateway.applications is too large to be"
-                                + " imported. Shorten it and restart this node.");
+                        "Applications are still read from the configuration file, because gateway.applications is too"
+                                + " large to be imported. Shorten it and restart this node.");
     }
 
     /** Commits a change, and waits until every node has put it into effect or has had the time to. */
     public Result change(ApplicationCommand command, String operator) throws UnavailableException {
+        return change(command, operator, _ -> true);
+    }
+
+    /** @param isAllowed checks the very registry that is changed */
+    public Result change(ApplicationCommand command, String operator, Predicate<ApplicationRegistry> isAllowed)
+            throws UnavailableException {
         Author author = new Author(operator, clock.millis());
         ApplicationRegistry known = current().isImported() ? current() : read();
         Result result = known.isImported()
-                ? state.change(TIMEOUT, registry -> decided(registry, command, author))
+                ? state.change(
+                        TIMEOUT, registry -> isAllowed.test(registry) ? decided(registry, command, author) : OVERTAKEN)
                 : decided(known, command, author).answer();
         return result instanceof Result.Changed(ApplicationRegistry registry, List<String> _)
                 ? new Result.Changed(registry, revisions.unconfirmed(registry.revision(), CONFIRMATION_TIMEOUT))

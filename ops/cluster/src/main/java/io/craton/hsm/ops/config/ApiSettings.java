@@ -8,8 +8,7 @@ import io.craton.hsm.auth.ldap.LdapSettings;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.settings.ProviderDefinition;
 import io.craton.hsm.auth.settings.SignInPolicy;
-import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.admin.Permission;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.ops.config.NodeConfiguration.Directory;
 import io.craton.hsm.ops.config.NodeConfiguration.OpenId;
 import io.craton.hsm.ops.config.NodeConfiguration.SignIn;
@@ -73,14 +72,13 @@ public final class ApiSettings {
                 section -> RoleLists.roles(section, "roles", section.strings("roles", "a list of roles")));
     }
 
-    /** Describes the problem if fewer than {@code needed} operators could approve the operation. */
-    public static Optional<String> missingApprovers(OperatorSettings settings, AdminOperation operation, int needed) {
-        Permission permission = operation.permission().orElseThrow();
-        long possible = settings.possibleApprovers(permission);
+    /** Describes the problem if too few operators could approve a change of a rule that needs this many approvals. */
+    public static Optional<String> missingApprovers(OperatorSettings settings, int needed) {
+        long possible = settings.possibleApprovers();
         return needed <= possible
                 ? Optional.empty()
-                : Optional.of("requires " + needed + " operator(s) with the role approver and a role that may "
-                        + permission.meaning() + ", but the configured groups allow at most " + possible);
+                : Optional.of("requires " + Wording.count(needed, "operator")
+                        + " with the roles approver and security-officer, but the roles allow at most " + possible);
     }
 
     public static PSortedMap<String, String> settings(Directory it) {

@@ -7,8 +7,8 @@ import io.craton.hsm.auth.application.Application;
 import io.craton.hsm.auth.application.ApplicationLimits;
 import io.craton.hsm.auth.ldap.LdapSettings;
 import io.craton.hsm.auth.oidc.OidcSettings;
+import io.craton.hsm.auth.settings.ApprovalRules;
 import io.craton.hsm.auth.state.SessionTerms;
-import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
 import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.crypto.ApprovedProcess;
@@ -34,8 +34,7 @@ import java.util.Set;
  * @param admin empty if the administration API is disabled
  * @param jmx empty if JMX is disabled
  * @param grpc empty if gRPC is disabled
- * @param approvals the number of approvers that each operation requires; operations that are not listed need no
- *     approval
+ * @param approvals the rules with which a new cluster starts
  * @param settings all of the above as text without secrets, for diagnostics
  */
 public record NodeConfiguration(
@@ -53,7 +52,7 @@ public record NodeConfiguration(
         Optional<Jmx> jmx,
         Optional<Grpc> grpc,
         Audit audit,
-        Map<AdminOperation, Integer> approvals,
+        ApprovalRules approvals,
         Crypto crypto,
         List<ConfiguredDevice> devices,
         Limits limits,
@@ -64,9 +63,7 @@ public record NodeConfiguration(
     /** The system property that holds the directory of the provider jars. The launchers set it. */
     public static final String BACKENDS_PROPERTY = ApprovedProcess.BACKENDS_PROPERTY;
 
-    public NodeConfiguration {
-        approvals = Map.copyOf(approvals);
-    }
+    public NodeConfiguration {}
 
     /**
      * Restrictions on applications beyond those of the PKCS#11 standard.

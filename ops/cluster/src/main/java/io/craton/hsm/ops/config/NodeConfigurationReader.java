@@ -5,7 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigSyntax;
-import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.auth.settings.ApprovalRules;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.TokenLimits;
@@ -30,7 +30,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -112,9 +111,9 @@ final class NodeConfigurationReader {
     }
 
     /** Approvals apply only if the administration API is enabled. */
-    private static Map<AdminOperation, Integer> approvals(Section root, Optional<Admin> admin, SignIn signIn) {
+    private static ApprovalRules approvals(Section root, Optional<Admin> admin, SignIn signIn) {
         Section section = root.optionalSection("approvals");
-        return admin.map(it -> ApprovalSection.read(section, it, signIn)).orElseGet(Map::of);
+        return admin.map(it -> ApprovalSection.read(section, it, signIn)).orElse(ApprovalRules.STANDARD);
     }
 
     private Config parse() throws ConfigurationException {

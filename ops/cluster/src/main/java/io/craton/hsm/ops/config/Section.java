@@ -277,26 +277,6 @@ final class Section {
         problems.add(value == null ? origin() : value.origin(), full(key), text);
     }
 
-    /** Receives a setting: its dotted path below the visited section, the section that holds it, and its key there. */
-    @FunctionalInterface
-    interface SettingVisitor {
-        void visit(String path, Section parent, String key);
-    }
-
-    /** Visits every setting in this section and its sub-sections, in alphabetical order. */
-    void forEachSetting(SettingVisitor visitor) {
-        if (values == null) {
-            return;
-        }
-        for (String key : new TreeSet<>(values.keySet())) {
-            if (values.get(key) instanceof ConfigObject nested && !nested.isEmpty()) {
-                section(key).forEachSetting((below, parent, last) -> visitor.visit(key + "." + below, parent, last));
-            } else {
-                visitor.visit(key, this, key);
-            }
-        }
-    }
-
     private <T> T files(String key, T resolved) {
         ConfigValue value = value(key);
         if (value != null) {

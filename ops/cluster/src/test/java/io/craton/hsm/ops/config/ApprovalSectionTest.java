@@ -3,17 +3,16 @@ package io.craton.hsm.ops.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.admin.Permission;
+import io.craton.hsm.auth.settings.ApprovalRules;
+import io.craton.hsm.core.admin.Effect;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ApprovalSectionTest {
-    private static final String REMOVAL = "approvals.node.remove";
+    private static final String REMOVAL = "approvals.cluster";
 
     @TempDir
     Path directory;
@@ -28,49 +27,44 @@ class ApprovalSectionTest {
                 .with("admin.port", "7103")
                 .with("admin.operators.authorities", "operators.pem")
                 .with("admin.operators.revocation-lists", "[operators.crl]")
-                .with("admin.operators.roles", "[{group = \"ou=ops\", roles = [cluster-admin, approver]}]");
+                .with("admin.operators.roles", "[{group = \"ou=ops\", roles = [security-officer, approver]}]");
     }
 
     @Test
-    void nothingNeedsApprovalByDefault() throws ConfigurationException {
-        assertThat(files.load().approvals()).isEmpty();
-        assertThat(files.with(REMOVAL, "2").load().approvals()).isEqualTo(Map.of(AdminOperation.NODE_REMOVE, 2));
+    void changesOnlyTheRulesThatItNames() throws ConfigurationException {
+        assertThat(files.load().approvals()).isEqualTo(ApprovalRules.STANDARD);
+        assertThat(files.with(REMOVAL, "2").load().approvals())
+                .isEqualTo(ApprovalRules.STANDARD.with(Effect.CLUSTER, 2));
+        assertThat(files.with("approvals.override", "0").load().approvals())
+                .isEqualTo(ApprovalRules.NONE.with(Effect.CLUSTER, 2));
     }
 
     @Test
-    void namesTheChangesThereAreIfOneIsUnknown() {
-        assertThat(problems(files.with("approvals.removeNode", "2")))
+    void refusesAnUnknownEffect() {
+        assertThat(problems(files.with("approvals.removal", "2")))
                 .singleElement()
                 .asString()
-                .contains("approvals.removeNode: unknown key; expected one of ", "node.remove");
-    }
-
-    @Test
-    void rejectsAnOperationThatDoesNotSupportApproval() {
-        assertThat(problems(files.with("approvals.node.show", "1")))
-                .singleElement()
-                .asString()
-                .contains("approvals.node.show: unknown key");
+                .contains("approvals.removal: unknown key");
     }
 
     @Test
     void refusesANumberThatCannotBe() {
-        for (String number : List.of("0", "9", "many")) {
+        for (String number : List.of("-1", "9", "many")) {
             assertThat(problems(files.with(REMOVAL, number)))
                     .singleElement()
                     .asString()
-                    .contains("expected a whole number from 1 to 8");
+                    .contains("expected a whole number from 0 to 8");
         }
     }
 
     @Test
     void refusesRulesThatNoOperatorCouldSatisfy() {
         files.with(REMOVAL, "1");
-        for (String roles : List.of("cluster-admin", "approver", "approver, viewer")) {
+        for (String roles : List.of("security-officer", "approver", "approver, viewer")) {
             assertThat(problems(files.with("admin.operators.roles", "[{group = \"ou=ops\", roles = [" + roles + "]}]")))
                     .singleElement()
                     .asString()
-                    .contains("requires 1 operator(s) with the role approver", Permission.CHANGE_MEMBERSHIP.meaning())
+                    .contains("requires 1 operator with the roles approver and security-officer")
                     .endsWith("allow at most 0");
         }
     }
@@ -79,7 +73,7 @@ class ApprovalSectionTest {
     void countsApproversThatAreNamedOneByOne() throws ConfigurationException {
         files.with(
                 "admin.operators.roles",
-                "[{group = \"ou=ops\", roles = [cluster-admin]}"
+                "[{group = \"ou=ops\", roles = [security-officer]}"
                         + ", {group = \"subject=CN=anne\", roles = [approver]}"
                         + ", {group = \"subject=CN=bob\", roles = [approver]}]");
 
@@ -87,7 +81,7 @@ class ApprovalSectionTest {
                 .singleElement()
                 .asString()
                 .endsWith("allow at most 2");
-        assertThat(files.with(REMOVAL, "2").load().approvals()).hasSize(1);
+        assertThat(files.with(REMOVAL, "2").load().approvals().strictest()).isEqualTo(2);
     }
 
     private static List<String> problems(NodeFiles files) {

@@ -47,6 +47,12 @@ public final class DashboardPages implements Area {
     }
 
     private Page dashboard(SignedInRequest request, PageRequest parameters) {
+        if (!request.may(AdminOperation.CLUSTER_SHOW)) {
+            return writer.page(
+                    "team.jte",
+                    writer.frame(request, Section.DASHBOARD, "Your team", "craton-admin token list"),
+                    Map.of());
+        }
         if (parameters.part() && parameters.queryParam("checklist").isPresent()) {
             return checklist(request);
         }

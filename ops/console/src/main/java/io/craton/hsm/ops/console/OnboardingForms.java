@@ -1,10 +1,8 @@
 package io.craton.hsm.ops.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.formats.certificate.ApplicationCertificate;
@@ -172,8 +170,7 @@ final class OnboardingForms {
         private ApplicationCertificate certificate(ClientProfile profile)
                 throws Stopped, IOException, GeneralSecurityException {
             // Lets the API refuse and record the attempt, before this node generates a key.
-            Permission needed = AdminOperation.APPLICATION_SET.permission().orElseThrow();
-            if (!PermissionTable.allows(request.caller().operator().roles(), needed)) {
+            if (!request.may(AdminOperation.APPLICATION_SET)) {
                 Onboarding.enrol(this, name, List.of());
             }
             PublicKey key = form.text("csr").isBlank() ? null : RequestedKey.read(form.text("csr"));

@@ -5,6 +5,10 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.ApprovalPreset;
+import io.craton.hsm.ops.api.operator.ApprovalRuleApi;
+import io.craton.hsm.ops.api.operator.ApprovalRuleApi.Rule;
+import io.craton.hsm.ops.api.operator.ApprovalRuleApi.RuleChange;
 import io.craton.hsm.ops.console.page.Area;
 import io.craton.hsm.ops.console.page.Change;
 import io.craton.hsm.ops.console.page.CommandLines;
@@ -99,8 +103,7 @@ final class OperatorPages implements Area {
                         api, writer, request, rotation, Map.of(), "craton-admin operator break-glass rotate"));
         routes.change(change(AdminOperation.BREAK_GLASS_DISABLE, PROVIDERS));
         routes.change(change(AdminOperation.SIGN_IN_POLICY_SET, RULES).withBody(OperatorPages::policy));
-        routes.change(change(AdminOperation.APPROVAL_RULE_SET, RULES)
-                .with(List.of("operation", "approvers"), List.of("approvers")));
+        routes.change(change(AdminOperation.APPROVAL_RULE_SET, RULES).withBody(OperatorPages::ruleChange));
     }
 
     private static Change change(AdminOperation operation, String next) {
@@ -121,13 +124,30 @@ final class OperatorPages implements Area {
     }
 
     private static Map<String, Object> assignment(Form form) {
-        return Map.of(
+        Map<String, Object> body = new HashMap<>(Map.of(
                 "provider",
                 form.text("provider"),
                 form.text("type").equals("group") ? "group" : "name",
                 form.text("assignee"),
                 "roles",
-                form.texts("roles"));
+                form.texts("roles")));
+        List<String> tokens =
+                form.texts("tokens").stream().filter(label -> !label.isEmpty()).toList();
+        if (!tokens.isEmpty()) {
+            body.put("tokens", tokens);
+        }
+        return body;
+    }
+
+    /** The form has a preset, or an effect and a number. */
+    private static Map<String, Object> ruleChange(Form form) {
+        String token = form.text("token").isEmpty() ? null : form.text("token");
+        int approvers = form.text("approvers").matches("\\d") ? Integer.parseInt(form.text("approvers")) : -1;
+        return Map.of(
+                "rules",
+                ApprovalPreset.withLabel(form.text("preset"))
+                        .map(preset -> RuleChange.of(preset, token).rules())
+                        .orElseGet(() -> List.of(new Rule(form.text("effect"), token, approvers))));
     }
 
     private static Map<String, Object> policy(Form form) {
@@ -239,19 +259,9 @@ final class OperatorPages implements Area {
                                 "operator-rules.jte",
                                 frame,
                                 Map.of(
-                                        "policy", policy,
-                                        "all", rules.path("rules"),
-                                        "list",
-                                                Listing.of(
-                                                        RULES,
-                                                        parameters,
-                                                        rules.path("rules")
-                                                                .valueStream()
-                                                                .filter(rule -> rule.path("approvers")
-                                                                                .asInt()
-                                                                        > 0)
-                                                                .toList(),
-                                                        Map.of(),
-                                                        "")))));
+                                        "policy",
+                                        policy,
+                                        "rules",
+                                        Change.read(ApprovalRuleApi.LIST, rules).rules()))));
     }
 }

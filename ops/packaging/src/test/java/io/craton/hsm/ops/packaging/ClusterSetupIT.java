@@ -38,10 +38,10 @@ class ClusterSetupIT {
         machines.add(machine);
         machine.install(Packages.deb("node-deb"), Packages.deb("client-deb"), Packages.deb("admin-deb"));
         machine.shell("""
-                mkdir -p /etc/systemd/system/craton-hsm.service.d
-                printf '[Service]\\nEnvironment=CRATON_NODE_JAVA_OPTS=%s\\n' >/etc/systemd/system/craton-hsm.service.d/test.conf
-                [ ! -d /run/systemd/system ] || systemctl daemon-reload
-                """.formatted(NodeService.JAVA_OPTIONS)).succeeds();
+            mkdir -p /etc/systemd/system/craton-hsm.service.d
+            printf '[Service]\\nEnvironment=CRATON_NODE_JAVA_OPTS=%s\\n' >/etc/systemd/system/craton-hsm.service.d/test.conf
+            [ ! -d /run/systemd/system ] || systemctl daemon-reload
+            """.formatted(NodeService.JAVA_OPTIONS)).succeeds();
         return machine;
     }
 
@@ -115,7 +115,7 @@ class ClusterSetupIT {
         String page = Files.readString(Repository.resolve("docs/install/cluster-setup.md"));
         first.shell("""
                         officer=/etc/craton-hsm/ca/operators/security-officer
-                        craton-admin --certificate $officer.pem --private-key $officer.key approval require node.add 1
+                        craton-admin --certificate $officer.pem --private-key $officer.key approval require cluster 1
                         craton-hsm operator-certificate --roles approver,cluster-admin bob
                         """
                         + find("(?s)(craton-admin --profile \\S+ application onboard .*?)```", page)

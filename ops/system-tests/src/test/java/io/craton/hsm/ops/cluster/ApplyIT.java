@@ -236,7 +236,7 @@ class ApplyIT {
                 + application("store-b", "cn:store-b2", "guarded", "encrypt");
         assertThat(apply(wanted, "--dry-run").out()).contains("its old credential ends first");
         cluster.craton("operator-certificate", "--roles", "approver,security-officer,crypto-officer", "checker");
-        List<String> rules = List.of("application.grant", "key.generate", "token-session.open");
+        List<String> rules = List.of("creation");
         rules.forEach(it -> admin.doneApproved(cluster, "approval require " + it + " 1"));
         try {
             Ended run = apply(wanted, "--yes -o json");
@@ -252,9 +252,6 @@ class ApplyIT {
                                 admin.run("approval approve " + it.replaceFirst(".*?Request (\\w+):.*", "$1")
                                         + AdminProgram.as(cluster, "checker"))));
                 run = apply(wanted, "--yes -o json");
-                if (round == 0) {
-                    admin.doneApproved(cluster, "approval require token-session.open 0");
-                }
             }
             ended(ExitCode.OK, run);
         } finally {
@@ -270,7 +267,7 @@ class ApplyIT {
             Files.writeString(directory.resolve(file), "PIN in " + file);
         }
         String wanted = "tokens: {east: {}, west: {}}";
-        admin.doneApproved(cluster, "approval require token.create 1");
+        admin.doneApproved(cluster, "approval require creation 1");
         try {
             for (String label : List.of("east", "west")) {
                 Ended run = apply(wanted, "--yes -o json");
@@ -280,7 +277,7 @@ class ApplyIT {
             }
             converge(wanted);
         } finally {
-            admin.doneApproved(cluster, "approval require token.create 0");
+            admin.doneApproved(cluster, "approval require creation 0");
         }
         admin.doneApproved(cluster, "token delete --yes --token east");
         admin.doneApproved(cluster, "token delete --yes --token west");

@@ -89,9 +89,9 @@ class ConsoleCredentialsIT {
         download(page, "the API token", "ca.pem");
         String listKeys = page.getByLabel("the settings for REST").textContent();
         String encrypt = page.getByLabel("the settings for Vault").textContent() + """
-                curl --cacert "$VAULT_CACERT" -H "X-Vault-Token: $VAULT_TOKEN" "$VAULT_ADDR/v1/transit/encrypt/orders" \\
-                  -d '{"type":"chacha20-poly1305","convergent_encryption":true,"context":"YQ==","plaintext":"YQ=="}'
-                """;
+            curl --cacert "$VAULT_CACERT" -H "X-Vault-Token: $VAULT_TOKEN" "$VAULT_ADDR/v1/transit/encrypt/orders" \\
+              -d '{"type":"chacha20-poly1305","convergent_encryption":true,"context":"YQ==","plaintext":"YQ=="}'
+            """;
         assertThat(run(encrypt)).contains("vault:v1:");
         assertThat(run(listKeys)).contains("orders");
 
@@ -153,7 +153,7 @@ class ConsoleCredentialsIT {
 
     private void continueAfterEachApproval(Page page) throws Exception {
         AdminProgram admin = AdminProgram.demo(cluster, downloads);
-        admin.doneApproved(cluster, "approval require application.grant 1");
+        admin.done("approval require access 1");
         fillInTheOnboarding(page, "vcenter", "vsphere", "");
         page.locator("dialog[open] [type=submit]").click();
         assertThat(admin.approve(cluster, page.locator(".problem").innerText()).exitCode())

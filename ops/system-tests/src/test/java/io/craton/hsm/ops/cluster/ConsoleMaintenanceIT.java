@@ -213,8 +213,7 @@ class ConsoleMaintenanceIT {
     }
 
     private void completeChangesOfAKey() throws IOException {
-        admin.done("approval require key.generate 1");
-        admin.done("approval require key.suspend 1");
+        admin.done("approval require stop 1");
         open("/keys");
         button(page, "Open token " + cluster.token()).click();
         String pin = Files.readString(cluster.pinFile()).strip();

@@ -177,9 +177,7 @@ class ConsolePicturesIT {
         try (BrowserContext context = browser.operator("n1")) {
             Page page = browser.signIn(context, "n1");
             page.navigate(browser.url("n1") + "/slots/0");
-            for (String operation : List.of("token.destroy", "application.revoke")) {
-                post(page, "/operators/approval-rules", "operation", operation, "approvers", "1");
-            }
+            post(page, "/operators/approval-rules", "effect", "stop", "approvers", "1");
             for (String service : SERVICES) {
                 post(page, "/applications/" + service + "-canary/revoke");
             }
@@ -249,11 +247,12 @@ class ConsolePicturesIT {
     /** Sends a form as the console's script does, which is much faster than filling it in. */
     private static String send(Page page, String path, String... namesAndValues) {
         return String.valueOf(page.evaluate("""
-                async ([path, fields]) => {
-                  const body = new URLSearchParams({'form-token': document.querySelector('[name=form-token]').value});
-                  for (let i = 0; i < fields.length; i += 2) body.append(fields[i], fields[i + 1]);
-                  return (await fetch(path, {method: 'POST', headers: {'X-Console-Form': '1'}, body})).text();
-                }""", List.of(path, List.of(namesAndValues))));
+            async ([path, fields]) => {
+              const body = new URLSearchParams({'form-token': document.querySelector('[name=form-token]').value});
+              for (let i = 0; i < fields.length; i += 2) body.append(fields[i], fields[i + 1]);
+              return (await fetch(path, {method: 'POST', headers: {'X-Console-Form': '1'}, body})).text();
+            }\
+            """, List.of(path, List.of(namesAndValues))));
     }
 
     private static void picture(Page page, String name) {
@@ -262,13 +261,14 @@ class ConsolePicturesIT {
         }
         seen(page.locator("[data-count='/approvals']"));
         page.evaluate("""
-                () => {
-                  const label = Object.assign(document.createElement('span'),
-                      {id: 'generated', className: 'pill warn', textContent: 'Generated example data'});
-                  Object.assign(label.style, {position: 'fixed', left: '24px', bottom: '16px'});
-                  document.body.append(label);
-                  scrollTo(0, 0);
-                }""");
+            () => {
+              const label = Object.assign(document.createElement('span'),
+                  {id: 'generated', className: 'pill warn', textContent: 'Generated example data'});
+              Object.assign(label.style, {position: 'fixed', left: '24px', bottom: '16px'});
+              document.body.append(label);
+              scrollTo(0, 0);
+            }\
+            """);
         page.screenshot(new Page.ScreenshotOptions().setPath(Path.of(DIRECTORY, name + ".png")));
         page.evaluate("document.getElementById('generated').remove()");
     }

@@ -112,16 +112,16 @@ class KeyCeremonyIT {
                 + " openssl req -x509 -key $n.key -subj /CN=$n -out $n.pem; done";
         cluster.run(Map.of(), PATIENCE, "bash", "-ec", "cd '" + directory + "'; " + keys);
         Path plan = Files.writeString(directory.resolve("plan.json"), """
-                {"title": "TPM", "cluster": "%s", "protection": "tpm", "threshold": 2, "custodians": [
-                  {"name": "alice", "publicKey": "alice.pem"}, {"name": "bob", "publicKey": "bob.pem"}]}
-                """.formatted(
+            {"title": "TPM", "cluster": "%s", "protection": "tpm", "threshold": 2, "custodians": [
+              {"name": "alice", "publicKey": "alice.pem"}, {"name": "bob", "publicKey": "bob.pem"}]}
+            """.formatted(
                         admin.json("cluster status").path("name").asText()));
         AdminProgram.Ended unprepared = admin.run("ceremony run --dry-run " + plan);
         assertThat(unprepared.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(unprepared.err()).contains("no attestation key");
         admin.done("attest certify --self-signed");
         cluster.makeOperator("approver", "officers");
-        admin.done("approval require cluster-key.protect 1");
+        admin.done("approval require cluster 1");
 
         Path out = directory.resolve("ceremony");
         var ceremony = CompletableFuture.supplyAsync(() -> admin.done("ceremony run --yes --out " + out + " " + plan));

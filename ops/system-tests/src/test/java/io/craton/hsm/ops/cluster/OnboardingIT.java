@@ -30,10 +30,11 @@ import org.junit.jupiter.api.io.TempDir;
 class OnboardingIT {
     private static final String PREFIX = "onboarded-";
     private static final String ENCRYPT = """
-            . ./vault.env; cd /
-            post() { curl -sS --cacert "$VAULT_CACERT" -H "X-Vault-Token: $VAULT_TOKEN" -d "$2" $VAULT_ADDR/v1/transit/$1; }
-            encrypt() { post keys/$1 {}; post encrypt/$1 '{"plaintext":"YQ=="}'; }
-            encrypt\s""";
+        . ./vault.env; cd /
+        post() { curl -sS --cacert "$VAULT_CACERT" -H "X-Vault-Token: $VAULT_TOKEN" -d "$2" $VAULT_ADDR/v1/transit/$1; }
+        encrypt() { post keys/$1 {}; post encrypt/$1 '{"plaintext":"YQ=="}'; }
+        encrypt\s\
+        """;
 
     private final TestCluster cluster = TestCluster.shared().withOwnToken("onboarding");
     private Path directory;
@@ -88,15 +89,15 @@ class OnboardingIT {
         assertThat(shell("vault", ENCRYPT + "shop")).contains("vault:v1:");
         assertThat(shell("vault", ENCRYPT + "another")).contains("errors");
         assertThat(shell("aws", """
-                . ./aws.env
-                curl -sS --cacert "$AWS_CA_BUNDLE" --aws-sigv4 "aws:amz:$AWS_REGION:kms" -d {} \
-                -u "$AWS_ACCESS_KEY_ID:$AWS_SECRET_ACCESS_KEY" -H 'X-Amz-Target: TrentService.ListKeys' \
-                -H 'Content-Type: application/x-amz-json-1.1' "$AWS_ENDPOINT_URL_KMS/"
-                """)).contains("key/shop");
+            . ./aws.env
+            curl -sS --cacert "$AWS_CA_BUNDLE" --aws-sigv4 "aws:amz:$AWS_REGION:kms" -d {} \
+            -u "$AWS_ACCESS_KEY_ID:$AWS_SECRET_ACCESS_KEY" -H 'X-Amz-Target: TrentService.ListKeys' \
+            -H 'Content-Type: application/x-amz-json-1.1' "$AWS_ENDPOINT_URL_KMS/"
+            """)).contains("key/shop");
         assertThat(shell("azure", """
-                . ./azure.env
-                curl -sS --cacert "$SSL_CERT_FILE" --oauth2-bearer "$IDENTITY_HEADER" "$AZURE_KEYVAULT_URL/keys?api-version=7.6"
-                """)).contains("keys/shop");
+            . ./azure.env
+            curl -sS --cacert "$SSL_CERT_FILE" --oauth2-bearer "$IDENTITY_HEADER" "$AZURE_KEYVAULT_URL/keys?api-version=7.6"
+            """)).contains("keys/shop");
         assertThat(admin.done("application show " + PREFIX + "aws")).containsPattern("Keys: +shop ");
     }
 
@@ -244,7 +245,8 @@ class OnboardingIT {
                 "sh",
                 "-c",
                 "cd " + files
-                        + " && openssl req -new -newkey rsa:2048 -nodes -subj /CN=x -keyout client.key -out request 2>&1");
+                        + " && openssl req -new -newkey rsa:2048 -nodes -subj /CN=x -keyout client.key -out request"
+                        + " 2>&1");
         String command = onboard("requesting", "vsphere") + " --csr " + files;
         assertThat(admin.run(command + "/client.key").err()).contains("not a PEM certificate request");
 
@@ -293,25 +295,20 @@ class OnboardingIT {
     @Test
     void continuesAfterEachApproval() throws Exception {
         String command = onboard("approved", "percona");
-        String[] ruled = {"application.create", "application.grant"};
         // An operator cannot repeat a request for five minutes, and other classes remove the same rules.
         cluster.craton("operator-certificate", "--roles", "security-officer", "onboarder");
         String officer = AdminProgram.as(cluster, "onboarder");
         try {
-            for (String operation : ruled) {
-                admin.doneApproved(cluster, "approval require " + operation + " 1");
-            }
-            for (String _ : ruled) {
-                AdminProgram.Ended waiting = admin.run(command);
-                assertThat(waiting.exitCode()).isEqualTo(ExitCode.APPROVAL_PENDING);
-                assertThat(waiting.err()).contains("repeat this command after the approval");
-                assertThat(admin.approve(cluster, waiting.err()).exitCode()).isZero();
-            }
+            admin.done("approval require access 1");
+            AdminProgram.Ended waiting = admin.run(command);
+            assertThat(waiting.exitCode()).isEqualTo(ExitCode.APPROVAL_PENDING);
+            assertThat(waiting.err()).contains("repeat this command after the approval");
+            assertThat(admin.approve(cluster, waiting.err()).exitCode()).isZero();
             admin.done(command);
 
-            // The API token is a third request.
+            // The API token is a second request.
             String vault = onboard("approved-vault", "vault") + " --key approved --allow use,create";
-            for (int requests = 0; requests < 3; requests++) {
+            for (int requests = 0; requests < 2; requests++) {
                 assertThat(admin.approve(cluster, admin.run(vault).err()).exitCode())
                         .isZero();
                 assertThat(directory.resolve("approved-vault")).isEmptyDirectory();
@@ -319,9 +316,7 @@ class OnboardingIT {
             admin.done(vault);
             assertThat(shell("approved-vault", ENCRYPT + "approved")).contains("vault:v1:");
         } finally {
-            for (String operation : ruled) {
-                admin.doneApproved(cluster, "approval require " + operation + " 0" + officer);
-            }
+            admin.doneApproved(cluster, "approval require access 0" + officer);
         }
         assertThat(client("approved").locate("nothing")).isEmpty();
     }

@@ -62,8 +62,8 @@ class OperatorSettingsIT {
                 Ldif.directory(0) + Ldif.person("bob", "") + Ldif.group("readers", "uid=bob,ou=people"));
         addProvider =
                 "operator provider ldap corp --servers 127.0.0.1:" + slapd.tlsPort() + " --trusted-ca " + authorities
-                        + " --account-dn cn=hsm,dc=example,dc=com --people-base ou=people,dc=example,dc=com --object-class inetOrgPerson"
-                        + " --groups-base ou=groups,dc=example,dc=com --secret-file ";
+                        + " --account-dn cn=hsm,dc=example,dc=com --people-base ou=people,dc=example,dc=com"
+                        + " --object-class inetOrgPerson --groups-base ou=groups,dc=example,dc=com --secret-file ";
         cluster = TestCluster.up(3);
         admin = AdminProgram.demo(cluster, directory);
         await(() -> assertThat(admin.json("operator policy").path("replicated").asBoolean())
@@ -151,7 +151,7 @@ class OperatorSettingsIT {
         String officers =
                 "{\"provider\":\"certificate\",\"group\":\"ou=administrators\",\"roles\":[\"security-officer\"]}";
         // No certificate has the group ou=security-officers, and no one can approve.
-        admin.done("approval require role.grant 1");
+        admin.done("approval require operators 1");
         admin.done("operator ungrant security-officer --group ou=administrators");
         try (ApiClient demo = ApiClient.demo(cluster.home(), "n2");
                 ApiClient anybody = ApiClient.anonymous(cluster.home(), "n2")) {
@@ -160,7 +160,7 @@ class OperatorSettingsIT {
             String[] breakGlass = {"Authorization", "Bearer " + cluster.signIn("n2")};
             assertThat(anybody.post(
                                     "/api/v1/operators/approval-rules",
-                                    "{\"operation\":\"role.grant\",\"approvers\":0}",
+                                    "{\"rules\":[{\"effect\":\"operators\",\"approvers\":0}]}",
                                     breakGlass)
                             .status())
                     .isEqualTo(200);
@@ -194,21 +194,23 @@ class OperatorSettingsIT {
             fill(page, "now has the role viewer", Map.of("assignee", "cn=readers,ou=groups,dc=example,dc=com"));
             assertThat(signInAsBob(second)).isNotEmpty();
             page.getByLabel("Actions for cn=readers").click();
-            submit(page, "Revoke roles from cn=readers", "now has no roles", Map.of());
+            submit(page, "Revoke roles from cn=readers", "no longer has the role viewer", Map.of());
 
             page.navigate(browser.url("n1") + "/operators/rules");
             submit(page, "Change sign-in policy", "after 20 minutes without use or", Map.of("idleMinutes", "20"));
-            open(page, "Require approval");
-            page.selectOption("dialog[open] [name=operation]", "node.remove");
-            fill(page, "node.remove now needs 1 approval", Map.of());
-            page.getByLabel("Actions for node.remove").click();
-            submit(page, "Remove rule", "Waiting for 1 more approval", Map.of());
+            page.getByLabel("Actions for cluster").click();
+            open(page, "Change rule for cluster");
+            page.selectOption("dialog[open] [name=approvers]", "1");
+            fill(page, "1 approval instead of 0 for cluster", Map.of());
+            open(page, "Use a preset");
+            page.selectOption("dialog[open] [name=preset]", "standard");
+            fill(page, "Waiting for 1 more approval", Map.of());
         } finally {
             // The other tests expect no rules.
             try (ApiClient anybody = ApiClient.anonymous(cluster.home(), "n2")) {
                 anybody.post(
                         "/api/v1/operators/approval-rules",
-                        "{\"operation\":\"node.remove\",\"approvers\":0}",
+                        "{\"rules\":[{\"effect\":\"cluster\",\"approvers\":0}]}",
                         "Authorization",
                         "Bearer " + cluster.signIn("n2"));
             }
@@ -274,12 +276,15 @@ class OperatorSettingsIT {
         }
         cluster.killAll();
         Files.writeString(
-                cluster.home().resolve("n2/node.conf"), "approvals.operator.unlock = 1\n", StandardOpenOption.APPEND);
+                cluster.home().resolve("n2/node.conf"), "approvals.creation = 1\n", StandardOpenOption.APPEND);
         cluster.craton("up");
         try (ApiClient second = ApiClient.anonymous(cluster.home(), "n2");
                 ApiClient reader = ApiClient.operator(cluster.home(), "n2", "demo-reader")) {
             assertThat(signInAsBob(second)).isNotEmpty();
-            assertThat(reader.get("/api/v1/configuration").body()).doesNotContain("operator.unlock");
+            assertThat(reader.get("/api/v1/operators/approval-rules")
+                            .at("/rules/1/approvers")
+                            .asInt(-1))
+                    .isZero();
             assertThat(cluster.log("n2")).containsOnlyOnce("ignoring admin.operators.roles, sign-in and approvals");
             assertThat(cluster.log("n1")).doesNotContain("ignoring admin.operators.roles");
             cluster.signal("n1", "KILL");

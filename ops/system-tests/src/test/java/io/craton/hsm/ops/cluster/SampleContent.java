@@ -109,8 +109,8 @@ final class SampleContent {
         expect("operator list", "alice");
         admin.done("backup schedule --every 7d --keep-count 321");
         expect("backup list -o json", "604800", "321");
-        admin.doneApproved(cluster, "approval require node.remove 1");
-        expect("approval rules", "node.remove");
+        admin.doneApproved(cluster, "approval require cluster 1");
+        expect("approval rules", "cluster      1");
     }
 
     private void generate(String type, String label) {

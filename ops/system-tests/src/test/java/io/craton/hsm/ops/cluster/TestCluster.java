@@ -63,10 +63,9 @@ final class TestCluster implements AutoCloseable {
     /** The node of the shared cluster that continues to verify without a majority. */
     static final String VERIFYING = "n3";
 
-    /** In the shared cluster, resetting a second factor needs approval. */
+    /** The group of the officers who approve changes in the shared cluster. */
     private static final String APPROVERS =
-            "admin.operators.roles += { group = \"ou=approving-officers\", roles = [ approver, security-officer ] }\n"
-                    + "approvals.operator.reset-second-factor = 1\n";
+            "admin.operators.roles += { group = \"ou=approving-officers\", roles = [ approver, security-officer ] }\n";
 
     /** The meta group and the token groups. */
     private static final int GROUPS = 4;

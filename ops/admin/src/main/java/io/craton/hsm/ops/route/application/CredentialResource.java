@@ -29,6 +29,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** API tokens, access keys and JWT issuers. All credentials are revoked through {@link RegistryResource}. */
@@ -80,7 +81,8 @@ public final class CredentialResource {
         return List.of(
                 creation(SecretKind.API_TOKEN),
                 creation(SecretKind.ACCESS_KEY),
-                new Route<>(AdminOperation.JWT_ISSUER_LIST, Nothing.class, JwtIssuers.class, _ -> issuers()),
+                new Route<>(AdminOperation.JWT_ISSUER_LIST, Nothing.class, JwtIssuers.class, this::issuers)
+                        .keptToOwnTokens(),
                 registry.change(AdminOperation.JWT_ISSUER_SET, JwtIssuerRequest.class, CredentialResource::setIssuer),
                 registry.change(
                         AdminOperation.JWT_ISSUER_REMOVE,
@@ -90,12 +92,16 @@ public final class CredentialResource {
 
     private Route<?, ?> creation(SecretKind kind) {
         return Route.of(ApplicationApi.creation(kind), call -> create(kind, call))
-                .describedBy(call -> describe(kind, call));
+                .describedBy(call -> describe(kind, call))
+                .assessedBy(call -> new ApplicationAuthority(
+                                call.caller(), ApplicationApi.creation(kind).operation())
+                        .in(registry.serve(ApplicationService::read), call.parameter(NAME), Optional.empty()));
     }
 
     private NewCredential create(SecretKind kind, ApiCall<SecretLifetime> call) {
         IssuedSecret issued = issue(kind, call);
-        ApplicationChanged changed = registry.execute(adding(issued, call), call);
+        ApplicationChanged changed = registry.execute(
+                ApplicationApi.creation(kind).operation(), adding(issued, call), call, () -> describe(kind, call));
         return new NewCredential(
                 issued.secret(),
                 issued.credential().id(),
@@ -143,7 +149,8 @@ public final class CredentialResource {
         return new ApplicationCommand.SetIssuer(issuer);
     }
 
-    private JwtIssuers issuers() {
+    private JwtIssuers issuers(ApiCall<?> call) {
+        ApplicationAuthority authority = new ApplicationAuthority(call.caller(), AdminOperation.JWT_ISSUER_LIST);
         ApplicationRegistry all = registry.serve(ApplicationService::read);
         return new JwtIssuers(all.issuers().stream()
                 .map(it -> new JwtIssuerEntry(
@@ -154,7 +161,9 @@ public final class CredentialResource {
                         it.jwks(),
                         it.authorities(),
                         it.describeKeys(),
-                        usersOf(all, it.name())))
+                        usersOf(all, it.name()).stream()
+                                .filter(name -> authority.covers(all.find(name).orElseThrow()))
+                                .toList()))
                 .toList());
     }
 

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.route.application;
 
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
+import io.craton.hsm.auth.settings.ApprovalRules;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.admin.AdminOperation;
@@ -43,6 +44,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,8 +67,8 @@ public final class RegistryResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                Route.of(ApplicationApi.LIST, call -> list(call.request())),
-                Route.of(ApplicationApi.SHOW, this::show),
+                Route.of(ApplicationApi.LIST, this::list).keptToOwnTokens(),
+                Route.of(ApplicationApi.SHOW, this::show).keptToOwnTokens(),
                 change(ApplicationApi.CREATE, call -> create(call.request())),
                 change(
                         ApplicationApi.SET,
@@ -92,7 +94,10 @@ public final class RegistryResource {
                         call -> new ApplicationCommand.Delete(call.parameter(NAME))));
     }
 
-    private RegisteredApplications list(KeyFilter filter) {
+    private RegisteredApplications list(ApiCall<KeyFilter> call) {
+        KeyFilter filter = call.request();
+        ApplicationAuthority authority =
+                new ApplicationAuthority(call.caller(), AdminOperation.APPLICATION_LIST_REGISTERED);
         Attributes key = parsed(() -> known(filter));
         return serve(service -> {
             ApplicationRegistry registry = service.read();
@@ -106,7 +111,8 @@ public final class RegistryResource {
                 List<Grant> grants = application.policy().grants().stream()
                         .filter(grant -> mayCover(grant, filter.slot(), key))
                         .toList();
-                if (!grants.isEmpty() || filter.equals(new KeyFilter(null, null, null))) {
+                if (authority.covers(application)
+                        && (!grants.isEmpty() || filter.equals(new KeyFilter(null, null, null)))) {
                     entries.add(ApplicationEntries.of(application, grants, tokens, null, null));
                 }
             }
@@ -141,6 +147,7 @@ public final class RegistryResource {
     private ApplicationEntry show(ApiCall<ApplicationQuery> call) {
         return serve(service -> service.read()
                 .find(call.parameter(NAME))
+                .filter(new ApplicationAuthority(call.caller(), AdminOperation.APPLICATION_SHOW)::covers)
                 .map(it -> ApplicationEntries.of(
                         it,
                         access,
@@ -215,8 +222,14 @@ public final class RegistryResource {
                         operation,
                         request,
                         ApplicationChanged.class,
-                        call -> execute(parsed(() -> command.apply(call)), call))
-                .describedBy(call -> describe(parsed(() -> command.apply(call)), call));
+                        call -> execute(
+                                operation,
+                                parsed(() -> command.apply(call)),
+                                call,
+                                () -> describe(parsed(() -> command.apply(call)), call)))
+                .describedBy(call -> describe(parsed(() -> command.apply(call)), call))
+                .assessedBy(call -> new ApplicationAuthority(call.caller(), operation)
+                        .impact(serve(ApplicationService::read), parsed(() -> command.apply(call))));
     }
 
     private ChangeSummary describe(ApplicationCommand command, ApiCall<?> call) {
@@ -232,10 +245,32 @@ public final class RegistryResource {
         return registry;
     }
 
-    ApplicationChanged execute(ApplicationCommand command, ApiCall<?> call) {
+    /**
+     * Says whether a registry still allows a call: the application may have got other grants or credentials since the
+     * caller's roles and approvals were checked.
+     */
+    private Predicate<ApplicationRegistry> stillAllows(
+            AdminOperation operation, ApplicationCommand command, ApiCall<?> call, Supplier<ChangeSummary> summary) {
+        ApplicationAuthority authority = new ApplicationAuthority(call.caller(), operation);
+        ApprovalRules rules = access.approvalRules();
+        Predicate<ApplicationRegistry> isCleared = now -> call.isClearedFor(authority.impact(now, command), rules);
+        if (call.clearance().approved().isEmpty()) {
+            return isCleared;
+        }
+        String name = call.parameter(NAME);
+        Optional<RegisteredApplication> approved =
+                serve(ApplicationService::read).find(name);
+        call.clearance().requireAsApproved(summary);
+        return isCleared.and(now -> now.find(name).equals(approved));
+    }
+
+    /** @param summary what the command would do now, in the words that approvers were shown */
+    ApplicationChanged execute(
+            AdminOperation operation, ApplicationCommand command, ApiCall<?> call, Supplier<ChangeSummary> summary) {
+        Predicate<ApplicationRegistry> isAllowed = stillAllows(operation, command, call, summary);
         String name = command instanceof ApplicationCommand.Create create ? create.name() : call.parameter(NAME);
         return serve(service -> switch (service.change(
-                command, call.caller().id().toString())) {
+                command, call.caller().id().toString(), isAllowed)) {
             case Result.Refused(Decision.Refused refusal) -> throw refused(refusal);
             case Result.Changed(ApplicationRegistry registry, List<String> unconfirmed) -> {
                 Optional<RegisteredApplication> application = registry.find(name)

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.formats.log.AuditFiles;
 import io.craton.hsm.formats.log.Search;
@@ -14,11 +16,13 @@ import io.craton.hsm.formats.query.LogCoverage;
 import io.craton.hsm.formats.query.MergedSearch;
 import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.audit.ClusterLogs;
+import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.Cursor;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.ServingNode;
+import io.craton.hsm.ops.route.token.TokenLookup;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -59,16 +63,16 @@ public final class AuditQueryResource {
             @Nullable Boolean changes,
             @Nullable String cursor,
             @Nullable Integer limit) {
-        Search search() {
+        Search search(TokenFilter within) {
             return new Search(
                     time(since),
                     time(until),
                     actor,
                     operation,
                     result,
-                    slot,
+                    within.slot(),
                     object,
-                    new Search.Names(application, operator, token, key),
+                    new Search.Names(application, operator, within.label(), key),
                     Boolean.TRUE.equals(changes));
         }
     }
@@ -114,20 +118,52 @@ public final class AuditQueryResource {
     public List<Route<?, ?>> routes() {
         return List.of(
                 new Route<>(
-                        AdminOperation.AUDIT_SEARCH,
-                        SearchRequest.class,
-                        Records.class,
-                        call -> withTimes(() -> records(call.request()))),
+                                AdminOperation.AUDIT_SEARCH,
+                                SearchRequest.class,
+                                Records.class,
+                                call -> withTimes(() -> records(call)))
+                        .keptToOwnTokens(),
                 new Route<>(
-                        AdminOperation.AUDIT_SEARCH_CLUSTER,
-                        SearchRequest.class,
-                        ClusterRecords.class,
-                        call -> withTimes(() -> clusterRecords(clusterLogs(), call.request()))),
+                                AdminOperation.AUDIT_SEARCH_CLUSTER,
+                                SearchRequest.class,
+                                ClusterRecords.class,
+                                call -> withTimes(() -> clusterRecords(clusterLogs(), call)))
+                        .keptToOwnTokens(),
                 new Route<>(
-                        AdminOperation.AUDIT_KEY_USAGE,
-                        KeyUsageRequest.class,
-                        KeyUsageDocument.class,
-                        call -> withTimes(() -> keyUsage(clusterLogs().reports(), call.request()))));
+                                AdminOperation.AUDIT_KEY_USAGE,
+                                KeyUsageRequest.class,
+                                KeyUsageDocument.class,
+                                call -> withTimes(() -> keyUsage(clusterLogs().reports(), call)))
+                        .keptToOwnTokens());
+    }
+
+    /** The token whose records are wanted; null for any. */
+    private record TokenFilter(
+            @Nullable Integer slot, @Nullable String label) {}
+
+    /**
+     * A team reads the records of one of its tokens at a time. They must match both slot and label, because another team's
+     * token may have been in the slot before.
+     */
+    private TokenFilter within(ApiCall<?> call, @Nullable Integer slot, @Nullable String label) {
+        SlotSet visible = call.caller().tokensFor(AdminOperation.AUDIT_SEARCH);
+        if (visible.isAll()) {
+            return new TokenFilter(slot, label);
+        }
+        TokenLookup names = new TokenLookup(access, call, visible);
+        List<Integer> slots = (label == null ? visible : SlotSet.of(names.slot(label)))
+                .numbers().stream()
+                        .filter(it -> slot == null || slot.equals(it))
+                        .toList();
+        if (slots.size() != 1) {
+            throw Refusal.malformed("Choose one of your tokens: " + String.join(", ", names.labels(visible)) + ".");
+        }
+        return new TokenFilter(slots.getFirst(), names.label(new SlotId(slots.getFirst())));
+    }
+
+    private Search search(ApiCall<SearchRequest> call) {
+        return call.request()
+                .search(within(call, call.request().slot(), call.request().token()));
     }
 
     private ClusterLogs clusterLogs() {
@@ -153,7 +189,8 @@ public final class AuditQueryResource {
         return text == null ? null : Instant.parse(text);
     }
 
-    private Records records(SearchRequest request) {
+    private Records records(ApiCall<SearchRequest> call) {
+        SearchRequest request = call.request();
         long before =
                 Cursor.position(request.cursor(), Long.MAX_VALUE, Long::valueOf).orElseThrow(Cursor::invalid);
         int limit = Cursor.limit(request.limit()).orElseThrow(Cursor::invalid);
@@ -161,7 +198,7 @@ public final class AuditQueryResource {
             throw Refusal.malformed("To select a node, use " + AdminOperation.AUDIT_SEARCH_CLUSTER.path() + ".");
         }
         try {
-            AuditFiles.Page page = access.audit().files().newest(request.search(), before, limit);
+            AuditFiles.Page page = access.audit().files().newest(search(call), before, limit);
             return new Records(
                     access.self().node(),
                     page.records().stream().map(RecordEntry::of).toList(),
@@ -171,7 +208,8 @@ public final class AuditQueryResource {
         }
     }
 
-    private static ClusterRecords clusterRecords(ClusterLogs logs, SearchRequest request) {
+    private ClusterRecords clusterRecords(ClusterLogs logs, ApiCall<SearchRequest> call) {
+        SearchRequest request = call.request();
         String node = request.node();
         if (node != null && !logs.nodes().contains(node)) {
             throw Parameters.noSuch("node");
@@ -183,14 +221,15 @@ public final class AuditQueryResource {
                         MergedSearch.Position::parse)
                 .orElseThrow(Cursor::invalid);
         int limit = Cursor.limit(request.limit()).orElseThrow(Cursor::invalid);
-        MergedSearch.Page page = MergedSearch.page(logs, request.search(), position, limit);
+        MergedSearch.Page page = MergedSearch.page(logs, search(call), position, limit);
         return new ClusterRecords(
                 page.records().stream().map(RecordEntry::of).toList(),
                 page.nodes(),
                 page.next().map(next -> Cursor.of(next.text())).orElse(null));
     }
 
-    private static KeyUsageDocument keyUsage(KeyUsageReports reports, KeyUsageRequest request) {
+    private KeyUsageDocument keyUsage(KeyUsageReports reports, ApiCall<KeyUsageRequest> call) {
+        KeyUsageRequest request = call.request();
         if (request.cursor() != null) {
             return reports.resume(request.cursor())
                     .map(AuditQueryResource::document)
@@ -199,9 +238,10 @@ public final class AuditQueryResource {
         }
         Instant until = Optional.ofNullable(time(request.until())).orElseGet(TimeOfDay.CLOCK::instant);
         Instant since = Optional.ofNullable(time(request.since())).orElseGet(() -> until.minus(DEFAULT_PERIOD));
+        TokenFilter within = within(call, request.slot(), request.token());
         KeyQuery query;
         try {
-            query = new KeyQuery(request.label(), request.token(), request.slot(), request.handle(), since, until);
+            query = new KeyQuery(request.label(), within.label(), within.slot(), request.handle(), since, until);
         } catch (IllegalArgumentException e) {
             throw Refusal.malformed(String.valueOf(e.getMessage()));
         }

@@ -107,7 +107,8 @@ public final class TokenBackupResource {
                                 call -> create(token(call), call),
                                 201)
                         .describedBy(call -> token(call).summary(token -> describe(token, call.request()))),
-                new Route<>(AdminOperation.TOKEN_BACKUP_DOWNLOAD, FilePart.From.class, FilePart.class, this::download),
+                new Route<>(AdminOperation.TOKEN_BACKUP_DOWNLOAD, FilePart.From.class, FilePart.class, this::download)
+                        .keptToOwnTokens(),
                 Route.of(TokenBackupApi.PROGRESS, this::progress));
     }
 
@@ -137,7 +138,8 @@ public final class TokenBackupResource {
         }
         if (token.token().device() != null) {
             throw Refusal.conflict(
-                    "The keys of this token stay in its device. Back up the device with its vendor's tools, and the token with 'craton-admin backup create'.");
+                    "The keys of this token stay in its device. Back up the device with its vendor's tools, and the"
+                            + " token with 'craton-admin backup create'.");
         }
         return token;
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.keyring.KeyLock;
@@ -22,6 +23,7 @@ import io.craton.hsm.ops.api.ResultOnRecord;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.Clearance;
+import io.craton.hsm.ops.route.Impact;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.ServingNode;
@@ -34,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows and switches the protection of the cluster key files. */
 public final class KeyProtectionResource {
+    private static final Impact REPLACEMENT = Impact.of(AdminOperation.CLUSTER_KEY_PROTECT);
     /** A stolen key file can be attacked offline, so a passphrase must be much longer than a PIN. */
     static final int MIN_PASSPHRASE_CHARACTERS = 16;
 
@@ -115,7 +118,11 @@ public final class KeyProtectionResource {
                             checkUsable(node, change.method());
                             return ask(node, service -> protect(service, change, call));
                         })
-                        .describedAs(call -> words(checked(call.request()))));
+                        .describedAs(call -> words(checked(call.request())))
+                        // A first protection takes the key away from nobody.
+                        .assessedBy(_ -> ask(node, KeyProtectionService::isProtected)
+                                ? REPLACEMENT
+                                : REPLACEMENT.only(Effect.CLUSTER)));
     }
 
     public static <R> R ask(NodeAccess node, ServiceCall<R> call) {
@@ -185,7 +192,7 @@ public final class KeyProtectionResource {
         }
     }
 
-    private static Protection protect(KeyProtectionService service, Checked change, ApiCall<Switch> call)
+    private Protection protect(KeyProtectionService service, Checked change, ApiCall<Switch> call)
             throws UnavailableException {
         Pin passphrase = call.request().passphrase();
         Pin shares = call.request().shares();
@@ -208,7 +215,7 @@ public final class KeyProtectionResource {
                 throw Refusal.malformed("The shares cannot be used: " + e.getMessage() + ".");
             }
         }
-        return service.switchTo(change.method(), lock, call.clearance().approvals() > 0)
+        return service.switchTo(change.method(), lock, call.isClearedFor(REPLACEMENT, node.approvalRules()))
                 .map(switched -> view(service, switched))
                 .orElseThrow(() -> Refusal.conflict(Clearance.OVERTAKEN));
     }

@@ -31,7 +31,7 @@ public final class AttestationKeyResource {
 
     List<Route<?, ?>> routes() {
         return List.of(
-                Route.of(AttestationApi.SHOW, _ -> status(service(node))),
+                Route.of(AttestationApi.SHOW, _ -> status(service(node))).keptToOwnTokens(),
                 Route.of(AttestationApi.CSR, call -> csr(call.request().subject()))
                         .describedAs(_ -> "Sign a certificate request for the next attestation key"),
                 Route.of(AttestationApi.CERTIFY, call -> certify(chain(call.request())))

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.route.key;
 
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.id.SlotId;
@@ -67,7 +68,9 @@ record ClusterKeySearch(NodeAccess node, int maxPages) {
             throw Refusal.malformed("Enter 1 to " + MAX_CHARS + " characters of a label.");
         }
         ApiCall<?> brief = call.withDeadline(System.nanoTime() + TIMEOUT.toNanos());
-        TokenSlots slots = ServingNode.admin(node).tokenSlots(System.nanoTime() + TIMEOUT.toNanos() / 3);
+        TokenSlots slots = ServingNode.admin(node)
+                .tokenSlots(System.nanoTime() + TIMEOUT.toNanos() / 3)
+                .within(call.caller().tokensFor(AdminOperation.KEY_FIND));
         List<Searched> tokens = new ArrayList<>(slots.found().stream()
                 .gather(Gatherers.mapConcurrent(
                         TOKENS_AT_ONCE, slot -> search(OperatorApplication.keys(node, brief, slot), text)))

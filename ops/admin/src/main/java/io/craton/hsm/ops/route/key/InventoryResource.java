@@ -1,10 +1,12 @@
 package io.craton.hsm.ops.route.key;
 
 import io.craton.hsm.actors.admin.AdminService;
+import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.id.TokenSlots;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.formats.inventory.InventoryRule;
@@ -73,13 +75,15 @@ public final class InventoryResource {
         ClusterKeySearch search = new ClusterKeySearch(node);
         return List.of(
                 Route.of(
-                        InventoryApi.FIND,
-                        call -> search.find(call, call.request().search())),
+                                InventoryApi.FIND,
+                                call -> search.find(call, call.request().search()))
+                        .keptToOwnTokens(),
                 Route.of(InventoryApi.LIST, call -> {
-                    HsmService hsm = ServingNode.hsm(node);
-                    Query query = query(call.request(), hsm.slots());
-                    return page(hsm, ServingNode.admin(node), query, call);
-                }));
+                            HsmService hsm = ServingNode.hsm(node);
+                            Query query = query(call.request(), hsm.slots());
+                            return page(hsm, ServingNode.admin(node), query, call);
+                        })
+                        .keptToOwnTokens());
     }
 
     private static Query query(InventoryRequest request, int slots) {
@@ -149,13 +153,16 @@ public final class InventoryResource {
         InventoryRule.Limits limits = new InventoryRule.Limits(now, query.maxAgeDays(), query.unusedDays());
         List<InventoryPage.InventoryKey> keys = new ArrayList<>();
         List<Integer> unavailable = new ArrayList<>();
+        SlotSet visible = call.caller().tokensFor(AdminOperation.KEY_INVENTORY);
         TokenSlots slots = admin.tokenSlots(System.nanoTime() + TIMEOUT.toNanos() / 2);
         Position at = query.start();
         while (at.slot() < query.endSlot()
                 && keys.size() < query.limit()
                 && (at.equals(query.start()) || deadlineNanos - System.nanoTime() > TIMEOUT.toNanos())) {
             int slot = at.slot();
-            if (slots.silent().contains(new SlotId(slot))) {
+            if (!visible.has(new SlotId(slot))) {
+                at = Position.at(slot + 1);
+            } else if (slots.silent().contains(new SlotId(slot))) {
                 unavailable.add(slot);
                 at = Position.at(slot + 1);
             } else if (!slots.found().contains(new SlotId(slot))

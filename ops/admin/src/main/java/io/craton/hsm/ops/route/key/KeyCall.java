@@ -11,7 +11,6 @@ import io.craton.hsm.core.usage.KeyStatistics;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
-import io.craton.hsm.ops.route.Clearance;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.ServingNode;
 import io.craton.hsm.ops.route.token.TokenWords;
@@ -50,12 +49,7 @@ record KeyCall<Q>(ApiCall<Q> api, NodeAccess node, KeyService keys) {
      * was checked.
      */
     void requireAsApproved(Supplier<ChangeSummary> change) {
-        api.clearance().approved().ifPresent(approved -> {
-            ChangeSummary now = change.get();
-            if (now.mayBeReworded() ? !now.basis().equals(approved.basis()) : !now.equals(approved)) {
-                throw Refusal.conflict(Clearance.OVERTAKEN);
-            }
-        });
+        api.clearance().requireAsApproved(change);
     }
 
     /** The daily uses and recent users of each part of a version. */

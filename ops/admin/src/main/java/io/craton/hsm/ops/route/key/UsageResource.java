@@ -3,9 +3,11 @@ package io.craton.hsm.ops.route.key;
 import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.admin.KeyStatisticsService;
 import io.craton.hsm.actors.view.TokenUsage;
+import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.id.TokenSlots;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.usage.KeyUser;
@@ -44,10 +46,16 @@ public final class UsageResource {
     }
 
     public List<Route<?, ?>> routes() {
-        return List.of(Route.of(InventoryApi.BUSIEST, call -> show(ServingNode.admin(node), call.request())));
+        return List.of(Route.of(
+                        InventoryApi.BUSIEST,
+                        call -> show(
+                                ServingNode.admin(node),
+                                call.request(),
+                                call.caller().tokensFor(AdminOperation.USAGE_SHOW)))
+                .keptToOwnTokens());
     }
 
-    private static UsageView show(AdminService admin, UsageRequest request) {
+    private static UsageView show(AdminService admin, UsageRequest request, SlotSet visible) {
         KeyStatisticsService statistics = admin.keyStatistics();
         int days = Objects.requireNonNullElse(request.days(), DEFAULT_DAYS);
         int limit = Objects.requireNonNullElse(request.limit(), DEFAULT_LIMIT);
@@ -58,7 +66,7 @@ public final class UsageResource {
         LocalDate first = TimeOfDay.CLOCK.today().minusDays(days - 1L);
         String since = first.atStartOfDay(ZoneOffset.UTC).toInstant().toString();
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        TokenSlots slots = admin.tokenSlots(deadline - TIMEOUT.toNanos() / 2);
+        TokenSlots slots = admin.tokenSlots(deadline - TIMEOUT.toNanos() / 2).within(visible);
         List<Outcome<TokenUsage>> tokens = slots.found().stream()
                 .gather(Gatherers.mapConcurrent(
                         SlotId.MAX_SLOTS, slot -> statistics.busiest(slot, first, limit, deadline)))

@@ -7,9 +7,9 @@ import io.craton.hsm.auth.approval.ApprovalDecision.Fault;
 import io.craton.hsm.auth.approval.ApprovalLimits;
 import io.craton.hsm.auth.approval.ChangeText;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.approvals.ApprovalExecutor.Result;
 import io.craton.hsm.ops.approvals.ApprovalService;
@@ -18,7 +18,9 @@ import io.craton.hsm.ops.approvals.ApprovalService.ProposedChange;
 import io.craton.hsm.ops.approvals.ApprovalService.StoredRequest;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ApprovalEntry;
+import io.craton.hsm.ops.route.CallTarget;
 import io.craton.hsm.ops.route.ChangeSummary;
+import io.craton.hsm.ops.route.Impact;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OptionalServices;
 import io.craton.hsm.ops.route.PendingApproval;
@@ -36,11 +38,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Wraps the routes that require approval, so that every interface (API, console, JMX) enforces it. The first request is
- * stored. After the last approval the change is executed once: by this node if the operation
+ * Wraps every route, so that all interfaces (API, console, JMX) keep operators to their tokens and enforce the approval
+ * rules. A request that needs approval is stored. After the last approval the change is executed once: by this node if the operation
  * {@linkplain AdminOperation#executesOnApproval allows that}, or when the requester repeats the request. Thread-safe.
  */
 public final class ApprovalGate {
@@ -51,15 +54,14 @@ public final class ApprovalGate {
 
     private static final ScopedValue<String> COMPLETED = ScopedValue.newInstance();
 
-    private final Map<AdminOperation, Integer> approvers;
     private final NodeAccess node;
     private final TokenSessions sessions;
+    private final CallTarget target;
 
-    /** @param approvers the rules of the configuration file, for a node that has no operator settings */
-    public ApprovalGate(Map<AdminOperation, Integer> approvers, NodeAccess node, TokenSessions sessions) {
-        this.approvers = approvers;
+    public ApprovalGate(NodeAccess node, TokenSessions sessions) {
         this.node = node;
         this.sessions = sessions;
+        this.target = new CallTarget(sessions);
     }
 
     /**
@@ -70,30 +72,38 @@ public final class ApprovalGate {
         return ScopedValue.where(COMPLETED, approval).call(call::get);
     }
 
-    /** Returns the route with the approval check added, if its operation supports approval. */
+    /** Returns the route with the checks added. */
     public <Q extends Record, R> Route<Q, R> before(Route<Q, R> route) {
         AdminOperation operation = route.operation();
-        if (!operation.supportsApproval() && operation != AdminOperation.APPROVAL_APPROVE) {
+        if (operation.permission().isEmpty()) {
             return route;
         }
-        return route.handledBy(call -> {
-            SettingsRoutes.confirm(node, call, operation.permission().orElseThrow());
-            int needed = operation == AdminOperation.APPROVAL_APPROVE ? 0 : needed(route, call);
-            return needed == 0 ? route.handle(call) : ask(route, needed, call);
+        boolean isGuarded = operation.supportsApproval() || operation == AdminOperation.APPROVAL_APPROVE;
+        return route.handledBy(received -> {
+            ApiCall<Q> call = isGuarded ? received.by(SettingsRoutes.confirm(node, received, operation)) : received;
+            if (!isGuarded && call.caller().tokensFor(operation).isAll()) {
+                return route.handle(call);
+            }
+            Impact impact = allowed(route, call);
+            int needed = impact.approvals(node.approvalRules(), call.caller());
+            return needed == 0 ? route.handle(call) : ask(route, impact, needed, call);
         });
     }
 
-    private int needed(Route<?, ?> route, ApiCall<?> call) {
-        return node.operatorSettings()
-                .map(service -> SeparationOfDuties.needed(
-                        route.operation(), new Proposal(node, CertificateDuties.of(service), call)))
-                .orElseGet(() -> approvers.getOrDefault(route.operation(), 0));
+    /** The impact of a call, if the caller's roles cover it. */
+    private <Q extends Record> Impact allowed(Route<Q, ?> route, ApiCall<Q> call) {
+        AdminOperation operation = route.operation();
+        Impact impact = route.assessor() instanceof Function<ApiCall<Q>, Impact> assessor
+                ? assessor.apply(call)
+                : Impact.of(operation, target.tokens(operation, call));
+        impact.requireAllowed(call.caller());
+        return impact;
     }
 
-    private <Q extends Record, R> RouteResult<R> ask(Route<Q, R> route, int needed, ApiCall<Q> call) {
+    private <Q extends Record, R> RouteResult<R> ask(Route<Q, R> route, Impact impact, int needed, ApiCall<Q> call) {
         RequestText text = RequestText.of(route, stableParameters(call), call.request());
         ChangeSummary summary = route.describe(call);
-        String described = text.with(summary).joined();
+        String described = text.with(summary, impact.tokens()).joined();
         if (described.length() > ApprovalLimits.MAX_TEXT_CHARS) {
             throw new Refusal(
                     ProblemKind.TOO_LARGE,
@@ -136,9 +146,9 @@ public final class ApprovalGate {
         }
         return approvals
                 .repeat(COMPLETED.get(), change, whole, run)
-                .orElseThrow(
-                        () -> Refusal.conflict(
-                                "This differs from the approved request. Enter exactly the same values. If you did, its subject or its rule has changed since: request the change again."));
+                .orElseThrow(() -> Refusal.conflict(
+                        "This differs from the approved request. Enter exactly the same values. If you did,"
+                                + " its subject or its rule has changed since: request the change again."));
     }
 
     /**
@@ -166,20 +176,26 @@ public final class ApprovalGate {
             long receivedMillis,
             StoredRequest stored) {
         RouteAudit audit = new RouteAudit(approvals.trail());
-        Permission permission = route.operation().permission().orElseThrow();
         return OptionalServices.ofSignIn(node, signIn -> {
-            Optional<Operator> requester =
-                    signIn.reauthorize(original.caller().id(), original.chain(), receivedMillis, permission);
+            Optional<Operator> requester = signIn.reauthorize(
+                    original.caller().id(),
+                    original.chain(),
+                    receivedMillis,
+                    it -> it.may(route.operation(), tokensOf(stored)));
             if (requester.isEmpty()) {
                 Map<String, String> details = new TreeMap<>(original.parameters());
                 details.put("approval", stored.id());
                 audit.denied(route, original.caller(), original.source(), details, original.requestId());
                 throw new Refusal(
                         ProblemKind.NOT_ALLOWED,
-                        "The requester is signed out or locked, their certificate is no longer valid, or they no longer have the permission.");
+                        "The requester is signed out or locked, their certificate is no longer valid, or they no"
+                                + " longer have the permission.");
             }
-            if (needed(route, original) > stored.request().needed()) {
-                throw outdated("The change now needs more approvals. Request it again.");
+            Impact impact = allowed(route, original.by(requester.get()));
+            if (impact.approvals(node.approvalRules(), requester.get())
+                            > stored.request().needed()
+                    || !tokensOf(stored).hasAll(impact.tokens())) {
+                throw outdated("The change now needs more or other approvals. Request it again.");
             }
             return audit.handle(
                     route.handledBy(call -> claimAndExecute(route, call, unchanged(route, call, stored), stored)),
@@ -199,7 +215,7 @@ public final class ApprovalGate {
             Route<Q, ?> route, ApiCall<Q> call, StoredRequest stored) {
         ChangeSummary summary = route.describe(call);
         ChangeText now =
-                RequestText.of(route, call.parameters(), call.request()).with(summary);
+                RequestText.of(route, call.parameters(), call.request()).with(summary, tokensOf(stored));
         ChangeText approved = ChangeText.parse(stored.request().text());
         if (!now.request().equals(approved.request())
                 || !now.basis().equals(approved.basis())
@@ -239,6 +255,11 @@ public final class ApprovalGate {
         }
         return new RouteResult.Approved<>(
                 result, stored.id(), List.copyOf(stored.request().approvals().keySet()));
+    }
+
+    /** The tokens that the change concerned when it was requested. */
+    static SlotSet tokensOf(StoredRequest stored) {
+        return ChangeText.parse(stored.request().text()).tokens();
     }
 
     private static Refusal outdated(String why) {

@@ -7,7 +7,6 @@ import io.craton.hsm.auth.approval.ApprovalDecision.Fault;
 import io.craton.hsm.auth.approval.ChangeRequest;
 import io.craton.hsm.auth.approval.ChangeText;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.time.TimeOfDay;
@@ -46,31 +45,34 @@ public final class ApprovalResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                new Route<>(AdminOperation.APPROVAL_LIST, Nothing.class, Approvals.class, this::list),
+                new Route<>(AdminOperation.APPROVAL_LIST, Nothing.class, Approvals.class, this::list).keptToOwnTokens(),
                 new Route<>(
-                        AdminOperation.APPROVAL_SHOW,
-                        Nothing.class,
-                        ApprovalEntry.class,
-                        call -> OptionalServices.ofApprovals(
-                                node, approvals -> entry(approvals, visible(approvals, call)))),
+                                AdminOperation.APPROVAL_SHOW,
+                                Nothing.class,
+                                ApprovalEntry.class,
+                                call -> OptionalServices.ofApprovals(
+                                        node, approvals -> entry(approvals, visible(approvals, call))))
+                        .keptToOwnTokens(),
                 vote(AdminOperation.APPROVAL_APPROVE, ApprovalService::approve),
                 vote(AdminOperation.APPROVAL_DENY, ApprovalService::deny));
     }
 
     private Route<Nothing, ApprovalEntry> vote(AdminOperation operation, Vote vote) {
         return new Route<>(
-                operation,
-                Nothing.class,
-                ApprovalEntry.class,
-                call -> OptionalServices.ofApprovals(node, approvals -> {
-                    StoredRequest stored = visible(approvals, call);
-                    if (operation == AdminOperation.APPROVAL_APPROVE && concerns(stored, call.caller())) {
-                        throw new Refusal(
-                                ProblemKind.NOT_ALLOWED,
-                                "You cannot approve a change to your own access: it concerns you, your sign-in provider, or a group that you may be in.");
-                    }
-                    return cast(approvals, stored, call, vote);
-                }));
+                        operation,
+                        Nothing.class,
+                        ApprovalEntry.class,
+                        call -> OptionalServices.ofApprovals(node, approvals -> {
+                            StoredRequest stored = visible(approvals, call);
+                            if (operation == AdminOperation.APPROVAL_APPROVE && concerns(stored, call.caller())) {
+                                throw new Refusal(
+                                        ProblemKind.NOT_ALLOWED,
+                                        "You cannot approve a change to your own access: it concerns you, your sign-in"
+                                                + " provider, or a group that you may be in.");
+                            }
+                            return cast(approvals, stored, call, vote);
+                        }))
+                .keptToOwnTokens();
     }
 
     private boolean concerns(StoredRequest stored, Operator approver) {
@@ -97,8 +99,7 @@ public final class ApprovalResource {
     }
 
     private boolean mayApprove(Operator operator, StoredRequest stored) {
-        return operator.may(Permission.APPROVE_REQUESTS)
-                && hasPermission(operator, stored)
+        return mayVote(operator, stored)
                 && stored.request().awaits(operator.id(), TimeOfDay.CLOCK.millis())
                 && !concerns(stored, operator);
     }
@@ -117,16 +118,22 @@ public final class ApprovalResource {
 
     private static boolean hasPermission(Operator operator, StoredRequest stored) {
         return AdminOperation.named(stored.request().operation())
-                .flatMap(AdminOperation::permission)
-                .filter(operator::may)
+                .filter(operation -> operator.may(operation, ApprovalGate.tokensOf(stored)))
                 .isPresent();
+    }
+
+    private static boolean mayVote(Operator operator, StoredRequest stored) {
+        return hasPermission(operator, stored)
+                && operator.may(AdminOperation.APPROVAL_APPROVE, ApprovalGate.tokensOf(stored));
     }
 
     private static ApprovalEntry cast(
             ApprovalService approvals, StoredRequest stored, ApiCall<Nothing> call, Vote vote) {
-        if (!hasPermission(call.caller(), stored)) {
+        if (!mayVote(call.caller(), stored)) {
             throw new Refusal(
-                    ProblemKind.NOT_ALLOWED, "Permission denied: you need the permission for the requested change.");
+                    ProblemKind.NOT_ALLOWED,
+                    "Permission denied: you need the role approver and the permission for the requested change, in the"
+                            + " tokens that it concerns.");
         }
         if (vote.cast(approvals, stored.id(), call.caller().id()) instanceof ApprovalDecision.Refused(Fault fault)) {
             throw refused(fault);
@@ -183,7 +190,8 @@ public final class ApprovalResource {
         return switch (fault) {
             case UNKNOWN ->
                 Parameters.noSuch(
-                        "approval request, or you are not allowed to see it: you need a role that allows the change itself");
+                        "approval request, or you are not allowed to see it: you need a role that allows the change"
+                                + " itself");
             case ENDED -> Refusal.conflict("The request is closed: it was started or denied, or it has expired.");
             case OWN_REQUEST -> new Refusal(ProblemKind.NOT_ALLOWED, "You cannot approve your own request.");
             case NOT_APPROVED -> Refusal.conflict("The request does not have enough approvals.");

@@ -5,11 +5,11 @@ import io.craton.hsm.core.secret.BreakGlassPassword;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.ops.api.NotCached;
 import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.operator.ActionResult;
 import io.craton.hsm.ops.operators.OperatorSignInService;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OptionalServices;
 import io.craton.hsm.ops.route.Route;
-import io.craton.hsm.ops.route.operator.OperatorResource.ActionResult;
 import java.util.List;
 
 /** Rotates and disables the password of the break-glass account. */

@@ -2,7 +2,7 @@ package io.craton.hsm.ops.route.operator;
 
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.OperatorId;
-import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.Roles;
 import io.craton.hsm.auth.certificate.CertificateRegistry;
 import io.craton.hsm.auth.certificate.EnrolledCertificate;
 import io.craton.hsm.auth.settings.AccessRules;
@@ -14,7 +14,6 @@ import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.route.ApiCall;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -29,7 +28,7 @@ record CertificateDuties(AccessRules rules, CertificateRegistry registry) {
         return new CertificateDuties(service.current(), service.certificates().current());
     }
 
-    Set<Role> rolesOf(EnrolledCertificate certificate) {
+    Roles rolesOf(EnrolledCertificate certificate) {
         return rules.mapping(OperatorId.CERTIFICATE).rolesOf(certificate.identity());
     }
 
@@ -49,7 +48,7 @@ record CertificateDuties(AccessRules rules, CertificateRegistry registry) {
      */
     boolean isRenewal(EnrolledCertificate certificate, ApiCall<?> call) {
         return call.caller().id().equals(certificate.holder())
-                && call.caller().roles().containsAll(rolesOf(certificate))
+                && call.caller().held().includes(rolesOf(certificate))
                 && call.chain().stream()
                         .findFirst()
                         .flatMap(registry::find)

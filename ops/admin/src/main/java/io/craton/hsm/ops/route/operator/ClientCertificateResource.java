@@ -12,7 +12,6 @@ import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.operators.ClientCertificateService;
 import io.craton.hsm.ops.route.ApiCall;
-import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorEntry;
 import io.craton.hsm.ops.route.Route;
@@ -59,10 +58,7 @@ public final class ClientCertificateResource {
                                 CertificateEnrolment.class,
                                 CertificatesChanged.class,
                                 this::renew)
-                        .describedBy(call -> OperatorCertificateResource.withSettings(
-                                node,
-                                service -> ChangeSummary.of(
-                                        "Renew " + terms(renewal(CertificateDuties.of(service), call))))));
+                        .keptToOwnTokens());
     }
 
     private static ClientCertificates list(ClientCertificateService service) {
@@ -115,7 +111,7 @@ public final class ClientCertificateResource {
 
     private static boolean keepsIdentity(CertificateDuties duties, EnrolledCertificate certificate, ApiCall<?> call) {
         return call.caller().id().equals(certificate.holder())
-                && call.caller().roles().containsAll(duties.rolesOf(certificate))
+                && call.caller().held().includes(duties.rolesOf(certificate))
                 && certificate.hasSubjectOf(call.chain().getFirst());
     }
 

@@ -2,7 +2,6 @@ package io.craton.hsm.ops.route.operator;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.auth.OperatorId;
-import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.settings.Assignee;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.core.admin.AdminOperation;
@@ -13,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Shows this node's configuration. It contains file names but never file contents. Roles and approval rules are those in force. */
+/** Shows this node's configuration. It contains file names but never file contents. The roles are those in force. */
 public final class ConfigurationResource {
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record View(
@@ -30,15 +29,11 @@ public final class ConfigurationResource {
             int cryptoThreads,
             long startSeconds,
             long stopSeconds,
-            List<ApprovalRule> approvals,
             @Nullable Admin admin) {}
 
     record Member(String name, String host, int raftPort, int actorPort) {}
 
     record Admin(String host, int port, String certificate, boolean openMetrics, List<RoleEntry> roles) {}
-
-    /** @param approvers the number of approvals that the operation requires */
-    record ApprovalRule(String change, int approvers) {}
 
     record RoleEntry(String group, List<String> roles) {}
 
@@ -73,9 +68,6 @@ public final class ConfigurationResource {
                 it.crypto().threads(),
                 it.limits().start().toSeconds(),
                 it.limits().stop().toSeconds(),
-                settings.approvals().entrySet().stream()
-                        .map(entry -> new ApprovalRule(entry.getKey(), entry.getValue()))
-                        .toList(),
                 it.admin().map(admin -> view(admin, settings)).orElse(null));
     }
 
@@ -89,8 +81,7 @@ public final class ConfigurationResource {
                         .filter(entry -> entry.getKey().kind() == Assignee.Kind.GROUP)
                         .map(entry -> new RoleEntry(
                                 entry.getKey().name(),
-                                entry.getValue().stream()
-                                        .map(Role::label)
+                                SettingsRoutes.labels(entry.getValue()).stream()
                                         .sorted()
                                         .toList()))
                         .toList());

@@ -44,7 +44,7 @@ record KnownOperators(Map<OperatorId, Set<Role>> roles, OperatorSettings setting
         Map<OperatorId, Set<Role>> roles = new HashMap<>();
         Stream.concat(certificates.stream(), named)
                 .forEach(it -> roles.computeIfAbsent(it.id(), _ -> EnumSet.noneOf(Role.class))
-                        .addAll(rules.mapping(it.id().provider()).rolesOf(it)));
+                        .addAll(rules.mapping(it.id().provider()).rolesOf(it).names()));
         return new KnownOperators(roles, rules.settings());
     }
 
@@ -70,6 +70,6 @@ record KnownOperators(Map<OperatorId, Set<Role>> roles, OperatorSettings setting
         return settings.roles().entrySet().stream()
                 .anyMatch(it -> it.getKey().kind() == Assignee.Kind.GROUP
                         && !it.getKey().provider().equals(OperatorId.CERTIFICATE)
-                        && it.getValue().contains(role));
+                        && it.getValue().tokensOf(role).isAll());
     }
 }

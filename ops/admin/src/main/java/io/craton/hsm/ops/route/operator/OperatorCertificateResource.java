@@ -9,12 +9,14 @@ import io.craton.hsm.auth.certificate.CertificateEvent;
 import io.craton.hsm.auth.certificate.CertificateRegistry;
 import io.craton.hsm.auth.certificate.CertificateRevocation;
 import io.craton.hsm.auth.certificate.EnrolledCertificate;
+import io.craton.hsm.auth.signin.OperatorRegister;
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.api.Digested;
 import io.craton.hsm.ops.api.Nothing;
@@ -23,7 +25,7 @@ import io.craton.hsm.ops.api.ResultOnRecord;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
-import io.craton.hsm.ops.route.Clearance;
+import io.craton.hsm.ops.route.Impact;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorEntry;
 import io.craton.hsm.ops.route.OptionalServices;
@@ -98,7 +100,8 @@ public final class OperatorCertificateResource {
                                 CertificatesChanged.class,
                                 call -> withSettings(node, service -> enrol(service, call)))
                         .describedBy(call ->
-                                withSettings(node, service -> describeEnrolment(CertificateDuties.of(service), call))),
+                                withSettings(node, service -> describeEnrolment(CertificateDuties.of(service), call)))
+                        .assessedBy(call -> withSettings(node, service -> impact(CertificateDuties.of(service), call))),
                 new Route<>(
                                 AdminOperation.OPERATOR_CERTIFICATE_REVOKE,
                                 RevocationRequest.class,
@@ -180,11 +183,11 @@ public final class OperatorCertificateResource {
             throw new Refusal(
                     ProblemKind.NOT_ALLOWED,
                     "Under your own name, you can only renew the certificate that you signed in with, with the same"
-                            + " groups. Run 'craton-admin operator certificate renew', or ask another security officer.");
+                        + " groups. Run 'craton-admin operator certificate renew', or ask another security officer.");
         }
         if (duties.rolesOf(certificate).isEmpty()) {
-            throw Refusal.conflict(
-                    "The certificate would have no roles. Give it a group that has roles at the provider 'certificate'.");
+            throw Refusal.conflict("The certificate would have no roles. Give it a group that has roles at the provider"
+                    + " 'certificate'.");
         }
         if (duties.registry().find(certificate.fingerprint()).isPresent()) {
             throw Refusal.conflict("This certificate is already enrolled, or was revoked.");
@@ -204,6 +207,24 @@ public final class OperatorCertificateResource {
         return "operator " + quote(certificate.name()) + " as "
                 + String.join(", ", SettingsRoutes.labels(duties.rolesOf(certificate))) + " until "
                 + LocalDate.ofInstant(Instant.ofEpochMilli(certificate.notAfterMillis()), ZoneOffset.UTC);
+    }
+
+    /** The caller may hold the private key, and so gets the roles of the certificate, or can pass for someone else. */
+    private Impact impact(CertificateDuties duties, ApiCall<CertificateEnrolment> call) {
+        EnrolledCertificate certificate = check(duties, call);
+        AdminOperation operation = AdminOperation.OPERATOR_CERTIFICATE_CREATE;
+        if (duties.isRenewal(certificate, call)) {
+            return Impact.of(operation, SlotSet.NONE);
+        }
+        return duties.isKnown(certificate.holder()) || hasSignedIn(certificate.holder())
+                ? Impact.of(operation)
+                : Impact.ofGiving(operation, duties.rolesOf(certificate));
+    }
+
+    private boolean hasSignedIn(OperatorId operator) {
+        OperatorRegister.Entry entry =
+                OptionalServices.ofSignIn(node, signIn -> signIn.register().find(operator));
+        return entry.secondFactor() || !entry.sessions().isEmpty();
     }
 
     private static ChangeSummary describeEnrolment(CertificateDuties duties, ApiCall<CertificateEnrolment> call) {
@@ -226,12 +247,8 @@ public final class OperatorCertificateResource {
         return change(service, registry -> {
             CertificateDuties duties = new CertificateDuties(service.fence(), registry);
             EnrolledCertificate certificate = check(duties, call);
-            if (!SeparationOfDuties.isCleared(
-                    AdminOperation.OPERATOR_CERTIFICATE_CREATE,
-                    new Proposal(node, duties, call),
-                    summary(duties, certificate))) {
-                throw Refusal.conflict(Clearance.OVERTAKEN);
-            }
+            SeparationOfDuties.requireCleared(
+                    call, impact(duties, call), duties.rules().settings(), summary(duties, certificate));
             return new Change<>(
                     List.of(new CertificateEvent.Enrolled(certificate)),
                     "Certificate enrolled for " + terms(duties, certificate) + ", with serial number "
@@ -297,7 +314,8 @@ public final class OperatorCertificateResource {
                         throw new Refusal(
                                 ProblemKind.FULL,
                                 "The cluster can store " + CertificateRegistry.MAX_REVOCATIONS
-                                        + " revocations. Revoke an enrolled certificate by its serial number, and others in the list of their CA.");
+                                        + " revocations. Revoke an enrolled certificate by its serial number, and"
+                                        + " others in the list of their CA.");
                     }
                     long covered = registry.enrolled().stream()
                             .filter(revocation::covers)

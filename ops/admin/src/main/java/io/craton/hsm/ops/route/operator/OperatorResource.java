@@ -7,10 +7,13 @@ import io.craton.hsm.auth.signin.OperatorRegister.Entry;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.ops.api.OnRecord;
+import io.craton.hsm.ops.api.operator.ActionResult;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.Cursor;
+import io.craton.hsm.ops.route.Impact;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorEntry;
 import io.craton.hsm.ops.route.OptionalServices;
@@ -44,12 +47,6 @@ public final class OperatorResource {
         }
     }
 
-    /**
-     * @param changed false if there was nothing to change
-     * @param words the result, for people
-     */
-    record ActionResult(boolean changed, String words) {}
-
     private final NodeAccess node;
 
     public OperatorResource(NodeAccess node) {
@@ -65,7 +62,10 @@ public final class OperatorResource {
                                         register.unlock(subject),
                                         "Operator unlocked.",
                                         "The operator has no failed sign-in attempts."))
-                        .describedAs(call -> "Unlock operator " + call.request().quoted()),
+                        .describedAs(call -> "Unlock operator " + call.request().quoted())
+                        // The operator still has to sign in.
+                        .assessedBy(
+                                _ -> Impact.of(AdminOperation.OPERATOR_UNLOCK).onlyItsOwnAnd(Effect.NONE)),
                 act(
                                 AdminOperation.OPERATOR_RESET_SECOND_FACTOR,
                                 (register, subject) -> done(
@@ -76,7 +76,8 @@ public final class OperatorResource {
                         .describedAs(call -> "Remove the second factor of operator "
                                 + call.request().quoted()
                                 + " and end their sessions; their password or certificate then suffices to"
-                                + " enrol a new one"),
+                                + " enrol a new one")
+                        .assessedBy(call -> impact(AdminOperation.OPERATOR_RESET_SECOND_FACTOR, call, call.request())),
                 act(
                                 AdminOperation.OPERATOR_END_SESSIONS,
                                 (register, subject) -> done(
@@ -85,6 +86,14 @@ public final class OperatorResource {
                                         "The operator has no sessions."))
                         .describedAs(call ->
                                 "End all sessions of operator " + call.request().quoted()));
+    }
+
+    /** A change of one's own second factor gives no second identity. */
+    private static Impact impact(AdminOperation operation, ApiCall<?> call, Subject subject) {
+        return OperatorId.of(subject.provider(), subject.name())
+                        .equals(Optional.of(call.caller().id()))
+                ? Impact.of(operation).onlyItsOwnAnd(Effect.NONE)
+                : Impact.of(operation);
     }
 
     private Route<Subject, ActionResult> act(

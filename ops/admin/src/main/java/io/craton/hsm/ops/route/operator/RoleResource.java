@@ -3,6 +3,7 @@ package io.craton.hsm.ops.route.operator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.Roles;
 import io.craton.hsm.auth.certificate.EnrolledCertificate;
 import io.craton.hsm.auth.settings.Assignee;
 import io.craton.hsm.auth.settings.OperatorSettings;
@@ -12,36 +13,50 @@ import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Permission;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.id.SlotSet;
+import io.craton.hsm.ops.api.Nothing;
 import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.config.ApiSettings;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
+import io.craton.hsm.ops.route.Impact;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.operator.SettingsRoutes.Edit;
+import io.craton.hsm.ops.route.token.TokenLookup;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the roles, and assigns them to groups and operators. */
 public final class RoleResource {
-    /** Roles of either a {@code group} or the operator with this {@code name}. */
+    /**
+     * Roles of either a {@code group} or the operator with this {@code name}.
+     *
+     * @param tokens the labels of the tokens to which the roles are limited; absent for the whole cluster
+     */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record Assignment(
             String provider,
             @Nullable String group,
             @Nullable String name,
-            List<String> roles) implements OnRecord {
-        static Assignment of(Assignee assignee, Set<Role> roles) {
+            List<String> roles,
+            @Nullable List<String> tokens)
+            implements OnRecord {
+        static Assignment of(Assignee assignee, Set<Role> roles, @Nullable List<String> tokens) {
             boolean isGroup = assignee.kind() == Assignee.Kind.GROUP;
             return new Assignment(
                     assignee.provider(),
                     isGroup ? assignee.name() : null,
                     isGroup ? null : assignee.name(),
-                    SettingsRoutes.labels(roles));
+                    SettingsRoutes.labels(roles),
+                    tokens);
         }
 
         /** @throws IllegalArgumentException if there is no valid group or name */
@@ -59,34 +74,48 @@ public final class RoleResource {
     /** @param operations the IDs of the operations that need the permission */
     record PermissionEntry(String meaning, List<String> roles, List<String> operations) {}
 
-    record Roles(List<String> roles, List<PermissionEntry> permissions, List<Assignment> assignments) {}
+    record RoleList(List<String> roles, List<PermissionEntry> permissions, List<Assignment> assignments) {}
 
     /** Keeps a description below the size limit of an approval request. */
     private static final int MAX_LISTED_HOLDERS = 4;
 
+    private final NodeAccess node;
     private final SettingsRoutes settings;
 
     public RoleResource(NodeAccess node) {
+        this.node = node;
         this.settings = new SettingsRoutes(node);
     }
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                settings.read(AdminOperation.ROLE_LIST, Roles.class, RoleResource::list),
-                settings.changeWithCertificates(AdminOperation.ROLE_GRANT, Assignment.class, RoleResource::grant),
-                settings.change(AdminOperation.ROLE_REVOKE, Assignment.class, RoleResource::revoke));
+                new Route<>(
+                                AdminOperation.ROLE_LIST,
+                                Nothing.class,
+                                RoleList.class,
+                                call -> settings.with(
+                                        service -> list(service.current().settings(), call)))
+                        .keptToOwnTokens(),
+                settings.changeWithCertificates(AdminOperation.ROLE_GRANT, Assignment.class, this::grant),
+                settings.change(AdminOperation.ROLE_REVOKE, Assignment.class, this::revoke));
     }
 
-    private static Roles list(OperatorSettings now) {
-        return new Roles(
+    private RoleList list(OperatorSettings now, ApiCall<?> call) {
+        SlotSet visible = call.caller().tokensFor(AdminOperation.ROLE_LIST);
+        TokenLookup names = new TokenLookup(node, call, visible);
+        List<Assignment> assignments = new ArrayList<>();
+        now.roles()
+                .forEach((assignee, roles) -> roles.within(visible)
+                        .byTokens()
+                        .forEach((tokens, held) -> assignments.add(
+                                Assignment.of(assignee, held, tokens.isAll() ? null : names.labels(tokens)))));
+        return new RoleList(
                 SettingsRoutes.labels(EnumSet.allOf(Role.class)),
                 Stream.of(Permission.values())
                         .map(RoleResource::entry)
                         .filter(entry -> !entry.operations().isEmpty())
                         .toList(),
-                now.roles().entrySet().stream()
-                        .map(entry -> Assignment.of(entry.getKey(), entry.getValue()))
-                        .toList());
+                assignments);
     }
 
     private static PermissionEntry entry(Permission permission) {
@@ -102,19 +131,39 @@ public final class RoleResource {
                         .toList());
     }
 
-    private static Edit grant(CertificateDuties duties, ApiCall<Assignment> call) {
+    /** The roles and tokens that a request names. */
+    private Roles requested(AdminOperation operation, ApiCall<Assignment> call) {
+        Set<Role> roles = ApiSettings.roles(call.request().roles());
+        List<String> labels = call.request().tokens();
+        if (labels == null) {
+            return Roles.of(roles);
+        }
+        if (labels.isEmpty() || labels.stream().anyMatch(Objects::isNull)) {
+            throw new IllegalArgumentException("tokens: expected one or more labels");
+        }
+        TokenLookup names = new TokenLookup(node, call, call.caller().tokensFor(operation));
+        return Roles.of(roles, labels.stream().map(names::slot).map(SlotSet::of).reduce(SlotSet.NONE, SlotSet::or));
+    }
+
+    private Edit grant(CertificateDuties duties, ApiCall<Assignment> call) {
         OperatorSettings now = duties.rules().settings();
+        Roles granted = requested(AdminOperation.ROLE_GRANT, call);
+        Impact impact = Impact.ofGiving(AdminOperation.ROLE_GRANT, granted);
+        impact.requireAllowed(call.caller());
         Assignee assignee = assignee(now, call.request());
-        Set<Role> granted = ApiSettings.roles(call.request().roles());
         if (assignee.mayInclude(call.caller())) {
             throw new Refusal(
                     ProblemKind.NOT_ALLOWED,
-                    "You cannot grant roles to yourself or to a group that you may be in. Ask another security officer.");
+                    "You cannot grant roles to yourself or to a group that you may be in. Ask another security"
+                            + " officer.");
         }
-        Set<Role> roles = EnumSet.copyOf(granted);
-        roles.addAll(now.rolesOf(assignee));
-        Edit edit = edit(now, assignee, roles, "Grant " + words(granted) + " to ");
-        return new Edit(edit.settings(), withHolders(edit.summary(), duties.reachedBy(call.request())), edit.done());
+        String roles = words(granted.names(), call.request());
+        return new Edit(
+                now.withRoles(assignee, now.rolesOf(assignee).plus(granted)),
+                withHolders(
+                        summary(now, assignee, "Grant " + roles + " to ", granted), duties.reachedBy(call.request())),
+                "The " + words(assignee) + " now has " + roles + ".",
+                impact);
     }
 
     /** Approvers must know who gets the roles: anyone may have enrolled a viewer in a group that had none yet. */
@@ -135,29 +184,33 @@ public final class RoleResource {
                 .basedOn(names);
     }
 
-    private static Edit revoke(OperatorSettings now, ApiCall<Assignment> call) {
+    /** Without tokens, a role is revoked for all tokens that the caller manages. */
+    private Edit revoke(OperatorSettings now, ApiCall<Assignment> call) {
         Assignee assignee = assignee(now, call.request());
-        Set<Role> revoked = ApiSettings.roles(call.request().roles());
-        if (!now.rolesOf(assignee).containsAll(revoked)) {
+        Roles named = requested(AdminOperation.ROLE_REVOKE, call);
+        Roles held = now.rolesOf(assignee).within(call.caller().tokensFor(AdminOperation.ROLE_REVOKE));
+        Roles revoked = held.minus(held.minus(named));
+        String roles = words(named.names(), call.request());
+        if (call.request().tokens() == null ? !revoked.names().equals(named.names()) : !revoked.equals(named)) {
             // Success would suggest that access has ended, although it may come from a group or another spelling.
             throw new Refusal(
                     ProblemKind.NOT_FOUND,
-                    "The " + words(assignee) + " was granted " + words(now.rolesOf(assignee))
-                            + ". Roles that an operator has through a group can be revoked only from that group.");
+                    "The " + words(assignee) + " was not granted " + roles
+                            + ". Revoke a role as 'craton-admin operator roles' lists it: a role that an operator has"
+                            + " through a group can be revoked only from that group.");
         }
-        Set<Role> roles = EnumSet.copyOf(now.rolesOf(assignee));
-        roles.removeAll(revoked);
-        return edit(now, assignee, roles, "Revoke " + words(revoked) + " from ");
+        return new Edit(
+                now.withRoles(assignee, now.rolesOf(assignee).minus(revoked)),
+                summary(now, assignee, "Revoke " + roles + " from ", revoked),
+                "The " + words(assignee) + " no longer has " + roles + ".",
+                Impact.of(AdminOperation.ROLE_REVOKE, revoked.allTokens()));
     }
 
-    private static Edit edit(OperatorSettings now, Assignee assignee, Set<Role> roles, String verb) {
+    private static ChangeSummary summary(OperatorSettings now, Assignee assignee, String verb, Roles roles) {
         long provider = now.provider(assignee.provider())
                 .map(ProviderDefinition::revision)
                 .orElse(0L);
-        return new Edit(
-                now.withRoles(assignee, roles),
-                ChangeSummary.of(verb + words(assignee)).basedOn(provider),
-                "The " + words(assignee) + " now has " + words(roles) + ".");
+        return ChangeSummary.of(verb + words(assignee)).basedOn(provider).basedOn(roles);
     }
 
     private static Assignee assignee(OperatorSettings now, Assignment request) {
@@ -172,9 +225,13 @@ public final class RoleResource {
                 + " of provider " + assignee.provider();
     }
 
-    private static String words(Set<Role> roles) {
-        return roles.isEmpty()
-                ? "no roles"
-                : (roles.size() == 1 ? "the role " : "the roles ") + String.join(", ", SettingsRoutes.labels(roles));
+    private static String words(Set<Role> roles, Assignment request) {
+        List<String> tokens = request.tokens();
+        return (roles.size() == 1 ? "the role " : "the roles ")
+                + String.join(", ", SettingsRoutes.labels(roles))
+                + (tokens == null
+                        ? ""
+                        : (tokens.size() == 1 ? " in token " : " in the tokens ")
+                                + tokens.stream().map(Wording::quote).collect(Collectors.joining(", ")));
     }
 }

@@ -4,6 +4,7 @@ import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.PermissionTable;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.Roles;
 import io.craton.hsm.auth.settings.AccessRules;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.settings.OperatorSettingsCodec;
@@ -15,16 +16,15 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.config.ApiSettings;
+import io.craton.hsm.ops.api.operator.ActionResult;
 import io.craton.hsm.ops.operators.OperatorSettingsService;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
-import io.craton.hsm.ops.route.Clearance;
+import io.craton.hsm.ops.route.Impact;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OptionalServices;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.ServingNode;
-import io.craton.hsm.ops.route.operator.OperatorResource.ActionResult;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,14 +33,28 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the routes that read and change the operator settings, with the checks that all changes share. */
 final class SettingsRoutes {
     /**
      * @param summary for approvers
      * @param done a sentence for the operator who made the change
+     * @param impact null if the change can have all effects of its operation
      */
-    record Edit(OperatorSettings settings, ChangeSummary summary, String done) {}
+    record Edit(
+            OperatorSettings settings,
+            ChangeSummary summary,
+            String done,
+            @Nullable Impact impact) {
+        Edit(OperatorSettings settings, ChangeSummary summary, String done) {
+            this(settings, summary, done, null);
+        }
+
+        Impact impactOf(AdminOperation operation) {
+            return impact == null ? Impact.of(operation) : impact;
+        }
+    }
 
     @FunctionalInterface
     interface Editor<Q> {
@@ -83,7 +97,9 @@ final class SettingsRoutes {
                         ActionResult.class,
                         call -> with(service -> commit(service, operation, editor, call)))
                 .describedBy(call -> with(service ->
-                        checked(editor, CertificateDuties.of(service), call).summary()));
+                        checked(editor, CertificateDuties.of(service), call).summary()))
+                .assessedBy(call -> with(service ->
+                        editor.apply(CertificateDuties.of(service), call).impactOf(operation)));
     }
 
     private <Q> ActionResult commit(
@@ -96,9 +112,7 @@ final class SettingsRoutes {
             CertificateDuties duties = new CertificateDuties(
                     new AccessRules(now), service.certificates().fence());
             Edit edit = checked(editor, duties, call);
-            if (!SeparationOfDuties.isCleared(operation, new Proposal(node, duties, call), edit.summary())) {
-                throw Refusal.conflict(Clearance.OVERTAKEN);
-            }
+            SeparationOfDuties.requireCleared(call, edit.impactOf(operation), now, edit.summary());
             done.set(edit.done());
             return edit.settings();
         });
@@ -134,24 +148,21 @@ final class SettingsRoutes {
             throw Refusal.conflict(
                     "No security officer would be left. Grant the role to another group or operator first.");
         }
-        for (AdminOperation operation : AdminOperation.values()) {
-            int needed = next.approvers(operation);
-            if (needed > 0
-                    && ApiSettings.missingApprovers(now, operation, needed).isEmpty()
-                    && ApiSettings.missingApprovers(next, operation, needed).isPresent()) {
-                throw Refusal.conflict("Too few operators would be left to approve " + operation.id()
-                        + ". Add approvers or change that rule first.");
-            }
+        int needed = next.approvals().strictest();
+        if (next.possibleApprovers() < Math.min(needed, now.possibleApprovers())) {
+            throw Refusal.conflict(
+                    "Too few security officers with the role approver would be left for the approval rules. Appoint"
+                            + " another one or change the rules first.");
         }
     }
 
     /**
-     * Checks a caller against the latest settings and revocations. A node that was down or cut off may have admitted them under older
+     * Returns the caller with their roles under the latest settings and revocations. A node that was down or cut off may have admitted them under older
      * ones, and must not make their change as soon as it has a majority again.
      */
-    static void confirm(NodeAccess node, ApiCall<?> call, Permission permission) {
-        if (WITHOUT_MAJORITY.contains(permission)) {
-            return;
+    static Operator confirm(NodeAccess node, ApiCall<?> call, AdminOperation operation) {
+        if (WITHOUT_MAJORITY.contains(operation.permission().orElseThrow())) {
+            return call.caller();
         }
         try {
             Optional<OperatorSettingsService> service = node.operatorSettings();
@@ -165,9 +176,10 @@ final class SettingsRoutes {
             }
             Optional<Operator> caller =
                     rules.map(it -> it.revised(call.caller())).orElse(Optional.of(call.caller()));
-            if (caller.filter(operator -> operator.may(permission)).isEmpty()) {
-                throw new Refusal(ProblemKind.NOT_ALLOWED, PermissionTable.denial(permission));
-            }
+            return caller.filter(operator -> operator.may(operation))
+                    .orElseThrow(() -> new Refusal(
+                            ProblemKind.NOT_ALLOWED,
+                            PermissionTable.denial(operation.permission().orElseThrow())));
         } catch (OperatorStateUnavailableException | AgreedState.UnavailableException e) {
             throw new Refusal(ProblemKind.UNAVAILABLE, "Nothing was changed: " + e.getMessage() + ".");
         }
@@ -182,6 +194,13 @@ final class SettingsRoutes {
         } catch (OperatorStateUnavailableException e) {
             throw OptionalServices.failed(e);
         }
+    }
+
+    /** For display. */
+    static List<String> labels(Roles roles) {
+        return roles.names().stream()
+                .map(role -> role.label() + (roles.tokensOf(role).isAll() ? "" : " (limited)"))
+                .toList();
     }
 
     static List<String> labels(Set<Role> roles) {

@@ -3,10 +3,12 @@ package io.craton.hsm.ops.route.operator;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.settings.SignInPolicy;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.ops.api.OnRecord;
 import io.craton.hsm.ops.config.ApiSettings;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
+import io.craton.hsm.ops.route.Impact;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.operator.SettingsRoutes.Edit;
@@ -82,6 +84,14 @@ public final class SignInPolicyResource {
         return new Edit(
                 next,
                 ChangeSummary.of("Change the sign-in policy: " + words),
-                "Sign-in policy changed: " + words + ".");
+                "Sign-in policy changed: " + words + ".",
+                waivesCode(now.policy(), next.policy())
+                        ? null
+                        : Impact.of(AdminOperation.SIGN_IN_POLICY_SET).onlyItsOwnAnd(Effect.NONE));
+    }
+
+    private static boolean waivesCode(SignInPolicy now, SignInPolicy next) {
+        return !next.secondFactor().requiredFor().containsAll(now.secondFactor().requiredFor())
+                || (now.certificatesNeedCode() && !next.certificatesNeedCode());
     }
 }

@@ -42,9 +42,11 @@ public final class SignInResource {
     record ProvidersView(List<String> providers, List<String> openId) {}
 
     private final NodeAccess node;
+    private final String cluster;
 
-    public SignInResource(NodeAccess node) {
+    public SignInResource(NodeAccess node, String cluster) {
         this.node = node;
+        this.cluster = cluster;
     }
 
     public List<Route<?, ?>> routes() {
@@ -61,10 +63,11 @@ public final class SignInResource {
                 new Route<>(AdminOperation.SIGN_IN_CODE, Code.class, SignInView.class, this::finish),
                 new Route<>(AdminOperation.SIGN_IN_ENROL, Pending.class, EnrolmentView.class, this::enrol),
                 new Route<>(
-                        AdminOperation.SIGN_IN_SHOW,
-                        Nothing.class,
-                        OperatorView.class,
-                        call -> OperatorView.of(call.caller())),
+                                AdminOperation.SIGN_IN_SHOW,
+                                Nothing.class,
+                                OperatorView.class,
+                                call -> OperatorView.of(call.caller(), cluster))
+                        .keptToOwnTokens(),
                 new Route<>(AdminOperation.SIGN_IN_END, Token.class, Done.class, this::signOut));
     }
 

@@ -1,8 +1,8 @@
 package io.craton.hsm.ops.route.operator;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.PermissionTable;
-import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.SessionToken;
 import io.craton.hsm.auth.SignIn;
 import io.craton.hsm.auth.SignInRefusal;
@@ -26,20 +26,26 @@ record SignInView(
     /** @param roles that have it, such as "operator or cluster-admin" */
     record MissingPermission(String permission, String roles) {}
 
-    /** @param secondFactor {@code shown}, {@code not-required} or {@code exempt} */
+    /**
+     * @param cluster its name; only in the response of {@code sign-in.show}
+     * @param secondFactor {@code shown}, {@code not-required} or {@code exempt}
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     record OperatorView(
+            @Nullable String cluster,
             String provider,
             String name,
             List<String> roles,
             List<MissingPermission> missingPermissions,
             String secondFactor) {
-        static OperatorView of(Operator operator) {
+        static OperatorView of(Operator operator, @Nullable String cluster) {
             return new OperatorView(
+                    cluster,
                     operator.id().provider(),
                     operator.id().name(),
-                    operator.roles().stream().sorted().map(Role::label).toList(),
+                    SettingsRoutes.labels(operator.held()),
                     Stream.of(Permission.values())
-                            .filter(it -> !PermissionTable.allows(operator.roles(), it))
+                            .filter(it -> operator.held().tokensWith(it).isEmpty())
                             .map(it -> new MissingPermission(it.name(), PermissionTable.rolesWith(it)))
                             .toList(),
                     operator.secondFactor().name().toLowerCase(Locale.ROOT).replace('_', '-'));
@@ -51,7 +57,7 @@ record SignInView(
         return switch (result) {
             case SignIn.Accepted(Operator operator, SessionToken token) -> {
                 try (token) {
-                    yield new SignInView("signed-in", token.text(), null, OperatorView.of(operator));
+                    yield new SignInView("signed-in", token.text(), null, OperatorView.of(operator, null));
                 }
             }
             case SignIn.SecondFactorNeeded(SessionToken pending) -> nextStep("code-needed", pending);

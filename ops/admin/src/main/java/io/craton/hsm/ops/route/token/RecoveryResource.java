@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.route.token;
 
+import io.craton.hsm.auth.settings.OperatorSettings;
+import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Refusal;
@@ -15,11 +17,13 @@ import io.craton.hsm.ops.api.token.TokenApi.UnlockRequest;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.OperatorApplication;
+import io.craton.hsm.ops.route.OptionalServices;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Problem;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.ServingNode;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Recovers tokens whose PINs are locked or lost. */
 public final class RecoveryResource {
@@ -63,6 +67,7 @@ public final class RecoveryResource {
         String serial = call.request().serial();
         SlotView.Token token = new SlotReader(access).token(slot, call);
         if (!token.initialized()) {
+            changeSettings(now -> now.with(now.approvals().withoutToken(slot)));
             return Done.DONE;
         }
         if (!serial.equals(token.serial())) {
@@ -74,11 +79,11 @@ public final class RecoveryResource {
             throw refused(Fault.SESSION_EXISTS);
         }
         new SlotReader(access).expect(slot, call, now -> !serial.equals(now.serial()));
-        // The grants go first: after a crash in between, they must not remain for the next token.
+        // Grants and roles go first: after a crash in between, they must not remain for the next token.
         new TokenApplications(access).withdraw(slot, call);
+        changeSettings(now -> now.withoutRolesIn(slot));
         try {
             require(ServingNode.admin(access).blankToken(slot, serial, request(access, call), call.deadlineNanos()));
-            return Done.DONE;
         } catch (Refusal e) {
             throw token.grants().named().isEmpty()
                     ? e
@@ -86,6 +91,16 @@ public final class RecoveryResource {
                             e.kind(),
                             e.fault().orElse(null),
                             Problem.of(e).detail() + " The grants for this slot have already been removed.");
+        }
+        changeSettings(now -> now.with(now.approvals().withoutToken(slot)));
+        return Done.DONE;
+    }
+
+    private void changeSettings(UnaryOperator<OperatorSettings> edit) {
+        try {
+            access.operatorSettings().ifPresent(service -> service.change(edit));
+        } catch (OperatorStateUnavailableException e) {
+            throw OptionalServices.failed(e);
         }
     }
 

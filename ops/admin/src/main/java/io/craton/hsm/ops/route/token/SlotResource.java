@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.route.token;
 
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.NodeRefusal;
 import io.craton.hsm.core.fault.Outcome;
@@ -10,6 +11,7 @@ import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.keys.FaultText;
@@ -42,7 +44,7 @@ public final class SlotResource {
 
     public List<Route<?, ?>> routes() {
         return List.of(
-                Route.of(TokenApi.LIST, call -> new Slots(slots.all(call))),
+                Route.of(TokenApi.LIST, this::list).keptToOwnTokens(),
                 Route.of(TokenApi.SHOW, call -> slots.one(Parameters.slot(call), call)),
                 Route.of(TokenApi.INIT, this::init)
                         .describedBy(call -> TokenWords.describe(
@@ -61,6 +63,13 @@ public final class SlotResource {
                                 call,
                                 token -> "Change the SO PIN of " + token.name()
                                         + ": the current SO PIN stops working")));
+    }
+
+    private Slots list(ApiCall<?> call) {
+        SlotSet visible = call.caller().tokensFor(AdminOperation.TOKEN_LIST);
+        return new Slots(slots.all(call).stream()
+                .filter(view -> visible.has(new SlotId(view.slot())))
+                .toList());
     }
 
     private static String describeInit(TokenWords token, String label) {

@@ -11,8 +11,10 @@ import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.approval.ApprovalLimits;
 import io.craton.hsm.auth.approval.InMemoryApprovalState;
+import io.craton.hsm.auth.settings.ApprovalRules;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SessionHandle;
@@ -54,8 +56,7 @@ class ApprovalGateTest {
     private final ApprovalService service =
             new ApprovalService(new InMemoryApprovalState(), new MemoryTrail().operators(), Clock.systemUTC());
 
-    private final ApprovalGate gate = new ApprovalGate(
-            Map.of(AdminOperation.TOKEN_INIT, 2, AdminOperation.OBJECT_DESTROY, 2), fixture, fixture.sessions);
+    private final ApprovalGate gate = new ApprovalGate(fixture, fixture.sessions);
     private final List<String> done = new ArrayList<>();
     private Optional<Refusal> refusal = Optional.empty();
     private int keys = 41;
@@ -77,6 +78,7 @@ class ApprovalGateTest {
     @BeforeEach
     void open() {
         fixture.approvals = Optional.of(service);
+        fixture.rules = ApprovalRules.NONE.with(Effect.DESTRUCTION, 2);
     }
 
     @AfterEach

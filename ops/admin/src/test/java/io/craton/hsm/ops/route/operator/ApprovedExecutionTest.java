@@ -22,10 +22,12 @@ import io.craton.hsm.auth.approval.ApprovalState;
 import io.craton.hsm.auth.approval.ChangeRequest;
 import io.craton.hsm.auth.approval.ChangeRequests;
 import io.craton.hsm.auth.approval.InMemoryApprovalState;
+import io.craton.hsm.auth.settings.ApprovalRules;
 import io.craton.hsm.auth.state.SessionTerms;
 import io.craton.hsm.auth.state.SignInCommand;
 import io.craton.hsm.auth.state.SignInLimits;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
 import io.craton.hsm.core.audit.AuditEntry;
@@ -45,7 +47,6 @@ import io.craton.hsm.ops.route.ChangeSummary;
 import io.craton.hsm.ops.route.FakeNode;
 import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.LocalOperators;
-import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteResult;
 import io.craton.hsm.ops.route.TokenSessions;
@@ -452,7 +453,7 @@ class ApprovedExecutionTest {
         final MemoryTrail trail = new MemoryTrail();
         final ApprovalService service = new ApprovalService(new TamperedState(), trail.operators(), Clock.systemUTC());
 
-        private final NodeAccess access;
+        private final FakeNode access;
         private final TokenSessions sessions = new TokenSessions(FakeNode.AWAY);
         private final OperatorSignInService signIn;
         private final Route<Drain, Drained> drain;
@@ -462,7 +463,7 @@ class ApprovedExecutionTest {
                     RoleMapping.of(Map.of("operators", Set.of(Role.OPERATOR), "viewers", Set.of(Role.VIEWER)));
             signIn = TestSignInService.of(operators, new CertificateProvider(new Certificates(), roles, policy));
             access = FakeNode.with(signIn, service);
-            drain = new ApprovalGate(Map.of(AdminOperation.NODE_DRAIN, 2), access, sessions)
+            drain = new ApprovalGate(access.with(ApprovalRules.NONE.with(Effect.STOP, 2)), sessions)
                     .before(new Route<>(AdminOperation.NODE_DRAIN, Drain.class, Drained.class, call -> {
                                 executed.add(
                                         name + ": " + call.caller().id().name() + " drains " + call.parameter("node"));

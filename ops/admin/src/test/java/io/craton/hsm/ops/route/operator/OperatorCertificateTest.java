@@ -87,9 +87,10 @@ class OperatorCertificateTest {
                 .with("admin.operators.authorities", "\"" + authority.certificate() + "\"")
                 .with("admin.operators.revocation-lists", "none")
                 .with("admin.operators.roles", """
-                        [{group = "ou=officers", roles = [security-officer]}, {group = "ou=viewers", roles = [viewer]},
-                         {group = "ou=crypto", roles = [crypto-officer]},
-                         {group = "ou=approvers", roles = [approver, security-officer]}]""");
+                    [{group = "ou=officers", roles = [security-officer]}, {group = "ou=viewers", roles = [viewer]},
+                     {group = "ou=crypto", roles = [crypto-officer]},
+                     {group = "ou=approvers", roles = [approver, security-officer]}]\
+                    """);
         node = new SettingsNode(files, authority, store);
         following = follow(node.settings.certificates(), "n1");
     }
@@ -194,21 +195,9 @@ class OperatorCertificateTest {
                         ROLE_GRANT,
                         "{'provider':'certificate','group':'ou=later','roles':['security-officer']}"));
 
-        assertStatus(200, node.post(BREAK_GLASS, APPROVAL_RULE_SET, "{'operation':'token.destroy','approvers':2}"));
-        assertStatus(202, enrol(olga(), "third", selfSigned("/CN=third/OU=viewers")));
+        assertStatus(200, node.post(BREAK_GLASS, APPROVAL_RULE_SET, OperatorSettingsTest.rule("override", 2)));
+        assertStatus(202, enrol(olga(), "third", selfSigned("/CN=third/OU=officers")));
         assertThat(node.get(olga(), APPROVAL_LIST).findValuesAsText("needed")).contains("2");
-    }
-
-    @Test
-    void aGrantAndAnEnrolmentAtTheSameMomentDoNotAvoidApproval() throws Exception {
-        Caller olga = olga();
-        Map<String, String> racer =
-                Map.of("name", "racer", "certificate", Files.readString(selfSigned("/CN=racer/OU=viewers/OU=race")));
-        String grant = "{'provider':'certificate','group':'ou=race','roles':['crypto-officer']}";
-        store.beforeCommit = () -> assertStatus(200, node.post(olga, OPERATOR_CERTIFICATE_CREATE, racer));
-
-        assertStatus(409, node.post(olga, ROLE_GRANT, grant));
-        assertStatus(202, node.post(olga, ROLE_GRANT, grant));
     }
 
     @Test
@@ -343,7 +332,7 @@ class OperatorCertificateTest {
     @Test
     void noOneApprovesRolesForAGroupOfTheirOtherCertificate() throws Exception {
         enrolled("abel", "/OU=viewers/OU=day");
-        assertStatus(200, node.post(BREAK_GLASS, APPROVAL_RULE_SET, "{'operation':'role.grant','approvers':1}"));
+        assertStatus(200, node.post(BREAK_GLASS, APPROVAL_RULE_SET, OperatorSettingsTest.rule("operators", 1)));
         assertStatus(
                 202,
                 node.post(
@@ -357,7 +346,7 @@ class OperatorCertificateTest {
         Caller ada = node.holder("ada", "approvers", "crypto");
         assertStatus(202, enrol(ada, "double", selfSigned("/CN=double/OU=crypto")));
         assertStatus(200, enrol(ada, "sleeper", selfSigned("/CN=sleeper/OU=viewers")));
-        assertStatus(200, node.post(BREAK_GLASS, APPROVAL_RULE_SET, "{'operation':'token.destroy','approvers':1}"));
+        assertStatus(200, node.post(BREAK_GLASS, APPROVAL_RULE_SET, OperatorSettingsTest.rule("override", 1)));
 
         assertStatus(
                 202,

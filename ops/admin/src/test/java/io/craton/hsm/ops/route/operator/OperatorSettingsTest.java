@@ -16,20 +16,17 @@ import io.craton.hsm.auth.Membership;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.auth.Roles;
+import io.craton.hsm.auth.settings.ApprovalRules;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.state.BreakGlass;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.tls.TestAuthority;
-import io.craton.hsm.ops.api.Nothing;
-import io.craton.hsm.ops.api.Pin;
-import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChange;
-import io.craton.hsm.ops.api.key.KeyFiles;
 import io.craton.hsm.ops.config.NodeFiles;
 import io.craton.hsm.ops.http.RouteCaller.Caller;
 import io.craton.hsm.ops.http.RouteCaller.Reply;
 import io.craton.hsm.ops.operators.MemorySettings;
-import io.craton.hsm.ops.route.ApiCall;
-import io.craton.hsm.ops.route.FakeNode;
 import io.craton.hsm.ops.route.SettingsNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +35,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -112,8 +108,12 @@ class OperatorSettingsTest {
         return "{'provider':'certificate','%s':'%s','roles':['%s']}".formatted(field, assignee, role);
     }
 
-    private void require(String operation, int approvers) {
-        done(node.post(olga(), APPROVAL_RULE_SET, Map.of("operation", operation, "approvers", approvers)));
+    private void require(String effect, int approvers) {
+        done(node.post(olga(), APPROVAL_RULE_SET, rule(effect, approvers)));
+    }
+
+    static String rule(String effect, int approvers) {
+        return "{'rules':[{'effect':'%s','approvers':%d}]}".formatted(effect, approvers);
     }
 
     private Map<String, Object> directory() throws IOException {
@@ -169,7 +169,7 @@ class OperatorSettingsTest {
 
     @Test
     void noOneApprovesAChangeToTheirOwnRoles() {
-        require("role.grant", 1);
+        require("operators", 1);
         for (String own : List.of(roles("name", "Anne", "auditor"), roles("group", "ou=audit", "crypto-officer"))) {
             refused(node.post(olga(), ROLE_GRANT, own), 202, "");
             refused(node.approve(anne()), 403, "your own access");
@@ -183,11 +183,11 @@ class OperatorSettingsTest {
         done(node.post(BREAK_GLASS, PROVIDER_SET, directory()));
         done(node.post(
                 BREAK_GLASS, ROLE_GRANT, "{'provider':'corp','name':'carl','roles':['approver','security-officer']}"));
-        require("provider.remove", 1);
+        require("stop", 1);
         refused(node.post(olga(), PROVIDER_REMOVE, "{'provider':'corp'}"), 202, "");
         Operator carl = new Operator(
                 new OperatorId("corp", "carl"),
-                Set.of(Role.APPROVER, Role.SECURITY_OFFICER),
+                Roles.of(Set.of(Role.APPROVER, Role.SECURITY_OFFICER)),
                 Operator.SecondFactorUse.SHOWN,
                 new Membership(node.settings.current().revision(), Set.of(), true));
         refused(node.approve(new Caller(carl, "192.0.2.3")), 403, "your own access");
@@ -199,13 +199,12 @@ class OperatorSettingsTest {
     void aRuleGuardsItselfAndTheCreationOfApprovers() throws IOException {
         done(node.post(BREAK_GLASS, PROVIDER_SET, directory()));
         done(node.post(BREAK_GLASS, ROLE_GRANT, "{'provider':'corp','group':'cn=a,dc=example','roles':['approver']}"));
-        require("node.drain", 2);
-        refused(node.post(olga(), APPROVAL_RULE_SET, "{'operation':'node.drain','approvers':0}"), 202, "2 more");
+        require("stop", 2);
+        refused(node.post(olga(), APPROVAL_RULE_SET, rule("stop", 0)), 202, "2 more");
         done(node.approve(anne()));
         done(node.approve(bob()));
-        assertThat(node.settings.current().settings().approvals()).isEmpty();
+        assertThat(node.settings.current().settings().approvals()).isEqualTo(ApprovalRules.STANDARD);
 
-        require("node.drain", 1);
         refused(node.post(olga(), ROLE_GRANT, roles("name", "puppet", "approver")), 202, "1 more");
         refused(node.post(olga(), PROVIDER_SET, directory()), 202, "1 more");
         done(node.post(olga(), ROLE_GRANT, roles("name", "vera", "viewer")));
@@ -213,13 +212,13 @@ class OperatorSettingsTest {
 
     @Test
     void aRuleGuardsTheCreationOfASecondIdentityAtANewProvider() throws IOException {
-        require("token.destroy", 1);
+        require("override", 1);
 
         refused(node.post(anne(), PROVIDER_SET, directory()), 202, "1 more");
     }
 
     @Test
-    void noOfficerCreatesAnApproverAloneEvenWithoutRules() throws IOException {
+    void noOfficerCreatesAnApproverAloneUnderTheStandardRules() throws IOException {
         String bob = "{'provider':'certificate','name':'bob'}";
 
         refused(node.post(olga(), PROVIDER_SET, directory()), 202, "1 more");
@@ -254,131 +253,50 @@ class OperatorSettingsTest {
 
     @Test
     void aRuleGuardsTheRolesThatCouldRequestItsChange() {
-        require("node.drain", 1);
+        require("cluster", 2);
 
-        refused(node.post(anne(), ROLE_GRANT, roles("name", "puppet", "operator")), 202, "1 more");
-        done(node.post(anne(), ROLE_GRANT, roles("name", "carl", "crypto-officer")));
+        refused(node.post(anne(), ROLE_GRANT, roles("name", "puppet", "cluster-admin")), 202, "2 more");
+        refused(node.post(anne(), ROLE_GRANT, roles("name", "puppet", "crypto-officer")), 202, "1 more");
+        done(node.post(anne(), ROLE_GRANT, roles("name", "carl", "operator")));
     }
 
     @Test
     void aChangeThatWasAdmittedBeforeARuleDoesNotRemoveIt() {
         Caller olga = olga();
-        store.beforeCommit = () -> require("node.drain", 1);
+        store.beforeCommit = () -> require("stop", 1);
 
-        refused(node.post(olga, APPROVAL_RULE_SET, "{'operation':'node.drain','approvers':0}"), 409, "came first");
-        assertThat(node.settings.current().settings().approvers(AdminOperation.NODE_DRAIN))
-                .isEqualTo(1);
-    }
-
-    @Test
-    void aRuleCoversOtherOperationsWithTheSameEffect() {
-        Record credential = new ApplicationChange(null, List.of("cn:mine"), null, null, null, null, null, null, null);
-        Record limit = new ApplicationChange(null, null, null, 5, null, null, null, null, null);
-        assertThat(needed("application.grant", AdminOperation.APPLICATION_SET, credential))
-                .isEqualTo(2);
-        assertThat(needed("application.create", AdminOperation.APPLICATION_SET, credential))
-                .isEqualTo(2);
-        assertThat(needed("application.grant", AdminOperation.APPLICATION_SET, limit))
-                .isZero();
-
-        Record any = new Nothing();
-        assertThat(needed("token.init", AdminOperation.TOKEN_DESTROY, any)).isEqualTo(2);
-        for (String rule : List.of("application.grant", "application.set", "api-token.create")) {
-            assertThat(needed(rule, AdminOperation.ACCESS_KEY_CREATE, any)).isEqualTo(2);
-        }
-        assertThat(needed("access-key.create", AdminOperation.API_TOKEN_CREATE, any))
-                .isEqualTo(2);
-        assertThat(needed("token.force-init", AdminOperation.TOKEN_DESTROY, any))
-                .isEqualTo(2);
-        assertThat(needed("token.destroy", AdminOperation.TOKEN_INIT, any)).isEqualTo(2);
-        assertThat(needed("token.create", AdminOperation.TOKEN_INIT, any)).isEqualTo(2);
-        assertThat(needed("key.generate", AdminOperation.KEY_IMPORT, any)).isEqualTo(2);
-        Record version = KeyFiles.Import.ofSecret(new Pin(new char[0]), "db", "2");
-        assertThat(needed("key.rotate", AdminOperation.KEY_IMPORT, version)).isEqualTo(2);
-        assertThat(needed("key.rotate", AdminOperation.KEY_IMPORT, any)).isZero();
-        assertThat(needed("key.import", AdminOperation.MIGRATION_START, any)).isEqualTo(2);
-        assertThat(needed("role.revoke", PROVIDER_REMOVE, any)).isEqualTo(2);
-        assertThat(needed("key.suspend", AdminOperation.KEY_LIMIT_SET, any)).isEqualTo(2);
-        for (String ruled : List.of("key.enable", "key.activate", "key.destroy", "key.cancel-deletion")) {
-            assertThat(needed(ruled, AdminOperation.KEY_CONSTRAINT_REMOVE, any))
-                    .as(ruled)
-                    .isEqualTo(2);
-        }
-        assertThat(needed("backup.expire", AdminOperation.CLUSTER_KEY_FINISH, any))
-                .isEqualTo(2);
-        assertThat(List.of(AdminOperation.TOKEN_INIT, AdminOperation.TOKEN_FORCE_INIT, AdminOperation.TOKEN_DESTROY))
-                .allMatch(operation -> needed("object.destroy", operation, any) == 2);
-        assertThat(List.of(AdminOperation.KEY_DESTROY, AdminOperation.KEY_DELETION_SET))
-                .allMatch(operation -> needed("object.destroy", operation, any) == 2);
-        assertThat(needed(AdminOperation.KEY_DELETION_CANCEL.id(), AdminOperation.KEY_DELETION_SET, any))
-                .as("a later schedule postpones a deletion")
-                .isEqualTo(2);
-        assertThat(needed("application.ungrant", AdminOperation.APPLICATION_REVOKE, any))
-                .isEqualTo(2);
-        assertThat(needed("node.drain", AdminOperation.CLUSTER_KEY_PROTECT, any))
-                .as("if the protection is unknown")
-                .isEqualTo(1);
-    }
-
-    @Test
-    void noRuleForKeysIsAvoidedWithATokenBackup() {
-        Record any = new Nothing();
-        assertThat(List.of(
-                        "key.activate",
-                        "key-limit.set",
-                        "key-limit.remove",
-                        "key.set-rotation",
-                        "key.remove-rotation",
-                        "token.set-policy",
-                        "transfer.trust"))
-                .allMatch(rule -> needed(rule, AdminOperation.TOKEN_RESTORE, any) == 2);
-        assertThat(needed("transfer.trust", AdminOperation.TOKEN_BACKUP, any)).isEqualTo(2);
-    }
-
-    /** The approvals that a request needs if the only rule requires two for {@code ruled}. */
-    private int needed(String ruled, AdminOperation operation, Record request) {
-        AdminOperation rule = AdminOperation.named(ruled).orElseThrow();
-        ApiCall<Record> call =
-                new ApiCall<>("id", "192.0.2.1", List.of(), Optional.of(olga().operator()), Map.of(), request, 0);
-        node.settings.change(now -> now.withApprovers(rule, 2));
-        int needed = SeparationOfDuties.needed(
-                operation, new Proposal(FakeNode.AWAY, CertificateDuties.of(node.settings), call));
-        node.settings.change(now -> now.withApprovers(rule, 0));
-        return needed;
+        refused(node.post(olga, APPROVAL_RULE_SET, rule("stop", 0)), 409, "came first");
+        assertThat(node.settings.current().settings().approvals())
+                .isEqualTo(ApprovalRules.STANDARD.with(Effect.STOP, 1));
     }
 
     @Test
     void aRequestIsNotExecutedUnderARuleThatHasBecomeStricter() {
-        require("role.grant", 1);
+        require("operators", 1);
         refused(node.post(olga(), ROLE_GRANT, roles("name", "vera", "viewer")), 202, "");
-        done(node.post(BREAK_GLASS, APPROVAL_RULE_SET, "{'operation':'role.grant','approvers':2}"));
-        assertThat(node.approve(anne()).toString()).contains("now needs more approvals");
+        done(node.post(BREAK_GLASS, APPROVAL_RULE_SET, rule("operators", 2)));
+        assertThat(node.approve(anne()).toString()).contains("now needs more or other approvals");
         assertThat(node.holder("vera").operator().roles()).isEmpty();
     }
 
     @Test
-    void suggestsOperationsAndListsBuiltInApprovals() {
-        refused(
-                node.post(olga(), APPROVAL_RULE_SET, "{'operation':'token.delete','approvers':1}"),
-                404,
-                "token.destroy");
+    void namesTheEffectsAndListsWhatEachNeeds() {
+        refused(node.post(olga(), APPROVAL_RULE_SET, rule("deletion", 1)), 404, "destruction");
+        require("destruction", 2);
+
         assertThat(node.get(olga(), APPROVAL_RULE_LIST).path("rules"))
-                .filteredOn(rule -> rule.path("builtIn").asInt() > 0)
-                .extracting(rule -> rule.path("operation").asText())
-                .containsExactly(
-                        "break-glass.rotate",
-                        "device.adopt",
-                        "provider.set",
-                        "token.backup",
-                        "token.destroy",
-                        "token.force-init");
+                .filteredOn(rule -> rule.path("needed").asInt() > 0)
+                .extracting(
+                        rule -> rule.path("effect").asText() + " " + rule.path("approvers") + " " + rule.path("needed"))
+                .containsExactly("destruction 2 2", "access 0 2", "override 1 2", "operators 0 2");
     }
 
     @Test
     void refusesChangesThatLockEveryoneOut() {
-        require("node.drain", 1);
-        refused(node.post(olga(), APPROVAL_RULE_SET, "{'operation':'node.remove','approvers':1}"), 409, "at most 0");
-        refused(node.post(olga(), ROLE_REVOKE, roles("group", "ou=approvers", "approver")), 409, "approve node.drain");
+        refused(
+                node.post(olga(), ROLE_REVOKE, roles("group", "ou=approvers", "approver")),
+                409,
+                "Too few security officers");
         done(node.post(olga(), ROLE_REVOKE, roles("group", "ou=approvers", "security-officer")));
         refused(
                 node.post(olga(), ROLE_REVOKE, roles("group", "ou=officers", "security-officer")),
@@ -463,7 +381,7 @@ class OperatorSettingsTest {
 
     @Test
     void neverShowsASecret() throws IOException {
-        require("provider.set", 1);
+        require("operators", 1);
         refused(node.post(olga(), PROVIDER_SET, directory()), 202, "");
         done(node.approve(anne()));
         done(node.post(olga(), PROVIDER_SET, directory()));
@@ -477,13 +395,13 @@ class OperatorSettingsTest {
     @Test
     void importsTheFileOnceAndKeepsTheSettingsWithoutAMajority() throws Exception {
         done(node.post(anne(), ROLE_REVOKE, roles("group", "ou=officers", "security-officer")));
-        files.with("approvals.node.drain", "1");
+        files.with("approvals.stop", "1");
         for (boolean hasMajority : List.of(true, false)) {
             store.hasMajority = hasMajority;
             restart();
             assertThat(olga().operator().roles()).isEmpty();
             assertThat(anne().operator().roles()).contains(Role.APPROVER);
-            assertThat(node.settings.current().settings().approvals()).isEmpty();
+            assertThat(node.settings.current().settings().approvals()).isEqualTo(ApprovalRules.STANDARD);
         }
         refused(node.post(anne(), ROLE_GRANT, roles("name", "vera", "viewer")), 503, "no majority");
     }
@@ -492,7 +410,7 @@ class OperatorSettingsTest {
     void aNodeThatLagsMakesNoChangeUnderOlderSettings() {
         store.lagging = node.settings.current().settings();
         store.change(now -> now.withRoles(now.group("certificate", "ou=officers"), Set.of(Role.VIEWER))
-                .withApprovers(AdminOperation.OPERATOR_UNLOCK, 1)
+                .with(now.approvals().with(Effect.OPERATORS, 1))
                 .next());
         Caller olga = olga();
         assertThat(olga.operator().roles()).containsOnly(Role.SECURITY_OFFICER);

@@ -51,7 +51,7 @@ class SignInViewTest {
         Operator officer = new Operator(
                 new OperatorId("ldap", "anne"), Set.of(Role.SECURITY_OFFICER), Operator.SecondFactorUse.SHOWN);
 
-        assertThat(SignInView.OperatorView.of(officer).missingPermissions())
+        assertThat(SignInView.OperatorView.of(officer, null).missingPermissions())
                 .contains(new SignInView.MissingPermission("EXPIRE_BACKUPS", "cluster-admin"))
                 .noneMatch(it -> it.permission().equals("MANAGE_TOKENS"));
     }

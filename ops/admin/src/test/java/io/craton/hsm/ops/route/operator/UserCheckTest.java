@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.auth.MemoryDirectory;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.RoleMapping;
+import io.craton.hsm.auth.Roles;
 import io.craton.hsm.ops.route.operator.ProviderResource.Check;
 import io.craton.hsm.ops.route.operator.ProviderResource.Group;
 import java.util.List;
@@ -13,8 +14,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class UserCheckTest {
-    private static final RoleMapping MAPPING =
-            new RoleMapping(Map.of("audit", Set.of(Role.AUDITOR)), Map.of("anne", Set.of(Role.APPROVER)));
+    private static final RoleMapping MAPPING = new RoleMapping(
+            Map.of("audit", Roles.of(Set.of(Role.AUDITOR))), Map.of("anne", Roles.of(Set.of(Role.APPROVER))));
 
     private final MemoryDirectory directory =
             new MemoryDirectory(Map.of("anne", Set.of("staff", "audit"), "bert", Set.of("staff")));

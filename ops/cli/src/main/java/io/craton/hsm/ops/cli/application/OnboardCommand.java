@@ -52,7 +52,8 @@ import picocli.CommandLine.Parameters;
         name = "onboard",
         description = {
             "Register an application, grant it keys, and write its credential and settings.",
-            "Without --allow, it may use the keys, but not export them. A KMIP product gets the operations that it needs, by default on the objects that it creates.",
+            "Without --allow, it may use the keys, but not export them. A KMIP product gets the operations that it"
+                    + " needs, by default on the objects that it creates.",
             "After a failure or an approval, repeat the command."
         },
         footerHeading = "%nExamples:%n",
@@ -106,8 +107,8 @@ final class OnboardCommand extends AdminCommand {
 
     @Option(
             names = "--own-pin",
-            description =
-                    "Give a PKCS#11 application a random PIN of its own, in user.pin. Needs the user PIN of an unattended token.")
+            description = "Give a PKCS#11 application a random PIN of its own, in user.pin. Needs the user PIN of an"
+                    + " unattended token.")
     private boolean ownPin;
 
     @Option(names = "--pin-file", paramLabel = "FILE", description = "Read the user PIN" + SecretSource.HELP)
@@ -201,8 +202,8 @@ final class OnboardCommand extends AdminCommand {
     /** Returns the credential. Its key is on disk before the cluster trusts it. */
     private String certificate(AdminClient client, ClientProfile profile, Set<String> others)
             throws CliException, IOException, GeneralSecurityException {
-        String cluster = AdminClient.whileLimited(() -> client.call(AdminOperation.CLUSTER_SHOW))
-                .path("name")
+        String cluster = AdminClient.whileLimited(() -> client.call(AdminOperation.SIGN_IN_SHOW))
+                .path("cluster")
                 .asText();
         NewCertificate.Written certificate = files.resumeOrWrite(cluster, name, profile, others);
         certificate.files().stream().map(files.directory()::relativize).forEach(it -> written.add(it.toString()));

@@ -96,14 +96,15 @@ public final class ApplyCommand extends AdminCommand {
             throw new CliException(ExitCode.USAGE, "--prune needs the section applications");
         }
         AdminClient client = client();
-        String cluster = client.call(AdminOperation.CLUSTER_SHOW).path("name").asText();
+        JsonNode operator = client.call(AdminOperation.SIGN_IN_SHOW);
+        String cluster = operator.path("cluster").asText();
         if (wanted.cluster() != null && !wanted.cluster().equals(cluster)) {
             throw new CliException(
                     ExitCode.USAGE,
                     file + " is for the cluster " + Wording.quote(wanted.cluster()) + ", but this is "
                             + Wording.quote(cluster) + "; check --profile");
         }
-        for (JsonNode missing : client.call(AdminOperation.SIGN_IN_SHOW).path("missingPermissions")) {
+        for (JsonNode missing : operator.path("missingPermissions")) {
             missingRoles.put(
                     missing.path("permission").asText(), missing.path("roles").asText());
         }

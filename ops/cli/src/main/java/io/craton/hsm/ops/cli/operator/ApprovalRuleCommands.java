@@ -1,13 +1,19 @@
 package io.craton.hsm.ops.cli.operator;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.ApprovalPreset;
+import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.operator.ActionResult;
+import io.craton.hsm.ops.api.operator.ApprovalRuleApi;
+import io.craton.hsm.ops.api.operator.ApprovalRuleApi.RuleChange;
 import io.craton.hsm.ops.cli.client.CliException;
-import io.craton.hsm.ops.cli.client.RequestBody;
 import io.craton.hsm.ops.cli.command.OperationCommand;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.program.ExitCode;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -18,58 +24,58 @@ final class ApprovalRuleCommands {
 
     @Command(name = "rules")
     static final class Rules extends OperationCommand {
-        @Option(names = "--all", description = "Also list the changes that need no approval.")
-        private boolean all;
-
         Rules() {
             super(AdminOperation.APPROVAL_RULE_LIST);
         }
 
         @Override
         public Integer call() throws CliException {
-            JsonNode found = request();
-            List<JsonNode> rules = found.path("rules")
-                    .valueStream()
-                    .filter(rule -> all
-                            || rule.path("approvers").asInt() > 0
-                            || rule.path("builtIn").asInt() > 0)
-                    .toList();
-            TextTable table = new TextTable("OPERATION", "APPROVALS", "CHANGE");
-            rules.forEach(rule -> table.row(
-                    rule.path("operation").asText(),
-                    approvals(rule),
-                    rule.path("title").asText()));
-            print(
-                    found,
-                    () -> table + System.lineSeparator()
-                            + "Implied: the change always needs approval, or has the same effect as a change with a rule."
-                            + System.lineSeparator()
-                            + "Changes that could avoid these rules or separation of duties, such as some new operator certificates, also need approval."
-                            + System.lineSeparator());
-            return ExitCode.OK;
+            return show(client().call(ApprovalRuleApi.LIST, new Nothing()), Rules::table);
         }
 
-        private static String approvals(JsonNode rule) {
-            int builtIn = rule.path("builtIn").asInt();
-            return builtIn > rule.path("approvers").asInt()
-                    ? builtIn + " (implied)"
-                    : rule.path("approvers").asText();
+        private static String table(ApprovalRuleApi.Rules found) {
+            TextTable table = new TextTable("TOKEN", "EFFECT", "RULE", "NEEDED", "MEANING");
+            found.rules()
+                    .forEach(rule -> table.row(
+                            Objects.requireNonNullElse(rule.token(), "(all)"),
+                            rule.effect(),
+                            rule.approvers() == 0 ? "-" : String.valueOf(rule.approvers()),
+                            String.valueOf(rule.needed()),
+                            rule.meaning()));
+            return table + System.lineSeparator()
+                    + "A change needs the approvals of the strictest rule for anything that it could lead to."
+                    + System.lineSeparator();
         }
     }
 
     @Command(
             name = "require",
             footerHeading = "%nExamples:%n",
-            footer = {"  craton-admin approval require token.init 2", "  craton-admin approval require token.init 0"})
+            footer = {
+                "  craton-admin approval require two-person",
+                "  craton-admin approval require destruction 2 --token root-ca",
+                "  craton-admin approval require cluster 0"
+            })
     static final class Require extends OperationCommand {
         @Parameters(
                 index = "0",
-                paramLabel = "OPERATION",
-                description = "The change, as shown by 'approval rules --all'.")
-        private String operation = "";
+                paramLabel = "PRESET|EFFECT",
+                description = "two-person, standard or none, which set all rules; or one effect, as shown by 'approval"
+                        + " rules'.")
+        private String name = "";
 
-        @Parameters(index = "1", paramLabel = "N", description = "The number of approvals, 1 to 8, or 0 for none.")
-        private int approvers;
+        @Parameters(
+                index = "1",
+                arity = "0..1",
+                paramLabel = "N",
+                description = "The number of approvals for the effect, 1 to 8, or 0 for none.")
+        private @Nullable Integer approvers;
+
+        @Option(
+                names = "--token",
+                paramLabel = "LABEL",
+                description = "Only for this token. The rules of the whole cluster still apply to it.")
+        private @Nullable String token;
 
         Require() {
             super(AdminOperation.APPROVAL_RULE_SET);
@@ -77,11 +83,15 @@ final class ApprovalRuleCommands {
 
         @Override
         public Integer call() throws CliException {
-            try (RequestBody body =
-                    new RequestBody().put("operation", operation).put("approvers", approvers)) {
-                JsonNode done = send(body);
-                return done(done, done.path("words").asText());
+            Optional<ApprovalPreset> preset = ApprovalPreset.withLabel(name);
+            if (preset.isPresent() == (approvers != null)) {
+                throw new CliException(
+                        ExitCode.USAGE, "specify a preset (two-person, standard or none), or an effect and a number");
             }
+            RuleChange change = approvers == null
+                    ? RuleChange.of(preset.orElseThrow(), token)
+                    : new RuleChange(List.of(new ApprovalRuleApi.Rule(name, token, approvers)));
+            return report(client().call(ApprovalRuleApi.SET, change), ActionResult::words);
         }
     }
 }

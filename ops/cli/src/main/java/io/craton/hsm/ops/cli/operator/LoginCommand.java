@@ -30,7 +30,8 @@ import picocli.CommandLine.Option;
             "  --name NAME    Password, plus a one-time code if required.",
             "  --device-code  OpenID Connect: enter the displayed code in a browser.",
             "  neither        Client certificate, plus a one-time code if required.",
-            "Use --profile NAME to keep one sign-in for each cluster and role. Without it, the sign-in replaces that of the current profile.",
+            "Use --profile NAME to keep one sign-in for each cluster and role. Without it, the sign-in replaces that"
+                    + " of the current profile.",
             "A new profile needs --endpoint and --ca.",
             "For a demo cluster, 'craton-hsm demo env' prints the settings.",
             "",
@@ -77,15 +78,14 @@ public final class LoginCommand extends AdminCommand {
     private int withCertificate(Profile profile, ConnectionSettings settings) throws CliException, IOException {
         AdminClient client = new AdminClient(settings, Optional.empty());
         try {
-            JsonNode cluster = client.call(AdminOperation.CLUSTER_SHOW);
             JsonNode operator = client.call(AdminOperation.SIGN_IN_SHOW);
             SavedSignIn earlier = profile.signIn();
             if (earlier.read(settings).filter(Token::withCertificate).isPresent()) {
                 earlier.delete();
             }
             return done(
-                    cluster,
-                    "Signed in to " + cluster.path("name").asText() + " as " + describe(operator) + ". "
+                    operator,
+                    "Signed in to " + operator.path("cluster").asText() + " as " + describe(operator) + ". "
                             + saveSettings(profile, settings));
         } catch (CliException e) {
             if (!e.hasKind(CODE_NEEDED)) {

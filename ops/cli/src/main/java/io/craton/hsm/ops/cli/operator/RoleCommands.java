@@ -35,14 +35,15 @@ final class RoleCommands {
         }
 
         private static String assignments(JsonNode found) {
-            TextTable table = new TextTable("PROVIDER", "TYPE", "NAME", "ROLES");
+            TextTable table = new TextTable("PROVIDER", "TYPE", "NAME", "ROLES", "TOKENS");
             for (JsonNode entry : found.path("assignments")) {
                 boolean isGroup = entry.has("group");
                 table.row(
                         entry.path("provider").asText(),
                         isGroup ? "group" : "operator",
                         entry.path(isGroup ? "group" : "name").asText(),
-                        ClusterText.joined(entry.path("roles")));
+                        ClusterText.joined(entry.path("roles")),
+                        entry.has("tokens") ? ClusterText.joined(entry.path("tokens")) : "(all)");
             }
             return table.toString();
         }
@@ -87,6 +88,12 @@ final class RoleCommands {
                 description = "One operator, exactly as the provider writes the name.")
         private @Nullable String name;
 
+        @Option(
+                names = "--token",
+                paramLabel = "LABEL",
+                description = "Limit the roles to this token. Repeat it for several (default: the whole cluster).")
+        private @Nullable List<String> tokens;
+
         Assign(AdminOperation operation) {
             super(operation);
         }
@@ -98,6 +105,7 @@ final class RoleCommands {
             }
             try (RequestBody body = new RequestBody().put("provider", provider).put("roles", roles)) {
                 body.put(group == null ? "name" : "group", Objects.requireNonNullElse(group, name));
+                Optional.ofNullable(tokens).ifPresent(labels -> body.put("tokens", labels));
                 JsonNode done = send(body);
                 return done(done, done.path("words").asText());
             }
@@ -109,7 +117,8 @@ final class RoleCommands {
             footerHeading = "%nExamples:%n",
             footer = {
                 "  craton-admin operator grant auditor --provider corp --group cn=audit,dc=example",
-                "  craton-admin operator grant approver --name alice"
+                "  craton-admin operator grant approver --name alice",
+                "  craton-admin operator grant crypto-officer --group ou=payments --token payments"
             })
     static final class Grant extends Assign {
         Grant() {

@@ -2,7 +2,6 @@ package io.craton.hsm.ops.console.page;
 
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.admin.Permission;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -167,11 +166,7 @@ public record Frame(
 
     /** Whether to offer an action. The API checks the permission again. */
     public boolean may(AdminOperation operation) {
-        return operation.permission().map(operator::may).orElse(true);
-    }
-
-    public boolean may(Permission permission) {
-        return operator.may(permission);
+        return operator.may(operation);
     }
 
     /** Returns this frame with a title and command that depend on the page's data. */

@@ -15,7 +15,7 @@ public record SignedInRequest(ConsoleSession session, RouteCaller.Caller caller,
     }
 
     public boolean may(AdminOperation operation) {
-        return operation.permission().map(operator()::may).orElse(true);
+        return operator().may(operation);
     }
 
     public SignedInRequest with(Form sent) {

@@ -56,10 +56,7 @@ public final class LaterChanges {
                         || (record.hasUnknownOutcome()
                                 && !Revocation.madeBy(record).isEmpty()))
                 && AdminOperation.named(record.operation())
-                        .map(operation -> isRelevant(record)
-                                || (operation.supportsApproval()
-                                        && operation != AdminOperation.TOKEN_SESSION_OPEN
-                                        && operation != AdminOperation.BACKUP_CREATE))
+                        .map(operation -> isRelevant(record) || operation.supportsApproval())
                         .orElseGet(() -> record.changesToken() && !isOfSession(record));
     }
 
@@ -106,7 +103,8 @@ public final class LaterChanges {
         lines.add(
                 listed.isEmpty()
                         ? "The audit logs have no change after the backup."
-                        : "Changes after the backup. The first start repeats those with *, and suspends destroyed keys; the others are lost:");
+                        : "Changes after the backup. The first start repeats those with *, and suspends destroyed"
+                                + " keys; the others are lost:");
         listed.forEach(record -> lines.add(describe(record)));
         if (isListCut) {
             lines.add("  Only the first " + MAX_LISTED + " changes are listed.");

@@ -4,6 +4,7 @@ import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.agreed.AgreedState;
 import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.auth.OperatorId;
+import io.craton.hsm.auth.Roles;
 import io.craton.hsm.auth.certificate.CertificateEvent;
 import io.craton.hsm.auth.certificate.CertificateRevocation;
 import io.craton.hsm.auth.settings.Assignee;
@@ -64,7 +65,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -331,12 +331,7 @@ public record PendingRevocations(
         Assignee assignee = it.group().isEmpty()
                 ? new Assignee(it.provider(), Assignee.Kind.OPERATOR, it.operator())
                 : now.group(it.provider(), it.group());
-        return now.rolesOf(assignee).contains(it.role())
-                ? now.withRoles(
-                        assignee,
-                        now.rolesOf(assignee).stream()
-                                .filter(role -> role != it.role())
-                                .collect(Collectors.toSet()))
-                : now;
+        // The audit log names tokens by labels that may have changed, so the role is revoked for all of them.
+        return now.withRoles(assignee, now.rolesOf(assignee).minus(Roles.of(Set.of(it.role()))));
     }
 }

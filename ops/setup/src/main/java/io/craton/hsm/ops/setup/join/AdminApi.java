@@ -3,6 +3,7 @@ package io.craton.hsm.ops.setup.join;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.cli.client.OperatorClient;
@@ -104,10 +105,11 @@ public final class AdminApi implements ClusterApi {
 
     @Override
     public Approval approval(Node node) {
-        boolean required = read(AdminOperation.CONFIGURATION_SHOW)
-                .required("approvals")
+        boolean required = read(AdminOperation.APPROVAL_RULE_LIST)
+                .required("rules")
                 .valueStream()
-                .anyMatch(rule -> rule.path("change").asText().equals(AdminOperation.NODE_ADD.id()));
+                .anyMatch(rule -> rule.path("effect").asText().equals(Effect.CLUSTER.label())
+                        && rule.path("needed").asInt() > 0);
         if (!required) {
             return new Approval.Granted();
         }

@@ -1,0 +1,57 @@
+package io.craton.hsm.ops.route.application;
+
+import io.craton.hsm.auth.Operator;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.Effect;
+import io.craton.hsm.core.application.ApplicationCommand;
+import io.craton.hsm.core.application.ApplicationCommand.Settings;
+import io.craton.hsm.core.application.ApplicationRegistry;
+import io.craton.hsm.core.application.RegisteredApplication;
+import io.craton.hsm.core.id.SlotSet;
+import io.craton.hsm.ops.route.Impact;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides who may see and change an application. It belongs to the tokens of its grants, and an operator needs a role in
+ * all of them. While it has no grants, it belongs to the operator who changed it last.
+ */
+record ApplicationAuthority(Operator operator, AdminOperation operation) {
+    boolean covers(RegisteredApplication application) {
+        SlotSet tokens = application.policy().slots();
+        boolean isAnothers = tokens.isEmpty()
+                && !application.changed().name().equals(operator.id().toString());
+        return operator.may(operation, isAnothers ? SlotSet.ALL : tokens);
+    }
+
+    /** What a command can cause. For an application that is not the operator's, this exceeds their roles. */
+    Impact impact(ApplicationRegistry registry, ApplicationCommand command) {
+        return switch (command) {
+            case ApplicationCommand.Create _ -> Impact.of(operation, SlotSet.NONE);
+            case ApplicationCommand.Change(String name, Settings settings) -> {
+                Impact impact = in(registry, name, Optional.empty());
+                yield settings.equals(Settings.of(List.of(), settings.removedCredentials()))
+                        ? impact.only(Effect.STOP)
+                        : impact;
+            }
+            case ApplicationCommand.AddGrant(String name, var grant) -> in(registry, name, Optional.of(grant.slots()));
+            case ApplicationCommand.RemoveGrant(String name, var grant) ->
+                in(registry, name, Optional.of(grant.slots()));
+            case ApplicationCommand.Revoke(String name) -> in(registry, name, Optional.empty());
+            case ApplicationCommand.Delete(String name) -> in(registry, name, Optional.empty());
+            case ApplicationCommand.SetIssuer _, ApplicationCommand.RemoveIssuer _, ApplicationCommand.WithdrawSlot _ ->
+                Impact.of(operation);
+        };
+    }
+
+    /** @param tokens those that the change concerns, if not all of the application's */
+    Impact in(ApplicationRegistry registry, String name, Optional<SlotSet> tokens) {
+        Optional<RegisteredApplication> application = registry.find(name);
+        if (!application.map(this::covers).orElse(operator.may(operation, SlotSet.ALL))) {
+            return Impact.of(operation);
+        }
+        return Impact.of(
+                operation,
+                tokens.or(() -> application.map(it -> it.policy().slots())).orElse(SlotSet.NONE));
+    }
+}

@@ -1,0 +1,9 @@
+package io.craton.hsm.ops.api.operator;
+
+/**
+ * The result of a change of operators or their settings.
+ *
+ * @param changed false if there was nothing to change
+ * @param words the result, for people
+ */
+public record ActionResult(boolean changed, String words) {}
