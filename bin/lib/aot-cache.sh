@@ -33,6 +33,7 @@ train_aot_cache() {
         export AOT_CACHE_OUTPUT=$scratch/node.aot
         start_process n1
         await_serving
+        admit_local_user
         train_operations
         train_failover
         kill -TERM "$(pid_of n1)" "$(pid_of n2)"

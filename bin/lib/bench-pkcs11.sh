@@ -133,8 +133,8 @@ compare_operation() { # OPERATION SIZE NAME
 # Prints table rows for the named operations, or for all operations.
 compare_modules() { # OPERATION...
     local entry operation size name
-    "$craton" client-certificate bench >/dev/null
-    cp -r "$CRATON_HOME/applications/bench" "$work/tls"
+    "$repo/bin/craton-admin" application onboard bench --for pkcs11 --out "$work/tls" \
+        --grant "slot=all keys=all allow=use,export,create,destroy" >/dev/null
     if [ "$warm_up" != 0 ]; then
         progress "Warming up TLS"
         connect_via "$via" "$CRATON_TOKEN"

@@ -20,8 +20,9 @@ running_kms_url() {
 create_demo_credential() { # TOKEN api-token|access-key FILE
     local urls
     urls=$(admin_urls)
-    # If the application exists, this fails. After any other failure, so does the next command.
-    as_operator "$urls" application onboard demo --for native --credential none --description "Demo of the KMS listener" || true
+    # If the application has a credential, this fails. After any other failure, so does the next command.
+    as_operator "$urls" application onboard demo --for native,vault,aws,aws-xks,azure,azure-ekm,kmip --credential none \
+        --description "Demo of the KMS listener" || true
     as_operator "$urls" application grant demo --token "$1" --all-keys --allow use,export,create,destroy,lifecycle &&
         as_operator "$urls" application "$2" create demo --days $DEMO_CREDENTIAL_DAYS >"$home/$3.new" &&
         mv "$home/$3.new" "$home/$3"

@@ -19,6 +19,28 @@ as_operator() {
         --certificate "$operator.pem" --private-key "$operator.key" "$@"
 }
 
+# As as_operator for all nodes, and again while the cluster is unavailable. The output goes to $home/token.log.
+when_available() {
+    local tries=0 status
+    while :; do
+        as_operator "$(admin_urls)" "$@" </dev/null >"$home/token.log" 2>&1 && return 0
+        status=$?
+        tries=$((tries + 1))
+        # 4: the cluster is unavailable.
+        [ $status = 4 ] && [ $tries -lt 5 ] || return 1
+        sleep 1
+    done
+}
+
+# Lets this user and root do everything through PKCS#11. Safe to repeat. It names their groups, so that an application
+# with one of these users takes precedence. Other members of the groups cannot reach the sockets in $home.
+admit_local_user() {
+    local users=(--credential group:root)
+    [ "$(id -g)" = 0 ] || users+=(--credential "group:$(id -gn 2>/dev/null)")
+    when_available application onboard demo-local --for pkcs11-local "${users[@]}" \
+        --description "The user of this demo" --grant "slot=all keys=all allow=use,export,create,destroy,lifecycle,so"
+}
+
 # Writes a profile of craton-admin for each operator. They are in $home, apart from the user's own profiles.
 write_profiles() {
     [ -e "$home/cluster.name" ] && [ -w "$home" ] || return 0

@@ -35,8 +35,8 @@ clusterKey:
   secret: ""
 
 tls:
-  # Secret with the CA certificates and revocation lists: ca.pem, ca.crl, operators.pem,
-  # operators.crl, applications.pem and applications.crl. Default: RELEASE-trust.
+  # Secret with the CA certificates and revocation lists: ca.pem, ca.crl, operators.pem and
+  # operators.crl. Default: RELEASE-trust.
   trustSecret: ""
   # Secret with POD.pem and POD.key for each pod. Not used with cert-manager. Default: RELEASE-nodes.
   nodeSecret: ""
@@ -44,7 +44,6 @@ tls:
   revocationLists:
     nodes: true
     operators: true
-    applications: true
   # Needs cert-manager and its csi-driver.
   certManager:
     enabled: false
@@ -57,10 +56,17 @@ tls:
     # Further DNS names of the nodes, such as that of a load balancer.
     extraHosts: []
 
-# gateway.applications: imported once; afterwards, use "craton-admin application". The default admits every
-# certificate of the applications' CA to the slots that it lists. With [], only registered applications connect.
-applications:
-  - {name: "*", slots: all, allow: [use, create, destroy]}
+# The applications to register, as in a file for "craton-admin apply". A new cluster admits nobody. For example:
+#   web:
+#     interfaces: [vault]
+#     credentials: ["jwt:k8s,sub=system:serviceaccount:web:web"]
+#     grants: [{token: first, key: tls}]
+# A Job registers them. It is repeated until their tokens and JWT issuers exist, and never revokes an application.
+applications: {}
+
+applyJob:
+  # Secret with tls.crt and tls.key of a security officer, as whom the Job acts. Required with applications.
+  secret: ""
 
 # admin.operators.roles: the roles of each group of operators. They are imported only when the
 # cluster first starts. Afterwards, use `craton-admin operator grant` and `revoke`.

@@ -1,5 +1,6 @@
 @import com.fasterxml.jackson.databind.JsonNode
 @import io.craton.hsm.core.admin.AdminOperation
+@import io.craton.hsm.core.application.ApplicationInterface
 @import io.craton.hsm.core.application.ClientProfile
 @import io.craton.hsm.core.application.Credential
 @import io.craton.hsm.core.application.SecretKind
@@ -25,9 +26,9 @@
 !{String name = application.path("name").asText();}
 !{String path = ApplicationLinks.page(name);}
 !{ClientProfile profile = ClientProfile.parse(application.path("profile").asText("none"));}
+!{List<String> interfaces = ApplicationLinks.interfaces(application);}
 !{boolean revoked = application.path("state").asText().equals("revoked");}
-!{boolean editable = !revoked && application.has("changedAt");}
-!{boolean wildcard = application.path("wildcard").asBoolean();}
+!{boolean editable = !revoked;}
 !{Function<String, List<JsonNode>> exceptGenerated = field -> application.path(field).valueStream().filter(it -> !(Credential.decode(it.path("text").asText()) instanceof Credential.Generated)).toList();}
 !{List<JsonNode> credentials = exceptGenerated.apply("credentials");}
 !{List<JsonNode> blocked = exceptGenerated.apply("blockedCredentials");}
@@ -42,6 +43,15 @@
 @if(editable && frame.may(AdminOperation.APPLICATION_SET))
   @template.ui.dialog(frame = frame, label = "Edit", about = name, submit = "Save", action = path + "/settings", cli = ApplicationLinks.command("set", name) + " --signatures-per-second N", content = @`
     @template.ui.field(label = "Description", name = "description", value = application.path("description").asText())
+    <fieldset>
+      <legend>Interfaces</legend>
+      <input type="hidden" name="shownInterfaces" value="${String.join(",", interfaces)}">
+      <div class="row">
+        @for(ApplicationInterface each : ApplicationInterface.values())
+          @template.ui.check(label = each.text(), name = "interfaces[]", value = each.text(), checked = interfaces.contains(each.text()))
+        @endfor
+      </div>
+    </fieldset>
     @template.ui.select(label = "KMIP profile", name = "profile", value = profile.text(), options = Stream.of(ClientProfile.values()).flatMap(it -> Stream.of(it.text(), ApplicationLinks.capitalised(it.title()))).toList(), hint = "Adapts KMIP to a product. It changes no grant.")
     <div class="fields">
       @template.ui.field(label = "Signatures per second", name = "signaturesPerSecond", type = "number", value = value.apply("signaturesPerSecond"), placeholder = "No limit")
@@ -58,11 +68,12 @@
   @template.ui.confirm(frame = frame, label = "Revoke", about = name, action = path + "/revoke", cli = ApplicationLinks.command("revoke", name), loss = "All processes of " + name + " lose their sessions and session keys, and no node admits them again. " + (grants.total() == 0 ? "" : grants.total() == 1 ? "Its grant is removed. " : "Its " + grants.total() + " grants are removed. ") + "No key of a token is destroyed.")
 @endif
 @if(revoked && frame.may(AdminOperation.APPLICATION_DELETE))
-  @template.ui.confirm(frame = frame, label = "Delete", about = name, action = path + "/delete", cli = ApplicationLinks.command("delete", name), loss = "The credentials of " + name + " are no longer blocked. If the cluster has a wildcard application, it admits them again.")
+  @template.ui.confirm(frame = frame, label = "Delete", about = name, action = path + "/delete", cli = ApplicationLinks.command("delete", name), loss = "The credentials of " + name + " are no longer blocked.")
 @endif
 `, content = @`
 <dl class="facts">
   @template.ui.fact(name = "State", content = @`@template.applicationState(application = application)`)
+  @template.ui.fact(name = "Interfaces", value = String.join(", ", interfaces))
   @if(profile != ClientProfile.NONE)
     @template.ui.fact(name = "KMIP profile", value = profile.title())
   @endif
@@ -99,10 +110,10 @@
     @elseif(keys.path("found").isEmpty())
       <p class="muted">No key matches these grants yet.</p>
     @endif
-    <p class="muted small">Through PKCS#11, private keys also need a PIN.@if(application.path("imported").asBoolean() || wildcard) If a certificate names slots, it gives access only to those.@endif</p>
+    <p class="muted small">Through PKCS#11, private keys also need a PIN.</p>
   @endif
 </section>
-@if(!revoked && !wildcard)
+@if(!revoked)
   @for(SecretKind kind : SecretKind.values())
     @template.application-secrets(frame = frame, name = name, kind = kind, entries = application.path(kind.field()), editable = editable)
   @endfor
@@ -119,7 +130,7 @@
         @for(JsonNode credential : credentials.stream().limit(8).toList())
           <tr>
             <th scope="row">${ApplicationLinks.capitalised(credential.path("words").asText())}</th>
-            <td class="do">@if(editable && !wildcard && frame.may(AdminOperation.APPLICATION_SET))@template.ui.confirm(frame = frame, label = "Remove", about = credential.path("words").asText(), action = path + "/credentials/remove", fields = Map.of("credential", credential.path("text").asText()), cli = ApplicationLinks.command("set", name, "--remove-credential", credential.path("text").asText()), loss = "Processes with this credential lose their sessions, and no node admits them again.")@endif</td>
+            <td class="do">@if(editable && frame.may(AdminOperation.APPLICATION_SET))@template.ui.confirm(frame = frame, label = "Remove", about = credential.path("words").asText(), action = path + "/credentials/remove", fields = Map.of("credential", credential.path("text").asText()), cli = ApplicationLinks.command("set", name, "--remove-credential", credential.path("text").asText()), loss = "Processes with this credential lose their sessions, and no node admits them again.")@endif</td>
           </tr>
         @endfor
         @for(JsonNode credential : blocked.stream().limit(4).toList())
@@ -131,7 +142,7 @@
   @if(credentials.size() > 8 || blocked.size() > 4)
     <p class="muted small">There are more credentials. The command at the top of the page lists all of them.</p>
   @endif
-  @if(editable && !wildcard && frame.may(AdminOperation.APPLICATION_SET))
+  @if(editable && frame.may(AdminOperation.APPLICATION_SET))
     <div class="row">@template.ui.dialog(frame = frame, label = "Add credential", submit = "Add", action = path + "/credentials", cli = ApplicationLinks.command("set", name) + " --add-credential KIND:NAME", content = @`@template.credentialFields(issuers = issuers)`)
       @template.ui.dialog(frame = frame, label = credentials.stream().anyMatch(it -> it.path("text").asText().matches("(certificate|cn|subject):.*")) ? "Renew certificate" : "Issue certificate", submit = "Issue", action = path + "/certificates", cli = ApplicationLinks.command("certificate", name, "--out", name), content = @`
         <p>The new certificate has all grants of ${name}. Earlier certificates stay valid.</p>

@@ -4,8 +4,6 @@
   @template.ui.badge(text = "revoked", tone = "bad")
 @elseif(application.path("grants").isEmpty())
   @template.ui.badge(text = "no access")
-@elseif(application.path("wildcard").asBoolean())
-  @template.ui.badge(text = "wildcard", tone = "warn")
 @else
   @template.ui.badge(text = "active", tone = "good")
 @endif

@@ -10,10 +10,9 @@
 @param Listing<JsonNode> list
 @param List<String> issuers
 @param GrantChoices choices
-@param boolean replicated
 !{boolean filtered = !list.value("name").isEmpty() || !list.value("key").isEmpty();}
-@template.layout(frame = frame, lead = replicated ? "Who may use which keys. Changes take effect on all nodes at once." : "These are the entries of this node's configuration file. To change applications here, upgrade the cluster.", actions = @`
-@if(replicated && frame.may(AdminOperation.APPLICATION_CREATE))
+@template.layout(frame = frame, lead = "Who may use which keys. Changes take effect on all nodes at once.", actions = @`
+@if(frame.may(AdminOperation.APPLICATION_CREATE))
   @template.onboarding(frame = frame, issuers = issuers, choices = choices)
 @endif
 `, content = @`
@@ -25,9 +24,9 @@
 @if(list.rows().isEmpty())
   @template.ui.empty(title = filtered ? "No application matches" : "No application is registered", text = filtered ? "" : "Onboard an application to give it keys, a credential and its settings.")
 @else
-  !{boolean mayRevoke = replicated && frame.may(AdminOperation.APPLICATION_REVOKE);}
+  !{boolean mayRevoke = frame.may(AdminOperation.APPLICATION_REVOKE);}
   <table class="stack" aria-label="Applications">
-    <thead><tr>@template.ui.th(list = list, column = "name", label = "Application")<th scope="col">State</th><th scope="col" class="wide-only">Identified by</th><th scope="col">Access</th>@template.ui.th(list = list, column = "changed", label = "Changed", style = "wide-only")</tr></thead>
+    <thead><tr>@template.ui.th(list = list, column = "name", label = "Application")<th scope="col">State</th><th scope="col" class="wide-only">Interfaces</th><th scope="col" class="wide-only">Identified by</th><th scope="col">Access</th>@template.ui.th(list = list, column = "changed", label = "Changed", style = "wide-only")</tr></thead>
     <tbody>
       @for(JsonNode application : list.rows())
         !{String name = application.path("name").asText();}
@@ -36,6 +35,7 @@
         <tr>
           <th scope="row">@if(mayRevoke)@template.ui.pick(id = name, name = name)@endif<a href="${ApplicationLinks.page(name)}">${name}</a>@if(!application.path("description").asText().isEmpty())<span class="sub wide-only">${application.path("description").asText()}</span>@endif</th>
           <td>@template.applicationState(application = application)</td>
+          <td class="wide-only">${String.join(", ", ApplicationLinks.interfaces(application))}</td>
           <td class="wide-only">${ApplicationLinks.capitalised(credentials.path(0).path("words").asText("–"))}@if(credentials.size() > 1)<span class="sub">and ${credentials.size() - 1} more</span>@endif</td>
           <td>${grants.path(0).path("words").asText("None")}@if(grants.size() > 1)<span class="sub">and ${grants.size() - 1} more</span>@endif</td>
           <td class="wide-only">@template.ui.time(frame = frame, at = application.path("changedAt").asText(), style = "ago", none = "–")</td>

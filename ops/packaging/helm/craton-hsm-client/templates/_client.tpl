@@ -28,7 +28,7 @@ configuration. Each renders list items. See docs/install/kubernetes.md for an ex
 {{- end }}
 
 {{/*
-For volumes. Argument: the name of the Secret with the files of "craton-hsm client-certificate".
+For volumes. Argument: the name of the Secret with the files of "craton-admin application onboard".
 A pod that does not run as root needs an fsGroup to read them.
 */}}
 {{- define "craton-hsm-client.volumes" -}}

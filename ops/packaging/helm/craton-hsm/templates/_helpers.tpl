@@ -37,6 +37,12 @@ app.kubernetes.io/name: craton-hsm
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}
 
+{{/* The pods of the Job must not be taken for nodes. */}}
+{{- define "craton-hsm.applySelector" -}}
+app.kubernetes.io/name: craton-hsm-apply
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end }}
+
 {{- define "craton-hsm.labels" -}}
 {{ include "craton-hsm.selector" . }}
 app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}

@@ -34,10 +34,7 @@ gateway {
   tls {
     host = "0.0.0.0"
     port = 7106
-    authorities = "/etc/craton-hsm/trust/applications.pem"
-    revocation-lists = {{ ternary `[ "/etc/craton-hsm/trust/applications.crl" ]` "none" $lists.applications }}
   }
-  applications = {{ toJson .Values.applications }}
 }
 kms.port = 7110
 kmip.port = 5696

@@ -19,6 +19,12 @@ spec:
     - from: {{- toYaml . | nindent 8 }}
       ports: [{port: 7106}, {port: 7110}, {port: 5696}]
     {{- end }}
+    {{- if .Values.applications }}
+    - from:
+        - podSelector:
+            matchLabels: {{- include "craton-hsm.applySelector" . | nindent 14 }}
+      ports: [{port: 7103}]
+    {{- end }}
     {{- with .Values.networkPolicy.operators }}
     - from: {{- toYaml . | nindent 8 }}
       ports: [{port: 7103}, {port: 7104}]

@@ -1,6 +1,7 @@
 package io.craton.hsm.auth.application;
 
 import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.Peer;
@@ -58,15 +59,16 @@ public interface ApplicationAuthenticator {
 
     /**
      * @param address the client's IP address
-     * @throws Refusal WRONG_SECRET for a wrong signature with a known access key, NOT_SIGNED_IN whatever else is wrong
-     *     with the proof, TOO_MANY_ATTEMPTS after many failures, and UNAVAILABLE if this node may have missed a revocation
+     * @throws Refusal WRONG_SECRET for a wrong signature with a known access key, NOT_ALLOWED for a credential of
+     *     another interface, NOT_SIGNED_IN whatever else is wrong with the proof, TOO_MANY_ATTEMPTS after many failures,
+     *     and UNAVAILABLE if this node may have missed a revocation
      */
-    Authenticated authenticate(Proof proof, String address);
+    Authenticated authenticate(Proof proof, ApplicationInterface used, String address);
 
     /**
      * Exchanges a proof for a token, for protocols whose clients sign in first.
      *
      * @throws Refusal as {@link #authenticate}, and if the proof is itself a sign-in token
      */
-    SignInToken signIn(Proof proof, String address);
+    SignInToken signIn(Proof proof, ApplicationInterface used, String address);
 }

@@ -23,7 +23,7 @@ public final class CommonName {
     }
 
     /** Empty if {@link #of} would refuse a certificate with this subject (RFC 2253). */
-    static Optional<String> in(String subject) {
+    private static Optional<String> in(String subject) {
         try {
             List<String> names = new LdapName(subject)
                     .getRdns().stream()
@@ -40,7 +40,6 @@ public final class CommonName {
     private static boolean isUsable(String name) {
         return !name.isBlank()
                 && name.length() <= MAX_CHARACTERS
-                && !name.equals(Application.ANY)
                 && name.chars().noneMatch(Character::isISOControl);
     }
 }

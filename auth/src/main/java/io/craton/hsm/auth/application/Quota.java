@@ -58,7 +58,6 @@ public final class Quota {
     /** For the log. */
     public String name() {
         return switch (owner) {
-            case Peer.LocalUser(int uid, long _, String _) -> "user " + Integer.toUnsignedString(uid);
             case Peer.Named(String name, String _, long _) -> "the application " + name;
             case Peer.Operator(String name) -> "the operator " + name;
         };

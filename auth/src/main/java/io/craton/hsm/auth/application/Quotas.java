@@ -52,7 +52,6 @@ public final class Quotas {
     /** The key shared by all connections of an application, regardless of their address. */
     private static Peer owner(Peer peer) {
         return switch (peer) {
-            case Peer.LocalUser user -> user;
             case Peer.Operator operator -> operator;
             case Peer.Named(String name, String _, long generation) -> new Peer.Named(name, "", generation);
         };

@@ -2,12 +2,12 @@ package io.craton.hsm.auth.application;
 
 import io.craton.hsm.auth.application.BearerCredentials.Held;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.time.ClusterTime;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -61,16 +61,16 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
     }
 
     @Override
-    public Authenticated authenticate(Proof proof, String address) {
-        return prove(proof, address).application();
+    public Authenticated authenticate(Proof proof, ApplicationInterface used, String address) {
+        return prove(proof, used, address).application();
     }
 
     @Override
-    public SignInToken signIn(Proof proof, String address) {
+    public SignInToken signIn(Proof proof, ApplicationInterface used, String address) {
         if (proof instanceof Proof.Bearer bearer && bearer.isSignInToken()) {
             throw refused(new InvalidProof("a sign-in token cannot sign in"), address);
         }
-        Proven proven = prove(proof, address);
+        Proven proven = prove(proof, used, address);
         SignInTokens.Content latest = proven.signIn();
         Instant usual = Instant.ofEpochMilli(clock.millis()).plus(SIGN_IN_LIFETIME);
         Instant expires = usual.isBefore(latest.expires()) ? usual : latest.expires();
@@ -80,25 +80,30 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
                 expires);
     }
 
-    private Proven prove(Proof proof, String address) {
+    private Proven prove(Proof proof, ApplicationInterface used, String address) {
         clock.requireAgreed();
         try {
             return switch (proof) {
-                case Proof.Certificate(List<X509Certificate> chain) -> ofCertificate(chain, address);
+                case Proof.Certificate(List<X509Certificate> chain) -> ofCertificate(chain, used, address);
                 case Proof.SignedRequest request ->
                     ofGenerated(
                             SecretKind.ACCESS_KEY,
                             request.accessKeyId(),
                             it -> accessKeys.verify(it, request),
+                            used,
                             address);
                 case Proof.Bearer(String token)
                 when token.length() > MAX_TOKEN_CHARS -> throw new InvalidProof("the token is too long");
                 case Proof.Bearer(String token)
                 when token.startsWith(ApiTokens.PREFIX) ->
                     ofGenerated(
-                            SecretKind.API_TOKEN, ApiTokens.idOf(token), it -> ApiTokens.verify(it, token), address);
-                case Proof.Bearer bearer when bearer.isSignInToken() -> ofSignIn(bearer.token(), address);
-                case Proof.Bearer(String token) -> ofJwt(token, address);
+                            SecretKind.API_TOKEN,
+                            ApiTokens.idOf(token),
+                            it -> ApiTokens.verify(it, token),
+                            used,
+                            address);
+                case Proof.Bearer bearer when bearer.isSignInToken() -> ofSignIn(bearer.token(), used, address);
+                case Proof.Bearer(String token) -> ofJwt(token, used, address);
             };
         } catch (InvalidProof invalid) {
             throw refused(invalid, address);
@@ -111,11 +116,17 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
         if (throttle.failed(address)) {
             return FailureThrottle.refusal();
         }
-        return invalid instanceof InvalidProof.WrongSignature
-                ? new Refusal(ProblemKind.WRONG_SECRET, "The signature is wrong. Check the secret access key.")
-                : new Refusal(
+        return switch (invalid) {
+            case InvalidProof.WrongSignature _ ->
+                new Refusal(ProblemKind.WRONG_SECRET, "The signature is wrong. Check the secret access key.");
+            case InvalidProof.OtherInterface _ ->
+                new Refusal(
+                        ProblemKind.NOT_ALLOWED, "The credential does not work here: " + invalid.getMessage() + ".");
+            case InvalidProof _ ->
+                new Refusal(
                         ProblemKind.NOT_SIGNED_IN,
                         "The credential is invalid, expired or revoked. The node's audit log has the reason.");
+        };
     }
 
     private AllowList list() {
@@ -126,19 +137,20 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
         return admission.list();
     }
 
-    private Proven ofGenerated(SecretKind kind, String id, BearerCredentials.SecretCheck check, String address)
+    private Proven ofGenerated(
+            SecretKind kind, String id, BearerCredentials.SecretCheck check, ApplicationInterface used, String address)
             throws InvalidProof {
         Held held = list().bearers().ofGenerated(kind, id, check, clock.instant());
         Instant expires = Instant.ofEpochMilli(((Credential.Generated) held.credential()).expiresMillis());
-        return proven(held, address, expires, expires);
+        return proven(held, used, address, expires, expires);
     }
 
     /** The JWTs of CI systems last only minutes, so a sign-in may outlast its JWT. */
-    private Proven ofJwt(String token, String address) throws InvalidProof {
+    private Proven ofJwt(String token, ApplicationInterface used, String address) throws InvalidProof {
         BearerCredentials before = list().bearers();
         VerifiedJwt jwt = jwts.verify(token, before.issuers(), check -> throttle.limited(address, check));
         // The credential may have been removed while the keys were fetched.
-        return proven(stillValid(before.ofJwt(jwt).binding()), address, jwt.expires(), Instant.MAX);
+        return proven(stillValid(before.ofJwt(jwt).binding()), used, address, jwt.expires(), Instant.MAX);
     }
 
     private Held stillValid(Octets binding) throws InvalidProof {
@@ -147,15 +159,15 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
                 .orElseThrow(() -> new InvalidProof("the credential was removed, or its issuer was changed"));
     }
 
-    private Proven ofSignIn(String token, String address) throws InvalidProof {
+    private Proven ofSignIn(String token, ApplicationInterface used, String address) throws InvalidProof {
         SignInTokens.Content content = signInTokens.read(token);
         if (!clock.instant().isBefore(content.expires())) {
             throw new InvalidProof("the sign-in token has expired");
         }
         if (content.chain().isEmpty()) {
-            return proven(stillValid(content.binding()), address, content.expires(), content.expires());
+            return proven(stillValid(content.binding()), used, address, content.expires(), content.expires());
         }
-        Proven now = ofCertificate(content.chain(), address);
+        Proven now = ofCertificate(content.chain(), used, address);
         if (!now.signIn().binding().equals(content.binding())) {
             throw new InvalidProof("the certificate of the sign-in token was removed from its application");
         }
@@ -168,18 +180,28 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
                 content);
     }
 
-    private static Proven proven(Held held, String address, Instant expires, Instant signInExpires) {
-        RegisteredApplication application = held.application();
+    private static Proven proven(
+            Held held, ApplicationInterface used, String address, Instant expires, Instant signInExpires)
+            throws InvalidProof {
+        Admission admitted = admitted(AllowList.admit(held.application(), held.credential(), address, used));
         return new Proven(
-                new Authenticated(
-                        new Peer.Named(application.name(), address, application.generation()),
-                        application.policy(),
-                        expires,
-                        application.profile()),
-                new SignInTokens.Content(signInExpires, held.binding(), List.of()));
+                authenticated(admitted, expires), new SignInTokens.Content(signInExpires, held.binding(), List.of()));
     }
 
-    private Proven ofCertificate(List<X509Certificate> chain, String address) throws InvalidProof {
+    private static Admission admitted(AllowList.Verdict verdict) throws InvalidProof {
+        return switch (verdict) {
+            case AllowList.Rejection rejection -> throw InvalidProof.of(rejection);
+            case Admission admitted -> admitted;
+        };
+    }
+
+    private static Authenticated authenticated(Admission admitted, Instant expires) {
+        RegisteredApplication application = admitted.application();
+        return new Authenticated(admitted.peer(), application.policy(), expires, application.profile());
+    }
+
+    private Proven ofCertificate(List<X509Certificate> chain, ApplicationInterface used, String address)
+            throws InvalidProof {
         ClientIdentity identity = identity(chain, address);
         Instant now = clock.instant();
         Instant expires = chain.getFirst().getNotAfter().toInstant();
@@ -189,18 +211,12 @@ public final class RegistryAuthenticator implements ApplicationAuthenticator {
         if (identity instanceof ClientIdentity.Remote) {
             chains.check(chain, now);
         }
-        AllowList list = list();
-        return switch (list.admit(identity)) {
-            case AllowList.Rejection rejection -> throw new InvalidProof(rejection);
-            case Admission admitted ->
-                new Proven(
-                        new Authenticated(
-                                (Peer.Named) admitted.peer(),
-                                admitted.policy().within(admitted.issued()),
-                                expires,
-                                list.applicationOf((Peer.Named) admitted.peer()).profile()),
-                        new SignInTokens.Content(expires, list.binding((Peer.Named) admitted.peer()), chain));
-        };
+        Admission admitted = admitted(list().admit(identity, used));
+        RegisteredApplication application = admitted.application();
+        // Like that of a bearer credential, it is never valid again once the certificate has been removed.
+        Octets binding = BearerCredentials.digest(
+                application.generation() + "\n" + application.name() + "\n" + application.unblockings());
+        return new Proven(authenticated(admitted, expires), new SignInTokens.Content(expires, binding, chain));
     }
 
     private static ClientIdentity identity(List<X509Certificate> chain, String address) throws InvalidProof {

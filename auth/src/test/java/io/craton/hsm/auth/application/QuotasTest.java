@@ -17,8 +17,8 @@ class QuotasTest {
     @Test
     void theRequestsOfOneApplicationLeaveRoomInTheBudgetOfTheNode() {
         MemoryBudget budget = new MemoryBudget(() -> 4_000L * Quota.HEAP_PER_BYTE);
-        Quota greedy = new Quota(new Peer.LocalUser(33), ApplicationLimits.DEFAULT, budget);
-        Quota other = new Quota(new Peer.LocalUser(34), ApplicationLimits.DEFAULT, budget);
+        Quota greedy = new Quota(new Peer.Named("app-33", "user 33"), ApplicationLimits.DEFAULT, budget);
+        Quota other = new Quota(new Peer.Named("app-34", "user 34"), ApplicationLimits.DEFAULT, budget);
 
         assertThat(greedy.tryReserve(3_000)).isTrue();
         assertThat(greedy.tryReserve(1)).isFalse();
@@ -40,7 +40,7 @@ class QuotasTest {
                 .isEmpty();
         assertThat(quotas.connect(new Peer.Named("backup", "192.0.2.1"), ResourceLimits.DEFAULT))
                 .isPresent();
-        assertThat(quotas.connect(new Peer.LocalUser(33), ResourceLimits.DEFAULT))
+        assertThat(quotas.connect(new Peer.Named("app-33", "user 33"), ResourceLimits.DEFAULT))
                 .isPresent();
 
         quotas.disconnect(first);
@@ -50,8 +50,8 @@ class QuotasTest {
 
     @Test
     void aRequestThatIsRepeatedOpensOneSession() {
-        Quota quota =
-                quotas.connect(new Peer.LocalUser(33), ResourceLimits.DEFAULT).orElseThrow();
+        Quota quota = quotas.connect(new Peer.Named("app-33", "user 33"), ResourceLimits.DEFAULT)
+                .orElseThrow();
         ApplicationId application = new ApplicationId(Octets.wrap(new byte[ApplicationId.BYTES]));
         RequestId first = new RequestId(application, 1);
         RequestId second = new RequestId(application, 2);
@@ -64,8 +64,8 @@ class QuotasTest {
 
     @Test
     void aRequestProceedsWhenAnotherReleasesItsMemory() {
-        Quota quota =
-                quotas.connect(new Peer.LocalUser(33), ResourceLimits.DEFAULT).orElseThrow();
+        Quota quota = quotas.connect(new Peer.Named("app-33", "user 33"), ResourceLimits.DEFAULT)
+                .orElseThrow();
         assertThat(quota.reserve(ApplicationLimits.MIN_REQUEST_BYTES)).isTrue();
         assertThat(quota.reserve(1)).isFalse();
         quota.release(ApplicationLimits.MIN_REQUEST_BYTES);

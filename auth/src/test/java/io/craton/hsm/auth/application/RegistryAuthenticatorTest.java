@@ -116,11 +116,13 @@ class RegistryAuthenticatorTest {
 
         registry.pass(RegistryAuthenticator.SIGN_IN_LIFETIME.minus(MOMENT));
         assertThat(registry.node("the cluster key")
-                        .authenticate(signIn, "192.0.2.2")
+                        .authenticate(signIn, TestRegistry.USED, "192.0.2.2")
                         .peer()
                         .name())
                 .isEqualTo("web");
-        assertFails(() -> registry.node("another key").authenticate(signIn, ADDRESS), ProblemKind.NOT_SIGNED_IN);
+        assertFails(
+                () -> registry.node("another key").authenticate(signIn, TestRegistry.USED, ADDRESS),
+                ProblemKind.NOT_SIGNED_IN);
         assertFails(() -> registry.signIn(signIn), ProblemKind.NOT_SIGNED_IN);
 
         registry.pass(MOMENT);
@@ -174,20 +176,6 @@ class RegistryAuthenticatorTest {
     }
 
     @Test
-    void theSignInsOfAWildcardEndWithIt() {
-        registry.change(new ApplicationCommand.Revoke("web"));
-        registry.change(new ApplicationCommand.Delete("web"));
-        registry.create("anyone", "any-certificate");
-        String signIn = registry.signIn(certificate);
-        assertThat(registry.nameOf(signIn)).isEqualTo("web");
-
-        registry.remove("anyone", "any-certificate");
-        registry.add("anyone", "any-certificate");
-
-        registry.assertRefused(signIn, "removed");
-    }
-
-    @Test
     void aRevocationListReachesOpenConnectionsAndSignIns() {
         String signIn = registry.signIn(certificate);
 
@@ -229,7 +217,7 @@ class RegistryAuthenticatorTest {
         assertFails(() -> registry.nameOf("wrong"), ProblemKind.TOO_MANY_ATTEMPTS);
         assertThat(registry.nameOf(token)).isEqualTo("web");
         assertFails(
-                () -> registry.authenticator.authenticate(new Proof.Bearer("wrong"), "192.0.2.2"),
+                () -> registry.authenticator.authenticate(new Proof.Bearer("wrong"), TestRegistry.USED, "192.0.2.2"),
                 ProblemKind.NOT_SIGNED_IN);
 
         registry.pass(FailureThrottle.WINDOW);
@@ -260,7 +248,7 @@ class RegistryAuthenticatorTest {
         cutOff.confirm(System.nanoTime() - Duration.ofSeconds(1).toNanos());
 
         for (Proof proof : List.of(token, signIn, certificate)) {
-            assertFails(() -> node.authenticate(proof, ADDRESS), ProblemKind.UNAVAILABLE);
+            assertFails(() -> node.authenticate(proof, TestRegistry.USED, ADDRESS), ProblemKind.UNAVAILABLE);
         }
     }
 
@@ -279,7 +267,8 @@ class RegistryAuthenticatorTest {
 
         assertThat(behind.confirmationInterval()).isEmpty();
         assertFails(
-                () -> registry.node("the cluster key", behind).authenticate(new Proof.Bearer(issued.secret()), ADDRESS),
+                () -> registry.node("the cluster key", behind)
+                        .authenticate(new Proof.Bearer(issued.secret()), TestRegistry.USED, ADDRESS),
                 ProblemKind.NOT_SIGNED_IN);
         assertThat(behind.confirmationInterval()).contains(Duration.ofMillis(250));
     }

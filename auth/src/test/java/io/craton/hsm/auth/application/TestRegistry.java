@@ -7,7 +7,7 @@ import io.craton.hsm.auth.application.ApplicationAuthenticator.Proof;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.ApplicationCommand.Settings;
-import io.craton.hsm.core.application.ApplicationEvent;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.ApplicationMachine;
 import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.application.Credential;
@@ -27,6 +27,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
@@ -36,6 +37,7 @@ import javax.net.ssl.X509TrustManager;
 /** The real state machine of the registry, and an authenticator that follows it under a manual clock. */
 final class TestRegistry implements X509TrustManager {
     static final String ADDRESS = "192.0.2.1";
+    static final ApplicationInterface USED = ApplicationInterface.NATIVE;
 
     /** The reasons for the audit log. */
     final List<String> failures = new ArrayList<>();
@@ -53,9 +55,8 @@ final class TestRegistry implements X509TrustManager {
         return Optional.of(stored.toByteArray());
     });
 
-    private final AdmissionControl admission = AdmissionControl.fixed(new AllowList(List.of()));
-    private ApplicationRegistry registry =
-            ApplicationRegistry.BLANK.after(new ApplicationEvent.Imported(List.of(), Octets.ofHex("00")));
+    private final AdmissionControl admission = AdmissionControl.fixed(new AllowList(ApplicationRegistry.BLANK));
+    private ApplicationRegistry registry = ApplicationRegistry.BLANK;
 
     final ApplicationAuthenticator authenticator = node("the cluster key", admission);
 
@@ -99,12 +100,15 @@ final class TestRegistry implements X509TrustManager {
         assertThat(ApplicationMachine.decide(registry, command, new Author("anne", now.toEpochMilli())))
                 .isInstanceOfSatisfying(
                         ApplicationMachine.Decision.Accepted.class, it -> registry = registry.afterAll(it.events()));
-        admission.replace(new AllowList(registry.applications(), registry.issuers()));
+        admission.replace(new AllowList(registry));
     }
 
     void create(String name, String... credentials) {
         change(new ApplicationCommand.Create(
-                name, Settings.of(Stream.of(credentials).map(Credential::parse).toList(), List.of())));
+                name,
+                Settings.of(
+                        Set.of(USED),
+                        Stream.of(credentials).map(Credential::parse).toList())));
     }
 
     void add(String name, String credential) {
@@ -133,11 +137,11 @@ final class TestRegistry implements X509TrustManager {
     }
 
     String nameOf(Proof proof) {
-        return authenticator.authenticate(proof, ADDRESS).peer().name();
+        return authenticator.authenticate(proof, USED, ADDRESS).peer().name();
     }
 
     String signIn(Proof proof) {
-        return authenticator.signIn(proof, ADDRESS).token();
+        return authenticator.signIn(proof, USED, ADDRESS).token();
     }
 
     void assertRefused(String token, String reason) {

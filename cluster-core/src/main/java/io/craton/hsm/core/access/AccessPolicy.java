@@ -76,18 +76,6 @@ public final class AccessPolicy {
         return slots.isEmpty() ? NONE : new AccessPolicy(List.of(Grant.everything(slots)), Rates.UNLIMITED);
     }
 
-    /** This policy, restricted to some slots. */
-    public AccessPolicy within(SlotSet allowed) {
-        return allowed.isAll()
-                ? this
-                : new AccessPolicy(
-                        grants.stream()
-                                .filter(grant -> !grant.slots().and(allowed).isEmpty())
-                                .map(grant -> new Grant(grant.slots().and(allowed), grant.keys(), grant.rights()))
-                                .toList(),
-                        rates);
-    }
-
     public List<Grant> grants() {
         return grants;
     }

@@ -23,7 +23,6 @@ public final class ApplicationCodec {
     private static final String WHAT = "applications";
     private static final int MAX_COUNT = 0xFFFF;
 
-    private static final int IMPORTED = 1;
     private static final int STORED = 2;
     private static final int DELETED = 3;
     private static final int RENEWED = 4;
@@ -39,7 +38,6 @@ public final class ApplicationCodec {
         return SmallRecord.write(VERSION, out -> {
             out.writeLong(registry.revision());
             writeList(out, registry.applications(), ApplicationCodec::write);
-            out.writeUTF(registry.fileDigest().toHex());
             writeList(out, registry.issuers(), ApplicationCodec::write);
         });
     }
@@ -50,18 +48,12 @@ public final class ApplicationCodec {
                 in -> new ApplicationRegistry(
                         in.readLong(),
                         readList(in, ApplicationCodec::application),
-                        Octets.ofHex(in.readUTF()),
                         readList(in, ApplicationCodec::issuer)));
     }
 
     public static byte[] encodeEvent(ApplicationEvent event) {
         return SmallRecord.write(VERSION, out -> {
             switch (event) {
-                case ApplicationEvent.Imported(List<RegisteredApplication> applications, Octets digest) -> {
-                    out.writeByte(IMPORTED);
-                    writeList(out, applications, ApplicationCodec::write);
-                    out.writeUTF(digest.toHex());
-                }
                 case ApplicationEvent.Stored(RegisteredApplication application) -> {
                     out.writeByte(STORED);
                     write(out, application);
@@ -81,8 +73,6 @@ public final class ApplicationCodec {
 
     public static ApplicationEvent decodeEvent(byte[] bytes) {
         return read(bytes, in -> switch (in.readUnsignedByte()) {
-            case IMPORTED ->
-                new ApplicationEvent.Imported(readList(in, ApplicationCodec::application), Octets.ofHex(in.readUTF()));
             case STORED -> new ApplicationEvent.Stored(application(in));
             case DELETED -> new ApplicationEvent.Deleted(in.readUTF());
             case ISSUERS_STORED -> new ApplicationEvent.IssuersStored(readList(in, ApplicationCodec::issuer));
@@ -95,6 +85,7 @@ public final class ApplicationCodec {
         out.writeUTF(application.name());
         out.writeLong(application.generation());
         out.writeUTF(application.description());
+        writeList(out, ApplicationInterface.texts(application.interfaces()), DataOutputStream::writeUTF);
         writeList(out, application.credentials(), ApplicationCodec::write);
         writeList(out, application.blocked(), ApplicationCodec::write);
         writeList(out, application.policy().grants(), (to, grant) -> to.writeUTF(grant.text()));
@@ -115,6 +106,7 @@ public final class ApplicationCodec {
                 in.readUTF(),
                 in.readLong(),
                 in.readUTF(),
+                ApplicationInterface.parseAll(readList(in, from -> from.readUTF())),
                 readList(in, ApplicationCodec::credential),
                 readList(in, ApplicationCodec::credential),
                 new AccessPolicy(

@@ -3,6 +3,7 @@ package io.craton.hsm.core.application;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.id.SlotId;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** An operator's change of the {@link ApplicationRegistry}. */
@@ -10,6 +11,7 @@ public sealed interface ApplicationCommand {
     /** The settings to change. Null leaves a value as it is, and 0 removes a limit. */
     record Settings(
             @Nullable String description,
+            @Nullable Set<ApplicationInterface> interfaces,
             List<Credential> addedCredentials,
             List<Credential> removedCredentials,
             @Nullable Integer connections,
@@ -20,7 +22,12 @@ public sealed interface ApplicationCommand {
             @Nullable ClientProfile profile) {
         /** Changes only credentials. */
         public static Settings of(List<Credential> added, List<Credential> removed) {
-            return new Settings(null, added, removed, null, null, null, null, null, null);
+            return new Settings(null, null, added, removed, null, null, null, null, null, null);
+        }
+
+        /** The least that a new application needs. */
+        public static Settings of(Set<ApplicationInterface> interfaces, List<Credential> credentials) {
+            return new Settings(null, interfaces, credentials, List.of(), null, null, null, null, null, null);
         }
     }
 

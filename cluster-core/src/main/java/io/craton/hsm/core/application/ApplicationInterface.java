@@ -3,6 +3,8 @@ package io.craton.hsm.core.application;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A protocol through which applications use keys. The names are persisted. */
@@ -26,6 +28,11 @@ public enum ApplicationInterface {
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
                         "an interface is one of " + String.join(", ", texts(List.of(values())))));
+    }
+
+    /** @throws IllegalArgumentException as {@link #parse} */
+    public static Set<ApplicationInterface> parseAll(Collection<String> texts) {
+        return texts.stream().map(ApplicationInterface::parse).collect(Collectors.toUnmodifiableSet());
     }
 
     /** In the order of this enum. */

@@ -102,7 +102,8 @@ public final class ApplicationMachine {
     public static void requireName(String name) {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
-                    "a name has 1 to 64 letters, digits, dots, hyphens and underscores, and starts with a letter or digit");
+                    "a name has 1 to 64 letters, digits, dots, hyphens and underscores, and starts with a letter or"
+                            + " digit");
         }
     }
 
@@ -116,6 +117,7 @@ public final class ApplicationMachine {
                 name,
                 registry.revision() + 1,
                 "",
+                Set.of(),
                 List.of(),
                 former.map(RegisteredApplication::blocked).orElse(List.of()),
                 AccessPolicy.NONE,
@@ -150,9 +152,6 @@ public final class ApplicationMachine {
                                 + " valid " + kind.noun() + "s. Revoke one with 'craton-admin application "
                                 + kind.command() + " revoke'.");
             }
-        }
-        if (credentials.size() > 1 && credentials.stream().anyMatch(Credential::isWildcard)) {
-            throw new IllegalArgumentException("a wildcard must be the only credential of its application");
         }
         if (!added.isEmpty() && credentials.size() + blocked.size() > MAX_CREDENTIALS) {
             return new Decision.Refused(
@@ -241,10 +240,16 @@ public final class ApplicationMachine {
             throw new IllegalArgumentException(
                     "a description has at most " + MAX_DESCRIPTION_CHARS + " characters and no control characters");
         }
+        Set<ApplicationInterface> interfaces =
+                Objects.requireNonNullElse(settings.interfaces(), application.interfaces());
+        if (interfaces.isEmpty()) {
+            throw new IllegalArgumentException("an application needs at least one interface");
+        }
         ResourceLimits limits = application.limits();
         Rates rates = application.policy().rates();
         return application.withSettings(
                 description,
+                interfaces,
                 new AccessPolicy(
                         application.policy().grants(),
                         new Rates(
@@ -311,7 +316,12 @@ public final class ApplicationMachine {
         return policy.equals(application.policy())
                 ? List.of()
                 : List.of(new ApplicationEvent.Stored(application.withSettings(
-                        application.description(), policy, application.limits(), application.profile(), author)));
+                        application.description(),
+                        application.interfaces(),
+                        policy,
+                        application.limits(),
+                        application.profile(),
+                        author)));
     }
 
     private Decision revoke(RegisteredApplication application) {
@@ -322,6 +332,7 @@ public final class ApplicationMachine {
                 application.name(),
                 application.generation(),
                 application.description(),
+                application.interfaces(),
                 List.of(),
                 union(application.blocked(), application.credentials()),
                 AccessPolicy.NONE,
@@ -365,8 +376,7 @@ public final class ApplicationMachine {
         return decision;
     }
 
-    /** Whether a registry is within the limits. */
-    public static boolean fits(ApplicationRegistry registry) {
+    private static boolean fits(ApplicationRegistry registry) {
         return registry.applications().size() <= MAX_APPLICATIONS
                 && ApplicationCodec.encode(registry).length <= MAX_REGISTRY_BYTES;
     }

@@ -1,6 +1,5 @@
 package io.craton.hsm.core.application;
 
-import io.craton.hsm.core.Octets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -8,30 +7,19 @@ import java.util.Optional;
 /**
  * The applications of the cluster. Names are unique, and a credential belongs to at most one application. Immutable.
  *
- * @param revision increases with every change; 0 until the configuration file has been imported
- * @param applications in the order in which they were imported or created
- * @param fileDigest identifies the entries that were imported
+ * @param revision increases with every change
+ * @param applications in the order in which they were created
  */
-public record ApplicationRegistry(
-        long revision, List<RegisteredApplication> applications, Octets fileDigest, List<JwtIssuer> issuers) {
-    public static final ApplicationRegistry BLANK = new ApplicationRegistry(0, List.of(), Octets.wrap(new byte[0]));
+public record ApplicationRegistry(long revision, List<RegisteredApplication> applications, List<JwtIssuer> issuers) {
+    public static final ApplicationRegistry BLANK = new ApplicationRegistry(0, List.of(), List.of());
 
     public ApplicationRegistry {
         applications = List.copyOf(applications);
         issuers = List.copyOf(issuers);
     }
 
-    /** A registry without JWT issuers. */
-    public ApplicationRegistry(long revision, List<RegisteredApplication> applications, Octets fileDigest) {
-        this(revision, applications, fileDigest, List.of());
-    }
-
     public Optional<JwtIssuer> issuer(String name) {
         return issuers.stream().filter(it -> it.name().equals(name)).findFirst();
-    }
-
-    public boolean isImported() {
-        return revision > 0;
     }
 
     public Optional<RegisteredApplication> find(String name) {
@@ -40,13 +28,11 @@ public record ApplicationRegistry(
 
     public ApplicationRegistry after(ApplicationEvent event) {
         return switch (event) {
-            case ApplicationEvent.Imported(List<RegisteredApplication> imported, Octets digest) ->
-                new ApplicationRegistry(revision + 1, imported, digest);
             case ApplicationEvent.Stored(RegisteredApplication application) -> next(with(application));
             case ApplicationEvent.Deleted(String name) ->
                 next(applications.stream().filter(it -> !it.name().equals(name)).toList());
             case ApplicationEvent.IssuersStored(List<JwtIssuer> stored) ->
-                new ApplicationRegistry(revision + 1, applications, fileDigest, stored);
+                new ApplicationRegistry(revision + 1, applications, stored);
             case ApplicationEvent.Renewed _ -> this;
         };
     }
@@ -67,6 +53,6 @@ public record ApplicationRegistry(
     }
 
     private ApplicationRegistry next(List<RegisteredApplication> changed) {
-        return new ApplicationRegistry(revision + 1, changed, fileDigest, issuers);
+        return new ApplicationRegistry(revision + 1, changed, issuers);
     }
 }

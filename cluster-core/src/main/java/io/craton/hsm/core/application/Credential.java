@@ -29,12 +29,6 @@ public sealed interface Credential {
     /** The members of a group on a node's machine. */
     record UnixGroup(String group) implements Credential {}
 
-    /** Every valid client certificate that belongs to no other application. */
-    record AnyCertificate() implements Credential {}
-
-    /** Root, the node's user and the members of its group, unless they belong to another application. */
-    record AnyLocalUser() implements Credential {}
-
     /**
      * A secret that the cluster has generated. Its {@linkplain #text text} has only the ID.
      *
@@ -98,8 +92,7 @@ public sealed interface Credential {
                     "a credential has at most " + MAX_CHARS + " characters and no control characters");
         }
         if (text.substring(text.indexOf(':') + 1).isBlank() || (text.endsWith(":*") && !(credential instanceof Jwt))) {
-            throw new IllegalArgumentException(
-                    "a credential needs a name; for a wildcard, use any-certificate or any-local-user");
+            throw new IllegalArgumentException("a credential needs a name, and * is no wildcard");
         }
         if (credential instanceof Enrolled(String fingerprint) && !fingerprint.matches("[0-9a-f]{64}")) {
             throw new IllegalArgumentException("a certificate is named by its SHA-256 digest, in 64 lower-case digits");
@@ -110,7 +103,7 @@ public sealed interface Credential {
     /** Reads a {@link #text} without checking its value. */
     static Credential decode(String text) {
         String value = text.substring(text.indexOf(':') + 1);
-        return switch (text.contains(":") ? text.substring(0, text.indexOf(':') + 1) : text) {
+        return switch (text.substring(0, text.indexOf(':') + 1)) {
             case "cn:" -> new CommonName(value);
             case "subject:" -> new Subject(value);
             case "certificate:" -> new Enrolled(value);
@@ -119,12 +112,9 @@ public sealed interface Credential {
             case "token:" -> new Generated(SecretKind.API_TOKEN, value, Octets.EMPTY, 0);
             case "access-key:" -> new Generated(SecretKind.ACCESS_KEY, value, Octets.EMPTY, 0);
             case "jwt:" -> Jwt.decode(value);
-            case "any-certificate" -> new AnyCertificate();
-            case "any-local-user" -> new AnyLocalUser();
             default ->
                 throw new IllegalArgumentException("a credential is cn:NAME, subject:SUBJECT, user:NAME, group:NAME,"
-                        + " certificate:SHA256, jwt:ISSUER,CLAIM=VALUE, token:ID, access-key:ID, any-certificate"
-                        + " or any-local-user");
+                        + " certificate:SHA256, jwt:ISSUER,CLAIM=VALUE, token:ID or access-key:ID");
         };
     }
 
@@ -146,8 +136,6 @@ public sealed interface Credential {
             case UnixGroup(String group) -> "group:" + group;
             case Generated it -> it.kind().prefix() + it.id();
             case Jwt jwt -> "jwt:" + jwt.issuer() + "," + jwt.join(",");
-            case AnyCertificate _ -> "any-certificate";
-            case AnyLocalUser _ -> "any-local-user";
         };
     }
 
@@ -161,17 +149,10 @@ public sealed interface Credential {
             case UnixGroup(String group) -> "Unix group " + group;
             case Generated it -> it.kind().noun() + " " + it.id();
             case Jwt jwt -> "JWT from " + jwt.issuer() + " with " + jwt.join(" and ");
-            case AnyCertificate _ -> "any other valid client certificate";
-            case AnyLocalUser _ -> "any other process of root, the node's user or the node's group";
         };
     }
 
-    /** Whether only the KMS listener accepts it. */
-    default boolean isOnlyForKms() {
-        return this instanceof Generated || this instanceof Jwt;
-    }
-
-    default boolean isWildcard() {
-        return this instanceof AnyCertificate || this instanceof AnyLocalUser;
+    default boolean isCertificate() {
+        return this instanceof CommonName || this instanceof Subject || this instanceof Enrolled;
     }
 }

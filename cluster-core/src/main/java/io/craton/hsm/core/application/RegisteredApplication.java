@@ -3,15 +3,18 @@ package io.craton.hsm.core.application;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
  * An entry of the {@link ApplicationRegistry}. Immutable.
  *
- * @param generation the revision that created it, or {@link #IMPORTED}. Tickets and sessions are bound to it, so that
- *     they do not pass to a later application of the same name
+ * @param generation the revision that created it. Tickets and sessions are bound to it, so that they do not pass to a
+ *     later application of the same name
+ * @param interfaces the only ones on which its credentials work
  * @param credentials empty if the application is revoked
- * @param blocked former credentials. Their holders are refused, so that they do not fall back to a wildcard
+ * @param blocked former credentials. Those of a revoked application do not fall back to a wider match, such as a group
  * @param unblockings how often credentials were unblocked. Sign-in tokens are bound to it, so that they do not return
  *     with a credential that is added again
  */
@@ -19,6 +22,7 @@ public record RegisteredApplication(
         String name,
         long generation,
         String description,
+        Set<ApplicationInterface> interfaces,
         List<Credential> credentials,
         List<Credential> blocked,
         AccessPolicy policy,
@@ -27,15 +31,13 @@ public record RegisteredApplication(
         Author changed,
         int unblockings,
         ClientProfile profile) {
-    /** The generation of entries from the configuration file. Their processes keep their sessions at the import. */
-    public static final long IMPORTED = 0;
-
     /** Who made a change, and when. */
     public record Author(String name, long atMillis) {}
 
     public RegisteredApplication {
+        interfaces = Set.copyOf(interfaces);
         credentials = List.copyOf(credentials);
-        // No wildcard admits a generated credential.
+        // Nothing else matches a generated credential.
         blocked = blocked.stream()
                 .filter(it -> !(it instanceof Credential.Generated))
                 .toList();
@@ -50,6 +52,7 @@ public record RegisteredApplication(
             String name,
             long generation,
             String description,
+            Set<ApplicationInterface> interfaces,
             List<Credential> credentials,
             List<Credential> blocked,
             AccessPolicy policy,
@@ -60,6 +63,7 @@ public record RegisteredApplication(
                 name,
                 generation,
                 description,
+                interfaces,
                 credentials,
                 blocked,
                 policy,
@@ -70,8 +74,20 @@ public record RegisteredApplication(
                 ClientProfile.NONE);
     }
 
-    public boolean isImported() {
-        return generation == IMPORTED;
+    /**
+     * Why one of its credentials does not work on an interface; empty if it does. Only PKCS#11 asks for a PIN, so a
+     * certificate that works there works nowhere else.
+     */
+    public Optional<String> whyNot(Credential credential, ApplicationInterface used) {
+        if (!interfaces.contains(used)) {
+            return Optional.of("the application " + name + " is not registered for the interface " + used.text());
+        }
+        if (credential.isCertificate()
+                && used != ApplicationInterface.PKCS11
+                && interfaces.contains(ApplicationInterface.PKCS11)) {
+            return Optional.of("the application " + name + " uses PKCS#11, so its certificates work only there");
+        }
+        return Optional.empty();
     }
 
     /** Including expired ones, which stay until the next one is created. */
@@ -84,11 +100,6 @@ public record RegisteredApplication(
         List<Credential.Generated> all = generated(kind);
         return !all.isEmpty()
                 && all.stream().allMatch(it -> it.isExpired(nowMillis + Credential.Generated.WARNING.toMillis()));
-    }
-
-    /** Whether it admits callers that no other application names. */
-    public boolean isWildcard() {
-        return credentials.stream().anyMatch(Credential::isWildcard);
     }
 
     /** Replaces the stored forms of its generated credentials, and changes nothing else. */
@@ -105,12 +116,39 @@ public record RegisteredApplication(
     RegisteredApplication withCredentials(List<Credential> admitted, List<Credential> refused) {
         int count = refused.containsAll(blocked) ? unblockings : unblockings + 1;
         return new RegisteredApplication(
-                name, generation, description, admitted, refused, policy, limits, revoked, changed, count, profile);
+                name,
+                generation,
+                description,
+                interfaces,
+                admitted,
+                refused,
+                policy,
+                limits,
+                revoked,
+                changed,
+                count,
+                profile);
     }
 
     RegisteredApplication withSettings(
-            String text, AccessPolicy access, ResourceLimits resources, ClientProfile product, Author author) {
+            String text,
+            Set<ApplicationInterface> named,
+            AccessPolicy access,
+            ResourceLimits resources,
+            ClientProfile product,
+            Author author) {
         return new RegisteredApplication(
-                name, generation, text, credentials, blocked, access, resources, revoked, author, unblockings, product);
+                name,
+                generation,
+                text,
+                named,
+                credentials,
+                blocked,
+                access,
+                resources,
+                revoked,
+                author,
+                unblockings,
+                product);
     }
 }

@@ -5,7 +5,6 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
@@ -57,11 +56,7 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
     // Tokens
 
     /** The tokens in the granted slots among {@code slots}, and the first empty one of these, ordered by slot. */
-    record ListTokens(SlotSet slots) implements HsmRequest<List<TokenView>> {
-        public ListTokens() {
-            this(SlotSet.ALL);
-        }
-    }
+    record ListTokens() implements HsmRequest<List<TokenView>> {}
 
     record GetToken(SlotId slot) implements HsmRequest<TokenView> {}
 

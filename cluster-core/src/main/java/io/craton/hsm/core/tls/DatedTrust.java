@@ -50,6 +50,9 @@ final class DatedTrust extends ExtendedTrust {
     @Override
     void check(X509Certificate[] chain, boolean isClient, ExtendedTrust.ChainCheck byAuthorities)
             throws CertificateException {
+        if (authorities.isEmpty()) {
+            throw new CertificateException("the certificate is not enrolled, and no CA is configured");
+        }
         byAuthorities.run(chain);
     }
 

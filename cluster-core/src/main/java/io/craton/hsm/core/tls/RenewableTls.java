@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -55,6 +56,7 @@ public final class RenewableTls {
             return Stream.concat(
                             Stream.of(files.authorities(), files.certificate(), files.privateKey()),
                             files.revocationLists().stream())
+                    .filter(Objects::nonNull)
                     .map(Version::of)
                     .toList();
         }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Date;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -76,11 +77,12 @@ public final class TlsMaterial {
             NodeProfile profile,
             UnaryOperator<X509ExtendedTrustManager> extend) {
         Instant now = clock.instant();
-        List<X509Certificate> authorities = PemFiles.certificates(files.authorities());
+        Path trusted = files.authorities();
+        List<X509Certificate> authorities = trusted == null ? List.of() : PemFiles.certificates(trusted);
         List<X509Certificate> chain = PemFiles.certificates(files.certificate());
         checkTimes(files.certificate(), chain, now);
         if (use == TlsUse.NODE) {
-            checkTimes(files.authorities(), authorities, now);
+            checkTimes(Objects.requireNonNull(trusted, "nodes need a CA"), authorities, now);
             checkIssuer(files, chain, authorities, now);
         }
         return new TlsMaterial(

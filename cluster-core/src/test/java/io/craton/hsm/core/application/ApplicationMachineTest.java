@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -30,16 +31,17 @@ import org.junit.jupiter.api.Test;
 class ApplicationMachineTest {
     private static final Author ANNE = new Author("certificate:anne", 1_700_000_000_000L);
 
-    private final List<ApplicationEvent> history =
-            new ArrayList<>(List.of(new ApplicationEvent.Imported(List.of(), Octets.ofHex("0a0b"))));
-    private ApplicationRegistry registry = ApplicationRegistry.BLANK.afterAll(history);
+    private static final Set<ApplicationInterface> PKCS11 = Set.of(ApplicationInterface.PKCS11);
+
+    private final List<ApplicationEvent> history = new ArrayList<>();
+    private ApplicationRegistry registry = ApplicationRegistry.BLANK;
 
     private static List<Credential> credentials(String... texts) {
         return Stream.of(texts).map(Credential::parse).toList();
     }
 
     private static Create create(String name, String... credentials) {
-        return new Create(name, Settings.of(credentials(credentials), List.of()));
+        return new Create(name, Settings.of(PKCS11, credentials(credentials)));
     }
 
     private static AddGrant grant(String name, String text) {
@@ -74,6 +76,18 @@ class ApplicationMachineTest {
         assertThat(web().policy().slots().numbers()).isEmpty();
         assertThat(web().changed()).isEqualTo(ANNE);
         assertRefused(create("web", "cn:other"), Reason.CONFLICT);
+    }
+
+    @Test
+    void interfacesAreReplacedAsAWholeAndNeverEmpty() {
+        accept(create("web", "cn:web"));
+        accept(new Change("web", Settings.of(credentials("cn:next"), List.of())));
+        assertThat(web().interfaces()).isEqualTo(PKCS11);
+
+        accept(new Change("web", Settings.of(Set.of(ApplicationInterface.VAULT), List.of())));
+        accept(grant("web", "slot=0 keys=all"));
+        assertThat(web().interfaces()).containsExactly(ApplicationInterface.VAULT);
+        assertRefused(new Change("web", Settings.of(Set.of(), List.of())), Reason.INVALID);
     }
 
     @Test
@@ -220,19 +234,26 @@ class ApplicationMachineTest {
     void refusesInvalidSettings() {
         assertRefused(create("../web", "cn:web"), Reason.INVALID);
         assertRefused(create("w".repeat(65), "cn:web"), Reason.INVALID);
-        assertRefused(create("web", "cn:web", "any-certificate"), Reason.INVALID);
+        assertRefused(new Create("web", Settings.of(credentials("cn:web"), List.of())), Reason.INVALID);
         accept(create("web", "cn:web"));
         assertRefused(
-                new Change("web", new Settings("a\nb", List.of(), List.of(), null, null, null, null, null, null)),
+                new Change("web", new Settings("a\nb", null, List.of(), List.of(), null, null, null, null, null, null)),
                 Reason.INVALID);
         assertRefused(
-                new Change("web", new Settings(null, List.of(), List.of(), null, null, 1, null, null, null)),
+                new Change("web", new Settings(null, null, List.of(), List.of(), null, null, 1, null, null, null)),
                 Reason.INVALID);
         assertRefused(
-                new Change("web", new Settings(null, List.of(), List.of(), null, null, null, -1, null, null)),
+                new Change("web", new Settings(null, null, List.of(), List.of(), null, null, null, -1, null, null)),
                 Reason.INVALID);
         for (String text : List.of(
-                "web", "cn:", "cn:*", "user:a\nb", "subject:web", "any-certificate:x", "cn:" + "a".repeat(510))) {
+                "web",
+                "cn:",
+                "cn:*",
+                "user:a\nb",
+                "subject:web",
+                "any-certificate",
+                "any-local-user",
+                "cn:" + "a".repeat(510))) {
             assertThatThrownBy(() -> Credential.parse(text), text).isInstanceOf(IllegalArgumentException.class);
         }
     }
@@ -248,9 +269,9 @@ class ApplicationMachineTest {
         List<RegisteredApplication> all = new ArrayList<>(registry.applications());
         while (all.size() < ApplicationMachine.MAX_APPLICATIONS - 1) {
             all.add(new RegisteredApplication(
-                    "a" + all.size(), 0, "", List.of(), List.of(), web().policy(), web().limits(), true, ANNE));
+                    "a" + all.size(), 0, "", PKCS11, List.of(), List.of(), web().policy(), web().limits(), true, ANNE));
         }
-        registry = new ApplicationRegistry(registry.revision(), all, registry.fileDigest());
+        registry = new ApplicationRegistry(registry.revision(), all, List.of());
         accept(create("last", "cn:last"));
         assertRefused(create("more", "cn:more"), Reason.FULL);
         accept(new Revoke("web"));
@@ -266,7 +287,8 @@ class ApplicationMachineTest {
                 .mapToObj(i -> new RegisteredApplication(
                         "a" + i,
                         0,
-                        "x".repeat(200),
+                        "x".repeat(190),
+                        PKCS11,
                         List.of(),
                         List.of(),
                         web().policy(),
@@ -274,8 +296,8 @@ class ApplicationMachineTest {
                         false,
                         nobody))
                 .toList();
-        registry = new ApplicationRegistry(1, all, registry.fileDigest());
-        assertThat(ApplicationMachine.fits(registry)).isTrue();
+        registry = new ApplicationRegistry(1, all, List.of());
+        assertThat(ApplicationCodec.encode(registry).length).isLessThanOrEqualTo(ApplicationMachine.MAX_REGISTRY_BYTES);
 
         var accepted = (Decision.Accepted) ApplicationMachine.decide(
                 registry, new ApplicationCommand.WithdrawSlot(new SlotId(1)), new Author("\u5c71".repeat(128), 0));
@@ -309,6 +331,7 @@ class ApplicationMachineTest {
                 "web",
                 new Settings(
                         "Shop",
+                        Set.of(ApplicationInterface.KMIP, ApplicationInterface.AWS_XKS),
                         credentials("cn:web", "subject:CN=w", "user:33", "group:www"),
                         List.of(),
                         1,
@@ -318,15 +341,15 @@ class ApplicationMachineTest {
                         5,
                         ClientProfile.MONGODB_DELEGATED)));
         accept(grant("web", "slot=0,2 label=tls-* allow=use,create"));
-        accept(create("anyone", "any-local-user"));
-        accept(create("old", "any-certificate"));
+
+        accept(create("old", "cn:old"));
         accept(setIssuer("ci", "craton"));
         ApplicationEvent issuers = history.getLast();
         accept(create("job", "jwt:ci,sub=repo:shop:*"));
         accept(addApiToken(1, 1));
         accept(new Revoke("old"));
         List<ApplicationEvent> events = List.of(
-                new ApplicationEvent.Imported(List.of(web()), Octets.ofHex("ff")),
+                new ApplicationEvent.Stored(web()),
                 history.getLast(),
                 issuers,
                 new ApplicationEvent.Deleted("old"),

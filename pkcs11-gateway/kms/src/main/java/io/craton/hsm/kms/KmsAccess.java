@@ -4,6 +4,7 @@ import io.craton.hsm.auth.application.ApplicationAuthenticator;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Proof;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.SignInToken;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmService;
@@ -45,24 +46,24 @@ public final class KmsAccess {
      *
      * @throws Refusal as {@link ApplicationAuthenticator#authenticate}
      */
-    public Authenticated authenticate(KmsRequest request, Optional<String> token) {
+    public Authenticated authenticate(ApplicationInterface used, KmsRequest request, Optional<String> token) {
         if (token.isEmpty() && request.certificates().isEmpty()) {
             throw new Refusal(ProblemKind.NOT_SIGNED_IN, "The request has neither a token nor a client certificate.");
         }
         Proof proof =
                 token.<Proof>map(Proof.Bearer::new).orElseGet(() -> new Proof.Certificate(request.certificates()));
-        return authenticate(request, proof);
+        return authenticate(used, request, proof);
     }
 
     /** @throws Refusal as {@link ApplicationAuthenticator#authenticate} */
-    public Authenticated authenticate(KmsRequest request, Proof proof) {
-        Supplier<Authenticated> check = () -> authenticator.authenticate(proof, request.address());
+    public Authenticated authenticate(ApplicationInterface used, KmsRequest request, Proof proof) {
+        Supplier<Authenticated> check = () -> authenticator.authenticate(proof, used, request.address());
         return KmsExchange.CURRENT.isBound() ? KmsExchange.CURRENT.get().authenticate(proof, check) : check.get();
     }
 
     /** @throws Refusal as {@link ApplicationAuthenticator#signIn} */
-    public SignInToken signIn(KmsRequest request, Proof proof) {
-        SignInToken issued = authenticator.signIn(proof, request.address());
+    public SignInToken signIn(ApplicationInterface used, KmsRequest request, Proof proof) {
+        SignInToken issued = authenticator.signIn(proof, used, request.address());
         if (KmsExchange.CURRENT.isBound()) {
             KmsExchange.CURRENT
                     .get()

@@ -1,5 +1,6 @@
 package io.craton.hsm.kms;
 
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.fault.Refusal;
 import java.util.Optional;
 
@@ -10,6 +11,9 @@ import java.util.Optional;
 public interface KmsAdapter {
     /** The name in metrics, such as {@code vault}. */
     String protocol();
+
+    /** The interface that an application must name to use this protocol. */
+    ApplicationInterface served();
 
     /** Whether the request belongs to this protocol. Its body has not been read yet. */
     boolean serves(KmsRequest request);

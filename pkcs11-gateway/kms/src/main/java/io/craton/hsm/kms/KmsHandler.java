@@ -56,7 +56,7 @@ final class KmsHandler extends Handler.Abstract {
         try (HttpExchange exchange = new HttpExchange(request, response, memory)) {
             KmsRequest head = exchange.head();
             KmsResponse answer = answer(exchange, head, adapter -> {
-                exchange.identifyWith(() -> access.authenticate(head, adapter.token(head)));
+                exchange.identifyWith(() -> access.authenticate(adapter.served(), head, adapter.token(head)));
                 Optional<Conversation> conversation = adapter.conversation(head);
                 return conversation.isPresent()
                         ? converse(exchange, conversation.get())

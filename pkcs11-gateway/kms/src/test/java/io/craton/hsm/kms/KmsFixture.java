@@ -12,6 +12,7 @@ import io.craton.hsm.auth.application.SigningKey;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Rates;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Outcome;
@@ -40,6 +41,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -96,7 +98,7 @@ public final class KmsFixture {
         };
         this.access = new KmsAccess(new Credentials(), recording, node.admin().time(), new KeyGrants(this::policies));
         node.reserveNamesOf(this::policies);
-        this.adapters = Protocols.all(access, NODE);
+        this.adapters = Protocols.of(EnumSet.allOf(ApplicationInterface.class), access, NODE);
         addUnattendedToken(0, TOKEN);
         application(
                 "owner",
@@ -232,6 +234,10 @@ public final class KmsFixture {
 
     /** Answers as the listener does, except that a defect is thrown. */
     public KmsResponse send(KmsRequest request) {
+        return send(adapters, request);
+    }
+
+    public static KmsResponse send(List<KmsAdapter> adapters, KmsRequest request) {
         KmsAdapter adapter =
                 adapters.stream().filter(it -> it.serves(request)).findFirst().orElseThrow();
         IndicatorMark mark = new IndicatorMark();
@@ -248,7 +254,7 @@ public final class KmsFixture {
 
     private final class Credentials implements ApplicationAuthenticator {
         @Override
-        public Authenticated authenticate(Proof proof, String address) {
+        public Authenticated authenticate(Proof proof, ApplicationInterface used, String address) {
             Authenticated application = applications.get(token(proof));
             if (application == null) {
                 throw new Refusal(ProblemKind.NOT_SIGNED_IN, "The credential is not valid.");
@@ -261,9 +267,11 @@ public final class KmsFixture {
         }
 
         @Override
-        public SignInToken signIn(Proof proof, String address) {
+        public SignInToken signIn(Proof proof, ApplicationInterface used, String address) {
             return new SignInToken(
-                    token(proof), authenticate(proof, address), Instant.now().plusSeconds(3_600));
+                    token(proof),
+                    authenticate(proof, used, address),
+                    Instant.now().plusSeconds(3_600));
         }
 
         private static String token(Proof proof) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.memory.MemoryBudget;
 import io.craton.hsm.core.tls.RawHttp2;
@@ -68,6 +69,11 @@ class KmsListenerTest {
         }
 
         @Override
+        public ApplicationInterface served() {
+            return ApplicationInterface.NATIVE;
+        }
+
+        @Override
         public boolean serves(KmsRequest request) {
             return request.path().startsWith("/echo");
         }
@@ -84,7 +90,8 @@ class KmsListenerTest {
             if (request.query().equals("long")) {
                 return KmsResponse.json(200, new byte[1 << 20]);
             }
-            request.header("token").ifPresent(token -> access.authenticate(request, Optional.of(token)));
+            request.header("token")
+                    .ifPresent(token -> access.authenticate(ApplicationInterface.NATIVE, request, Optional.of(token)));
             return KmsResponse.json(200, request.body().clone());
         }
 

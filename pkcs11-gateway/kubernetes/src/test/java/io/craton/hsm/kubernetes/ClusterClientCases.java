@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.core.FreePorts;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.outbound.SlowPeer;
@@ -50,6 +51,11 @@ abstract class ClusterClientCases {
         @Override
         public String protocol() {
             return "grpc";
+        }
+
+        @Override
+        public ApplicationInterface served() {
+            return ApplicationInterface.NATIVE;
         }
 
         @Override

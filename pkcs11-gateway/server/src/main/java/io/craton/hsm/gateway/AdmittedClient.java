@@ -4,6 +4,7 @@ import io.craton.hsm.auth.application.Admission;
 import io.craton.hsm.auth.application.AllowList;
 import io.craton.hsm.auth.application.ClientIdentity;
 import io.craton.hsm.auth.application.Quota;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.hsm.Principal;
 
 /** The admission of one connection, which follows the changes of the {@link AllowList}. Not thread-safe. */
@@ -41,7 +42,8 @@ final class AdmittedClient {
     }
 
     private static Principal.Application principalOf(Admission admission) {
-        return new Principal.Application(admission.peer().caller(), admission.policy());
+        return new Principal.Application(
+                admission.peer().caller(), admission.application().policy());
     }
 
     /** Whether {@code current} admits the client as the same application. Cheap unless the list has changed. */
@@ -49,14 +51,15 @@ final class AdmittedClient {
         if (current == list) {
             return true;
         }
-        if (!(current.admit(identity) instanceof Admission next && next.continues(admission.peer()))) {
+        if (!(current.admit(identity, ApplicationInterface.PKCS11) instanceof Admission next
+                && next.continues(admission.peer()))) {
             return false;
         }
         list = current;
         if (!next.equals(admission)) {
             admission = next;
             principal = principalOf(next);
-            quota.limitTo(next.limits());
+            quota.limitTo(next.application().limits());
         }
         return true;
     }

@@ -9,7 +9,6 @@ import java.nio.channels.ByteChannel;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** A connected client that has not been identified yet. */
 sealed interface ClientConnection {
@@ -47,16 +46,11 @@ sealed interface ClientConnection {
     /** The client's identity and location, for the log. */
     String description() throws IOException;
 
-    /**
-     * A process on the node's machine, over the Unix socket.
-     *
-     * @param isOwnUser whether a process of a user could open the socket with mode 0660
-     */
-    record Local(SocketChannel channel, Predicate<LocalUser> isOwnUser) implements ClientConnection {
+    /** A process on the node's machine, over the Unix socket. */
+    record Local(SocketChannel channel) implements ClientConnection {
         @Override
         public ClientIdentity identity() throws IOException {
-            LocalUser user = LocalUser.of(channel);
-            return new ClientIdentity.Local(user, isOwnUser.test(user));
+            return new ClientIdentity.Local(LocalUser.of(channel));
         }
 
         @Override

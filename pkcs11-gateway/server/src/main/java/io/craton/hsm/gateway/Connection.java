@@ -4,6 +4,7 @@ import io.craton.hsm.auth.application.Admission;
 import io.craton.hsm.auth.application.AllowList;
 import io.craton.hsm.auth.application.ClientIdentity;
 import io.craton.hsm.auth.application.Quota;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.RetryMark;
@@ -11,7 +12,6 @@ import io.craton.hsm.core.hsm.StageClock;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.tls.TlsFailure;
 import io.craton.hsm.gateway.request.RequestContent;
-import io.craton.hsm.gateway.request.RequestDispatcher;
 import io.craton.hsm.gateway.request.WireResult;
 import io.craton.hsm.gateway.wire.Ckr;
 import io.craton.hsm.gateway.wire.Frames;
@@ -63,9 +63,6 @@ final class Connection implements Runnable {
 
     /** Set once the application is admitted. */
     private @Nullable AdmittedClient admitted;
-
-    /** Set after the handshake. */
-    private @Nullable RequestDispatcher dispatcher;
 
     /** The application's move count when it connected; see {@link Call#moves}. */
     private long moves;
@@ -176,8 +173,8 @@ final class Connection implements Runnable {
             return new HandshakeHandler.Result.Refusal(Ckr.DEVICE_ERROR, ReplyHeader.RETRY);
         }
         AllowList list = service.settings().admission().list();
-        return switch (list.admit(identity)) {
-            case AllowList.Rejection(Optional<String> name, String reason) -> {
+        return switch (list.admit(identity, ApplicationInterface.PKCS11)) {
+            case AllowList.Rejection(Optional<String> name, String reason, boolean _) -> {
                 service.settings().admission().refused(name.orElse(AllowList.UNKNOWN_APPLICATION));
                 service.refusals().log(client.description(), reason);
                 yield new HandshakeHandler.Result.Refusal(Ckr.ACTION_PROHIBITED);
@@ -194,7 +191,8 @@ final class Connection implements Runnable {
                 yield new HandshakeHandler.Result.Refusal(Ckr.TOKEN_RESOURCE_EXCEEDED, ReplyHeader.RETRY);
             }
             case Admission admission -> {
-                Optional<Quota> quota = service.quotas().connect(admission.peer(), admission.limits());
+                Optional<Quota> quota = service.quotas()
+                        .connect(admission.peer(), admission.application().limits());
                 if (quota.isEmpty()) {
                     service.refusals().log(client.description(), "its limit of connections is reached");
                     yield new HandshakeHandler.Result.Refusal(Ckr.TOKEN_RESOURCE_EXCEEDED, ReplyHeader.RETRY);
@@ -212,7 +210,6 @@ final class Connection implements Runnable {
             case HandshakeHandler.Result.Accepted(ApplicationId peer, var reply) -> {
                 application = peer;
                 log.admitted(admitted().principal().caller());
-                dispatcher = service.dispatcher(admitted().admission().issued());
                 long presence = service.applications()
                         .connected(
                                 peer, admitted().quota().owner(), admitted().identity(), () -> client.mayRun(process));
@@ -313,8 +310,7 @@ final class Connection implements Runnable {
 
     private WireResult answer(RequestHeader header, Request request) throws MalformedFrameException {
         ApplicationId peer = application;
-        RequestDispatcher answering = dispatcher;
-        if (peer == null || answering == null) {
+        if (peer == null) {
             throw new IllegalStateException("a request before the handshake");
         }
         if (request instanceof Request.Goodbye) {
@@ -343,8 +339,11 @@ final class Connection implements Runnable {
             call.receipts().accept();
         }
         return request instanceof Request.OpenSession
-                ? service.openSession(admitted().quota(), call.request(), () -> answering.answer(call, request))
-                : answering.answer(call, request);
+                ? service.openSession(
+                        admitted().quota(),
+                        call.request(),
+                        () -> service.dispatcher().answer(call, request))
+                : service.dispatcher().answer(call, request);
     }
 
     private AdmittedClient admitted() {

@@ -3,6 +3,7 @@ package io.craton.hsm.gateway;
 import io.craton.hsm.auth.application.Admission;
 import io.craton.hsm.auth.application.AdmissionControl;
 import io.craton.hsm.auth.application.AllowList;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.OpenConnections;
@@ -191,9 +192,8 @@ public final class GatewayServer implements AutoCloseable {
     }
 
     private void acceptLocal(SocketChannel client) {
-        boolean passedMode = !socket.isOpenToAllUsers();
-        ClientConnection local = new ClientConnection.Local(client, passedMode ? _ -> true : socket::isOwnUser);
-        Semaphore permits = passedMode || isListed(local) ? localPermits : unlistedPermits;
+        ClientConnection local = new ClientConnection.Local(client);
+        Semaphore permits = !socket.isOpenToAllUsers() || isListed(local) ? localPermits : unlistedPermits;
         if (permits.tryAcquire()) {
             serve(new Connection(local, service, new ConnectionPermit.Local(permits)));
         } else {
@@ -205,7 +205,8 @@ public final class GatewayServer implements AutoCloseable {
     /** Only selects the limit. The connection's own thread admits or refuses the client. */
     private boolean isListed(ClientConnection client) {
         try {
-            return settings.admission().list().admit(client.identity()) instanceof Admission;
+            return settings.admission().list().admit(client.identity(), ApplicationInterface.PKCS11)
+                    instanceof Admission;
         } catch (IOException e) {
             return false;
         }

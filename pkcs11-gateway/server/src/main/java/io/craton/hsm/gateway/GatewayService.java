@@ -4,10 +4,10 @@ import io.craton.hsm.auth.application.Admission;
 import io.craton.hsm.auth.application.AllowList;
 import io.craton.hsm.auth.application.Quota;
 import io.craton.hsm.auth.application.Quotas;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
-import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.gateway.request.RequestDispatcher;
 import io.craton.hsm.gateway.request.WireResult;
@@ -145,9 +145,8 @@ final class GatewayService {
         }
     }
 
-    /** A dispatcher for an application that sees these slots. */
-    RequestDispatcher dispatcher(SlotSet slots) {
-        return dispatcher.within(slots);
+    RequestDispatcher dispatcher() {
+        return dispatcher;
     }
 
     /** Whether the list of applications is recent enough to serve a client. Waits briefly if it is not. */
@@ -182,7 +181,8 @@ final class GatewayService {
     void enforce(AllowList list) {
         Set<ApplicationId> refused = new HashSet<>();
         applications.byHolder().forEach((holder, processes) -> {
-            if (!(list.admit(holder.identity()) instanceof Admission it && it.continues(holder.owner()))) {
+            if (!(list.admit(holder.identity(), ApplicationInterface.PKCS11) instanceof Admission it
+                    && it.continues(holder.owner()))) {
                 refused.addAll(processes);
             }
         });

@@ -3,10 +3,10 @@ package io.craton.hsm.gateway;
 import io.craton.hsm.auth.application.AdmissionControl;
 import io.craton.hsm.auth.application.AllowList;
 import io.craton.hsm.auth.application.ApplicationLimits;
+import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.gateway.wire.Wire;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -64,7 +64,7 @@ public record GatewaySettings(
                 Duration.ofSeconds(10),
                 Duration.ofMillis(500),
                 Optional.empty(),
-                AdmissionControl.fixed(new AllowList(List.of())),
+                AdmissionControl.fixed(new AllowList(ApplicationRegistry.BLANK)),
                 ApplicationLimits.DEFAULT,
                 false,
                 () -> false);

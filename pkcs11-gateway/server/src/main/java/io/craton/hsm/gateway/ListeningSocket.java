@@ -1,6 +1,5 @@
 package io.craton.hsm.gateway;
 
-import io.craton.hsm.auth.application.LocalUser;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.StandardProtocolFamily;
@@ -27,8 +26,6 @@ final class ListeningSocket implements Listener {
     private final ServerSocketChannel channel;
     private final Path path;
     private final @Nullable Object fileKey;
-    private final String owner;
-    private final String group;
 
     /** Set before the mode is changed, and never reset: connections of any user may wait in the queue. */
     private volatile boolean forAllUsers;
@@ -37,8 +34,6 @@ final class ListeningSocket implements Listener {
         this.channel = channel;
         this.path = path;
         this.fileKey = file.fileKey();
-        this.owner = file.owner().getName();
-        this.group = file.group().getName();
     }
 
     /** Opens the socket for its owner and group (mode 0660). */
@@ -71,11 +66,6 @@ final class ListeningSocket implements Listener {
 
     boolean isOpenToAllUsers() {
         return forAllUsers;
-    }
-
-    /** Whether mode 0660 would let this user connect. */
-    boolean isOwnUser(LocalUser user) {
-        return user.uid() == 0 || user.name().equals(owner) || user.isIn(group);
     }
 
     private static void removeStale(Path path) throws GatewayStartException {

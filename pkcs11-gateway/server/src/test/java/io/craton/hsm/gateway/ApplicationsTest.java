@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 class ApplicationsTest {
-    private static final Peer OWNER = new Peer.LocalUser(1000);
-    private static final ClientIdentity CLIENT = new ClientIdentity.Local(new LocalUser(1000, "alice", "users"), true);
+    private static final Peer OWNER = new Peer.Named("app-1000", "user 1000");
+    private static final ClientIdentity CLIENT = new ClientIdentity.Local(new LocalUser(1000, "alice", "users"));
     private static final long GRACE = 500_000_000L;
     private static final ApplicationId ONE = new ApplicationId(Octets.ofHex("01".repeat(16)));
     private static final ApplicationId TWO = new ApplicationId(Octets.ofHex("02".repeat(16)));
@@ -105,7 +105,7 @@ class ApplicationsTest {
             applications.connected(each, OWNER, CLIENT, () -> true);
             applications.disconnected(each, i);
         }
-        applications.connected(TWO, new Peer.LocalUser(1001), CLIENT, () -> true);
+        applications.connected(TWO, new Peer.Named("app-1001", "user 1001"), CLIENT, () -> true);
         applications.disconnected(TWO, 0);
 
         assertThat(applications.takeGone(2 * GRACE)).containsExactly(new ApplicationId(Octets.ofHex("0".repeat(32))));

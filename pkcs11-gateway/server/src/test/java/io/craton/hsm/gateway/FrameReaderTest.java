@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 class FrameReaderTest {
     private static FrameReader reader(byte[] stream) {
         FrameReader reader = readerOfStranger(stream);
-        reader.chargeTo(
-                new Quota(new Peer.LocalUser(1000), ApplicationLimits.DEFAULT, new MemoryBudget(() -> 1L << 30)));
+        reader.chargeTo(new Quota(
+                new Peer.Named("app-1000", "user 1000"), ApplicationLimits.DEFAULT, new MemoryBudget(() -> 1L << 30)));
         return reader;
     }
 

@@ -10,7 +10,8 @@ import ch.qos.logback.core.AppenderBase;
 import io.craton.hsm.auth.application.AdmissionControl;
 import io.craton.hsm.auth.application.AllowList;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.application.ApplicationRegistry;
+import io.craton.hsm.core.application.ApplicationCommand;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.gateway.GatewayClient.Identity;
 import io.craton.hsm.gateway.wire.Ckr;
@@ -36,15 +37,14 @@ import org.slf4j.LoggerFactory;
 /** A running gateway follows the changes of its list. */
 @Timeout(120)
 class GatewayAdmissionTest {
-    private static final String ME = "user:" + System.getProperty("user.name");
-    private static final Registered WEB = Registered.withLocalUsers().create("web", ME);
+    private static final Registered WEB = Registered.NOBODY.create("web", Registered.ME);
     private static final Registered GRANTED = WEB.grant("web", "slot=0 keys=all");
     private static final Request OPEN = new Request.OpenSession(0, false);
 
     private final AtomicBoolean needsNoConfirmation = new AtomicBoolean(true);
     private final List<String> refused = Collections.synchronizedList(new ArrayList<>());
     private final AdmissionControl admission =
-            new AdmissionControl(Registered.withLocalUsers().list(), needsNoConfirmation::get, () -> {}, refused::add);
+            new AdmissionControl(GRANTED.list(), needsNoConfirmation::get, () -> {}, refused::add);
     private RunningGateway gateway;
 
     @BeforeEach
@@ -72,7 +72,7 @@ class GatewayAdmissionTest {
 
     @Test
     void countsRefusedClientsOfNoApplicationUnderOneName() throws IOException {
-        admission.replace(new Registered(ApplicationRegistry.BLANK).list());
+        admission.replace(Registered.NOBODY.list());
 
         assertThat(handshake(Identity.NONE)).isEqualTo(Ckr.ACTION_PROHIBITED);
         assertThat(refused).containsExactly(AllowList.UNKNOWN_APPLICATION);
@@ -112,7 +112,6 @@ class GatewayAdmissionTest {
     @Test
     void aGrantAppliesToAnOpenConnection() throws IOException {
         admission.replace(WEB.list());
-        assertThat(Files.getPosixFilePermissions(gateway.socket)).contains(PosixFilePermission.OTHERS_WRITE);
         try (GatewayClient client = gateway.client()) {
             assertThat(client.code(OPEN)).isEqualTo(Ckr.SLOT_ID_INVALID);
             admission.replace(GRANTED.list());
@@ -142,23 +141,26 @@ class GatewayAdmissionTest {
         assertThat(List.of(handshake(away), handshake(Identity.NONE))).containsOnly(Ckr.ACTION_PROHIBITED);
         assertThat(refused).containsExactly("web", "web");
 
-        admission.replace(GRANTED.revoke("web").create("web", ME).list());
+        admission.replace(GRANTED.revoke("web").create("web", Registered.ME).list());
         assertThat(handshake(away)).isEqualTo(Ckr.SESSION_CLOSED);
         assertThat(handshake(Identity.NONE)).isEqualTo(Ckr.OK);
     }
 
     @Test
-    void aProcessOfTheWildcardKeepsItsSessionsUntilAnApplicationNamesItsUser() throws IOException {
+    void aProcessKeepsItsSessionsUntilItsApplicationLosesTheInterface() throws IOException {
         try (GatewayClient client = gateway.client()) {
             long session = client.get(OPEN, Reply.OpenSession.class).session();
-            admission.replace(Registered.withLocalUsers()
-                    .create("other", "user:nobody-of-this-name")
-                    .list());
+            admission.replace(
+                    GRANTED.create("other", "user:nobody-of-this-name").list());
+            assertThat(Files.getPosixFilePermissions(gateway.socket)).contains(PosixFilePermission.OTHERS_WRITE);
             assertThat(client.code(new Request.SessionInfo(session))).isEqualTo(Ckr.OK);
             assertThat(handshake(client.identity())).isEqualTo(Ckr.OK);
 
-            admission.replace(WEB.list());
+            admission.replace(GRANTED.after(new ApplicationCommand.Change(
+                            "web", ApplicationCommand.Settings.of(Set.of(ApplicationInterface.NATIVE), List.of())))
+                    .list());
             assertThat(client.isClosedByGateway()).isTrue();
+            assertThat(handshake(Identity.NONE)).isEqualTo(Ckr.ACTION_PROHIBITED);
         }
     }
 

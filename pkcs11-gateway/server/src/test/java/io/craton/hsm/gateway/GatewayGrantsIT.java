@@ -7,6 +7,8 @@ import io.craton.hsm.auth.application.AllowList;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Rates;
+import io.craton.hsm.core.application.ApplicationInterface;
+import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.ResourceLimits;
@@ -25,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -153,16 +156,20 @@ class GatewayGrantsIT {
     }
 
     private static AllowList list(AccessPolicy policy) {
-        return new AllowList(List.of(new RegisteredApplication(
-                "hostile",
+        return new AllowList(new ApplicationRegistry(
                 1,
-                "",
-                List.of(new Credential.UnixUser(System.getProperty("user.name"))),
-                List.of(),
-                policy,
-                ResourceLimits.DEFAULT,
-                false,
-                new RegisteredApplication.Author("test", 0))));
+                List.of(new RegisteredApplication(
+                        "hostile",
+                        1,
+                        "",
+                        Set.of(ApplicationInterface.PKCS11),
+                        List.of(new Credential.UnixUser(System.getProperty("user.name"))),
+                        List.of(),
+                        policy,
+                        ResourceLimits.DEFAULT,
+                        false,
+                        new RegisteredApplication.Author("test", 0))),
+                List.of()));
     }
 
     private Request generate(String label) {

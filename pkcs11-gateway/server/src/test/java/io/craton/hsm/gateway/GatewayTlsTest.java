@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.auth.application.AdmissionControl;
-import io.craton.hsm.auth.application.Application;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.tls.PemFiles;
@@ -41,7 +39,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.KeyManager;
@@ -63,9 +60,9 @@ class GatewayTlsTest {
     private static final String TLS_13 = "TLSv1.3";
     private static final Duration PATIENCE = Duration.ofMillis(300);
 
-    private static final Application WEB =
-            Registered.entry("web", Set.of(System.getProperty("user.name", "")), Set.of(), SlotSet.of(List.of(0)));
-    private static final Application MAIL = Registered.entry("mail", Set.of(), Set.of(), SlotSet.of(List.of(1)));
+    private static final Registered WEB = Registered.NOBODY.with("web", "0", "cn:web", Registered.ME);
+    private static final Registered MAIL = Registered.NOBODY.with("mail", "1", "cn:mail");
+    private static final Registered OTHER_USER = Registered.NOBODY.with("web", "all", "user:nobody-of-this-name");
 
     @TempDir
     private static Path folder;
@@ -81,13 +78,13 @@ class GatewayTlsTest {
         node = cluster.issue("n1");
     }
 
-    private static RunningGateway gateway(int connections, Duration greeting, Application... allowed)
+    private static RunningGateway gateway(int connections, Duration greeting, Registered allowed)
             throws IOException, GatewayStartException {
         return gateway(connections, greeting, List.of(), allowed);
     }
 
     private static RunningGateway gateway(
-            int connections, Duration greeting, List<Path> revocationLists, Application... allowed)
+            int connections, Duration greeting, List<Path> revocationLists, Registered allowed)
             throws IOException, GatewayStartException {
         NetworkSettings network = new NetworkSettings(
                 "127.0.0.1",
@@ -96,12 +93,11 @@ class GatewayTlsTest {
                         applications.certificate(), node.certificate(), node.privateKey(), revocationLists)),
                 connections);
         return RunningGateway.start(settings -> settings.withNetwork(Optional.of(network))
-                .withAdmission(AdmissionControl.fixed(
-                        Registered.withLocalUsers(allowed).list()))
+                .withAdmission(AdmissionControl.fixed(allowed.list()))
                 .withTimeouts(greeting, Duration.ofSeconds(5), Duration.ofMillis(200)));
     }
 
-    private static RunningGateway gateway(Application... allowed) throws IOException, GatewayStartException {
+    private static RunningGateway gateway(Registered allowed) throws IOException, GatewayStartException {
         return gateway(8, Duration.ofSeconds(20), allowed);
     }
 
@@ -180,7 +176,7 @@ class GatewayTlsTest {
 
     @Test
     void showsAnApplicationItsOwnSlotsOnly() throws IOException, GatewayStartException {
-        try (RunningGateway gateway = gateway(WEB, MAIL);
+        try (RunningGateway gateway = gateway(WEB.with("mail", "1", "cn:mail"));
                 GatewayClient web = connect(gateway, applications.issue("web")).enter(Identity.NONE);
                 GatewayClient mail =
                         connect(gateway, applications.issue("mail")).enter(Identity.NONE)) {
@@ -208,28 +204,9 @@ class GatewayTlsTest {
     }
 
     @Test
-    void acceptsAnyCertificateOfItsAuthorityIfConfigured() throws IOException, GatewayStartException {
-        Application any = Registered.entry(Application.ANY, Set.of(), Set.of(), SlotSet.ALL);
-        try (RunningGateway gateway = gateway(MAIL, any);
-                GatewayClient client =
-                        connect(gateway, applications.issue("web")).enter(Identity.NONE)) {
-            assertThat(client.get(new Request.SlotList(), Reply.SlotList.class).slots())
-                    .hasSize(2);
-        }
-    }
-
-    @Test
-    void showsOnlyTheSlotsThatACertificateWasIssuedFor() throws IOException, GatewayStartException {
-        Application any = Registered.entry(Application.ANY, Set.of(), Set.of(), SlotSet.ALL);
-        try (RunningGateway gateway = gateway(any, MAIL)) {
-            assertThat(slots(gateway, applications.issueIn("web", "slot-1", "sales")))
-                    .containsExactly(1L);
-            assertThat(slots(gateway, applications.issueIn("web", "slot-0", "slot-1")))
-                    .containsExactly(0L, 1L);
-            assertThat(slots(gateway, applications.issueIn("web", "slot-99"))).isEmpty();
-            assertThat(slots(gateway, applications.issueIn("mail", "slot-0")))
-                    .as("the configuration grants another slot")
-                    .isEmpty();
+    void onlyGrantsDecideWhichSlotsACertificateSees() throws IOException, GatewayStartException {
+        try (RunningGateway gateway = gateway(MAIL)) {
+            assertThat(slots(gateway, applications.issueIn("mail", "slot-0"))).containsExactly(1L);
         }
     }
 
@@ -295,8 +272,7 @@ class GatewayTlsTest {
 
     @Test
     void refusesLocalUsersWhoAreNotListed() throws IOException, GatewayStartException {
-        Application other = Registered.entry("web", Set.of("nobody-of-this-name"), Set.of(), SlotSet.ALL);
-        try (RunningGateway gateway = gateway(other);
+        try (RunningGateway gateway = gateway(OTHER_USER);
                 GatewayClient client = GatewayClient.connect(gateway.socket)) {
             assertThat(client.greet(Identity.NONE).header().code()).isEqualTo(Ckr.ACTION_PROHIBITED);
         }
@@ -305,7 +281,7 @@ class GatewayTlsTest {
     @Test
     void opensTheSocketToAllUsersOnlyIfTheListNamesLocalOnes() throws IOException, GatewayStartException {
         try (RunningGateway remoteOnly = gateway(MAIL);
-                RunningGateway local = gateway(WEB)) {
+                RunningGateway local = gateway(OTHER_USER)) {
             assertThat(Files.getPosixFilePermissions(remoteOnly.socket))
                     .isEqualTo(PosixFilePermissions.fromString("rw-rw----"));
             assertThat(Files.getPosixFilePermissions(local.socket))
@@ -315,9 +291,8 @@ class GatewayTlsTest {
 
     @Test
     void limitsTheConnectionsOfUnlistedUsersSeparately() throws IOException, GatewayStartException {
-        Application other = Registered.entry("web", Set.of("nobody-of-this-name"), Set.of(), SlotSet.ALL);
         List<GatewayClient> silent = new ArrayList<>();
-        try (RunningGateway gateway = gateway(other)) {
+        try (RunningGateway gateway = gateway(OTHER_USER)) {
             for (int i = 0; i <= GatewayServer.MAX_UNLISTED_CONNECTIONS; i++) {
                 silent.add(GatewayClient.connect(gateway.socket));
             }
@@ -360,7 +335,7 @@ class GatewayTlsTest {
     void refusesACertificateThatWasRevokedAndNoOther() throws IOException, GatewayStartException {
         TlsFiles revoked = applications.issue("mail");
         List<Path> lists = List.of(applications.revoke(revoked.certificate()));
-        try (RunningGateway gateway = gateway(8, Duration.ofSeconds(20), lists, WEB, MAIL);
+        try (RunningGateway gateway = gateway(8, Duration.ofSeconds(20), lists, WEB.with("mail", "1", "cn:mail"));
                 GatewayClient web = connect(gateway, applications.issue("web"))) {
             assertThat(web.greet(Identity.NONE).header().code()).isEqualTo(Ckr.OK);
             assertThatThrownBy(() -> {
@@ -431,11 +406,8 @@ class GatewayTlsTest {
     void trustsItsOwnClockForCertificatesOnlyWhileItHasNoMajority(int checks)
             throws IOException, GatewayStartException {
         AtomicInteger checksWithoutMajority = new AtomicInteger(Integer.MAX_VALUE);
-        AdmissionControl admission = new AdmissionControl(
-                Registered.withLocalUsers(WEB).list(),
-                () -> checksWithoutMajority.getAndDecrement() > 0,
-                () -> {},
-                _ -> {});
+        AdmissionControl admission =
+                new AdmissionControl(WEB.list(), () -> checksWithoutMajority.getAndDecrement() > 0, () -> {}, _ -> {});
         NetworkSettings network = new NetworkSettings("127.0.0.1", 0, TestAuthority.foreign(node), 8);
         TlsFiles web = cluster.issue("web");
         TimeOfDay.CLOCK.follow(new UnknownTime());

@@ -2,19 +2,15 @@ package io.craton.hsm.gateway;
 
 import io.craton.hsm.auth.application.AdmissionControl;
 import io.craton.hsm.auth.application.AllowList;
-import io.craton.hsm.auth.application.Application;
 import io.craton.hsm.core.access.Grant;
-import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.ApplicationCommand.Settings;
-import io.craton.hsm.core.application.ApplicationEvent;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.ApplicationMachine;
 import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication.Author;
-import io.craton.hsm.core.id.SlotSet;
 import java.nio.file.Path;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -23,34 +19,30 @@ import java.util.stream.Stream;
 public record Registered(ApplicationRegistry registry) {
     private static final Author AUTHOR = new Author("anne", 1);
 
-    public static Registered imported(Application... configured) {
-        return new Registered(ApplicationRegistry.BLANK.after(new ApplicationEvent.Imported(
-                Application.imported(List.of(configured), AUTHOR), ApplicationRegistry.BLANK.fileDigest())));
+    public static final Registered NOBODY = new Registered(ApplicationRegistry.BLANK);
+
+    /** The credential of this process on a Unix socket. */
+    public static final String ME = "user:" + System.getProperty("user.name");
+
+    /** Adds an application with all rights in these slots. */
+    public Registered with(String name, String slots, String... credentials) {
+        return create(name, credentials)
+                .grant(name, "slot=" + slots + " keys=all allow=use,export,create,destroy,lifecycle,so");
     }
 
-    /** An entry of the configuration file with all rights. */
-    public static Application entry(String name, Set<String> users, Set<String> groups, SlotSet slots) {
-        return new Application(name, users, groups, slots, EnumSet.allOf(Right.class));
-    }
-
-    /** These entries, and one for any local user unless they name users or groups. */
-    public static Registered withLocalUsers(Application... configured) {
-        boolean namesNone = Stream.of(configured)
-                .allMatch(it -> it.users().isEmpty() && it.groups().isEmpty());
-        Application local = entry(Application.ANY_LOCAL_USER, Set.of(), Set.of(), SlotSet.ALL);
-        return imported(Stream.concat(Stream.of(configured), Stream.of(local).filter(_ -> namesNone))
-                .toArray(Application[]::new));
-    }
-
-    /** The settings of a gateway on which local users may do everything. */
+    /** The settings of a gateway on which this user may do everything. */
     public static GatewaySettings openGateway(Path socket) {
         return GatewaySettings.of(socket, "n1")
-                .withAdmission(AdmissionControl.fixed(withLocalUsers().list()));
+                .withAdmission(
+                        AdmissionControl.fixed(NOBODY.with("local", "all", ME).list()));
     }
 
     public Registered create(String name, String... credentials) {
         return after(new ApplicationCommand.Create(
-                name, Settings.of(Stream.of(credentials).map(Credential::parse).toList(), List.of())));
+                name,
+                Settings.of(
+                        Set.of(ApplicationInterface.PKCS11),
+                        Stream.of(credentials).map(Credential::parse).toList())));
     }
 
     public Registered remove(String name, String credential) {
@@ -72,6 +64,6 @@ public record Registered(ApplicationRegistry registry) {
     }
 
     public AllowList list() {
-        return new AllowList(registry.applications());
+        return new AllowList(registry);
     }
 }

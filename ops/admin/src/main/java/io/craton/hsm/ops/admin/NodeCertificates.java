@@ -61,7 +61,10 @@ public record NodeCertificates(RenewableTls node, Optional<RenewableTls> admin, 
         return RenewableTls.open(
                 TlsUse.GATEWAY,
                 new TlsFiles(
-                        network.authorities(), network.certificate(), network.privateKey(), network.revocationLists()),
+                        network.authorities().orElse(null),
+                        network.certificate(),
+                        network.privateKey(),
+                        network.revocationLists()),
                 REPORT);
     }
 

@@ -64,7 +64,8 @@ final class ExpiryCheck {
             lists.addAll(admin.operators().revocationLists());
         });
         configuration.gateway().network().ifPresent(network -> {
-            files.addAll(List.of(network.certificate(), network.authorities()));
+            files.add(network.certificate());
+            network.authorities().ifPresent(files::add);
             lists.addAll(network.revocationLists());
         });
         files.addAll(lists);

@@ -9,6 +9,7 @@ import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.actors.view.TokenDetails;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.ResourceLimits;
@@ -37,6 +38,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -106,6 +108,7 @@ class ChecksTest {
                 name,
                 1,
                 "",
+                Set.of(ApplicationInterface.VAULT),
                 credentials,
                 List.of(),
                 AccessPolicy.NONE,

@@ -154,8 +154,6 @@ public final class Recorder {
 
     private static Optional<Act> initialize(Peer peer) {
         return switch (peer) {
-            case Peer.LocalUser(int uid, long _, String _) ->
-                Optional.of(Act.of("Initialize", Act.detail("user", uid)));
             case Peer.Named(String name, String origin, long _) ->
                 Optional.of(Act.of("Initialize", Act.detail("name", name), Act.detail("from", origin)));
             case Peer.Operator _ -> Optional.empty();

@@ -195,7 +195,7 @@ class AuditedHsmTest {
                     Map.of(AttributeType.VALUE, pins.getLast()));
         }
         Map<Class<?>, Object> arguments = Map.ofEntries(
-                Map.entry(Peer.class, new Peer.LocalUser(33)),
+                Map.entry(Peer.class, new Peer.Named("app-33", "user 33")),
                 Map.entry(SlotId.class, new SlotId(3)),
                 Map.entry(SessionHandle.class, SESSION),
                 Map.entry(ObjectHandle.class, object),

@@ -18,11 +18,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code apply} and {@code application onboard}, as a security officer of a cluster whose node n3 is down. */
 class ApplicationSetupTest {
     private static final String WEB = """
-        "name": "web", "description": "", "profile": "none", "state": "active", "limits": {}, "grants": [],
-        "credentials": [{"text": "cn:web"}], "blockedCredentials": [],
+                "name": "web", "description": "", "profile": "none", "state": "active", "limits": {}, "grants": [],
+                "credentials": [{"text": "cn:web"}], "blockedCredentials": [], "interfaces": ["pkcs11"],
         "keys": {"found": [], "complete": true, "unmatchedGrants": ["slot=0 label=tsl allow=sign"]},
-        "settings": {"hints": [], "silentNodes": ["n3"],
-          "interfaces": [{"name": "pkcs11", "text": "ca.pem client.pem client.key"}]}
+                "settings": {"hints": [], "silentNodes": ["n3"],
+                  "interfaces": [{"name": "pkcs11", "text": "ca.pem client.pem client.key"}]}
         """;
 
     /** Has the fields of all responses. */
@@ -33,7 +33,8 @@ class ApplicationSetupTest {
         """;
 
     private static final String LIMITED_GRANT =
-            "applications: {web: {signatures-per-second: 5, grants: [{token: shop, key: tls, allow: [sign]}]}}";
+            "applications: {web: {interfaces: [pkcs11], signatures-per-second: 5, grants: [{token: shop, key: tls,"
+                    + " allow: [sign]}]}}";
 
     private final List<String> changes = new CopyOnWriteArrayList<>();
 

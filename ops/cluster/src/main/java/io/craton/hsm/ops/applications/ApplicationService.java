@@ -12,7 +12,6 @@ import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.auth.application.AccessKeys;
 import io.craton.hsm.auth.application.AdmissionControl;
 import io.craton.hsm.auth.application.ApiTokens;
-import io.craton.hsm.auth.application.Application;
 import io.craton.hsm.auth.application.ApplicationAuthenticator;
 import io.craton.hsm.auth.application.IssuedSecret;
 import io.craton.hsm.auth.application.RegistryAuthenticator;
@@ -53,6 +52,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.net.ssl.X509TrustManager;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads and changes the registry of applications, and keeps this node's gateway in step with it. Thread-safe. */
@@ -75,6 +75,8 @@ public final class ApplicationService implements AutoCloseable {
 
     /** How long a node that has missed a change may still use keys for applications. */
     public static final Duration VALIDITY = AdmissionControl.VALIDITY;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ApplicationService.class);
 
     /** Longer than an election, and shorter than the validity of what is read. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -104,7 +106,6 @@ public final class ApplicationService implements AutoCloseable {
     }
 
     private final AgreedState<ApplicationRegistry, ApplicationEvent> state;
-    private final RegistrySource source;
     private final RegistryFollower follower;
     private final RevisionActor revisions;
     private final Runnable unsubscribe;
@@ -115,7 +116,6 @@ public final class ApplicationService implements AutoCloseable {
     /**
      * Starts following the registry. The caller still owns the arguments.
      *
-     * @param configured the entries of the configuration file
      * @param subscribe registers a listener for the changes that the local replica of meta applies, and returns the
      *     action that removes it
      * @param refused counts a refused connection of a revoked application
@@ -125,7 +125,6 @@ public final class ApplicationService implements AutoCloseable {
             Consensus consensus,
             AgreedStates agreed,
             ClusterKey key,
-            List<Application> configured,
             Function<Runnable, Runnable> subscribe,
             Consumer<String> refused,
             Clock clock) {
@@ -134,13 +133,21 @@ public final class ApplicationService implements AutoCloseable {
         Sealer sealer = key.sealer(Purpose.ACCESS_KEY);
         this.accessKeys = new AccessKeys(sealer::seal, sealer::open);
         this.clock = clock;
-        RegistrySource registry = new RegistrySource(state, configured, consensus.self(), clock);
-        this.source = registry;
         this.follower = new RegistryFollower(
-                () -> registry.read(TIMEOUT), registry.local(consensus), () -> isWithoutMajority(consensus), refused);
+                () -> state.refresh(TIMEOUT), inReplica(consensus), () -> isWithoutMajority(consensus), refused);
         this.revisions = new RevisionActor(system, KIND.name(), follower::reached);
         this.unsubscribe = subscribe.apply(state.onlyOwnChanges(follower::mayHaveChanged));
         follower.start();
+    }
+
+    /** It may be outdated. If it cannot be read, nobody is admitted. */
+    private static ApplicationRegistry inReplica(Consensus consensus) {
+        try {
+            return KIND.inReplica(consensus);
+        } catch (RuntimeException e) {
+            LOG.debug("cannot read the applications from the local replica: {}", e.toString());
+            return ApplicationRegistry.BLANK;
+        }
     }
 
     /** Without a majority in any token group, all key leases have ended, and only public data can be served. */
@@ -193,18 +200,18 @@ public final class ApplicationService implements AutoCloseable {
                 clients,
                 (address, reason) -> trail.refusedAnonymous(
                         address, Act.of("AuthenticateApplication"), "INVALID_CREDENTIAL", reason, ""),
-                LoggerFactory.getLogger(ApplicationService.class)::warn,
+                LOG::warn,
                 TimeOfDay.CLOCK);
     }
 
-    /** The registry that is in effect on this node. Before the import, it has the entries of the file. Does not block. */
+    /** The registry that is in effect on this node. Does not block. */
     public ApplicationRegistry current() {
         return follower.current();
     }
 
     /** Like {@link #current}, with every change that was acknowledged before this call. */
     public ApplicationRegistry read() throws UnavailableException {
-        return source.read(TIMEOUT);
+        return state.refresh(TIMEOUT);
     }
 
     /** The applications that may use or export a key with these attributes, if they know the PIN. Does not block. */
@@ -223,16 +230,7 @@ public final class ApplicationService implements AutoCloseable {
 
     /** What {@link #change} would decide. Changes nothing. */
     public static Decision check(ApplicationRegistry registry, ApplicationCommand command) {
-        return decide(registry, command, new Author("", TimeOfDay.CLOCK.millis()));
-    }
-
-    private static Decision decide(ApplicationRegistry registry, ApplicationCommand command, Author author) {
-        return registry.isImported()
-                ? ApplicationMachine.decide(registry, command, author)
-                : new Decision.Refused(
-                        ApplicationMachine.Reason.CONFLICT,
-                        "Applications are still read from the configuration file, because gateway.applications is too"
-                                + " large to be imported. Shorten it and restart this node.");
+        return ApplicationMachine.decide(registry, command, new Author("", TimeOfDay.CLOCK.millis()));
     }
 
     /** Commits a change, and waits until every node has put it into effect or has had the time to. */
@@ -244,11 +242,8 @@ public final class ApplicationService implements AutoCloseable {
     public Result change(ApplicationCommand command, String operator, Predicate<ApplicationRegistry> isAllowed)
             throws UnavailableException {
         Author author = new Author(operator, clock.millis());
-        ApplicationRegistry known = current().isImported() ? current() : read();
-        Result result = known.isImported()
-                ? state.change(
-                        TIMEOUT, registry -> isAllowed.test(registry) ? decided(registry, command, author) : OVERTAKEN)
-                : decided(known, command, author).answer();
+        Result result = state.change(
+                TIMEOUT, registry -> isAllowed.test(registry) ? decided(registry, command, author) : OVERTAKEN);
         return result instanceof Result.Changed(ApplicationRegistry registry, List<String> _)
                 ? new Result.Changed(registry, revisions.unconfirmed(registry.revision(), CONFIRMATION_TIMEOUT))
                 : result;
@@ -256,7 +251,7 @@ public final class ApplicationService implements AutoCloseable {
 
     private static Change<ApplicationEvent, Result> decided(
             ApplicationRegistry registry, ApplicationCommand command, Author author) {
-        return switch (decide(registry, command, author)) {
+        return switch (ApplicationMachine.decide(registry, command, author)) {
             case Decision.Accepted(List<ApplicationEvent> events) ->
                 new Change<>(events, new Result.Changed(registry.afterAll(events), List.of()));
             case Decision.Refused refused -> new Change<>(List.of(), new Result.Refused(refused));

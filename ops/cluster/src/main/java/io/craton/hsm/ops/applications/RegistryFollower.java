@@ -53,10 +53,7 @@ final class RegistryFollower implements AutoCloseable {
         this.source = source;
         this.current = unconfirmed;
         this.admission = new AdmissionControl(
-                new AllowList(unconfirmed.applications(), unconfirmed.issuers()),
-                isWithoutMajority,
-                () -> LockSupport.unpark(thread),
-                refused);
+                new AllowList(unconfirmed), isWithoutMajority, () -> LockSupport.unpark(thread), refused);
     }
 
     void start() {
@@ -113,7 +110,7 @@ final class RegistryFollower implements AutoCloseable {
         try {
             ApplicationRegistry registry = source.read();
             if (!registry.equals(current)) {
-                admission.replace(new AllowList(registry.applications(), registry.issuers()));
+                admission.replace(new AllowList(registry));
             }
             admission.confirm(beganNanos);
             publish(registry);

@@ -1,27 +1,19 @@
 package io.craton.hsm.ops.config;
 
 import io.craton.hsm.actors.message.MinorityPolicy;
-import io.craton.hsm.auth.application.Application;
 import io.craton.hsm.auth.application.ApplicationLimits;
-import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.ops.config.NodeConfiguration.Gateway;
 import io.craton.hsm.ops.config.NodeConfiguration.Network;
 import io.craton.hsm.ops.config.NodeConfiguration.Tls;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Reads the {@code gateway} section. */
 final class GatewaySection {
     static final int MAX_CONNECTIONS = 65_536;
-    static final int MAX_APPLICATIONS = 1_024;
 
     /** The session limit of all slots together. */
     private static final int MAX_SESSIONS = SlotId.MAX_SLOTS * TokenLimits.MAX_SESSIONS;
@@ -33,7 +25,6 @@ final class GatewaySection {
 
     private static final int DEFAULT_CONNECTIONS = 256;
     private static final String VERIFY_ONLY = "verify-only";
-    private static final String ALL = "all";
     private static final String HOST = "a host name or an address";
 
     /** The maximum length of a DNS name. */
@@ -41,11 +32,8 @@ final class GatewaySection {
 
     private GatewaySection() {}
 
-    /**
-     * @param slots the number of slots
-     * @param node the host that other nodes use to reach this node
-     */
-    static Gateway read(Section section, Tls tls, int slots, String node) {
+    /** @param node the host that other nodes use to reach this node */
+    static Gateway read(Section section, Tls tls, String node) {
         Gateway gateway = new Gateway(
                 NodeConfigurationReader.checked(section, "socket", section.path("socket"), FileChecks::socket),
                 section.integer("max-connections", 1, MAX_CONNECTIONS, DEFAULT_CONNECTIONS),
@@ -54,7 +42,6 @@ final class GatewaySection {
                         ? MinorityPolicy.VERIFY_ONLY
                         : MinorityPolicy.REFUSE,
                 section.has("tls") ? Optional.of(network(section.section("tls"), tls, node)) : Optional.empty(),
-                section.has("applications") ? applications(section, slots) : List.of(),
                 section.has("per-application")
                         ? limits(section.section("per-application"))
                         : ApplicationLimits.DEFAULT);
@@ -63,9 +50,14 @@ final class GatewaySection {
     }
 
     private static Network network(Section section, Tls tls, String node) {
-        Path authorities = NodeConfigurationReader.checked(
-                section, "authorities", section.path("authorities"), FileChecks::certificate);
-        if (!tls.ca().toString().isEmpty() && authorities.equals(tls.ca())) {
+        Optional<Path> authorities = section.has("authorities")
+                ? Optional.of(NodeConfigurationReader.checked(
+                        section, "authorities", section.path("authorities"), FileChecks::certificate))
+                : Optional.empty();
+        if (authorities.isEmpty() && section.has("revocation-lists")) {
+            section.refuse("revocation-lists", "only CAs have revocation lists; set authorities too");
+        }
+        if (!tls.ca().toString().isEmpty() && authorities.equals(Optional.of(tls.ca()))) {
             section.refuse(
                     "authorities", "the cluster CA issues node certificates; use a different CA for applications");
         }
@@ -104,58 +96,5 @@ final class GatewaySection {
         }
         return "tls://" + (advertisedHost.contains(":") ? "[" + advertisedHost + "]" : advertisedHost) + ":"
                 + section.integer("advertised-port", 1, 65_535, port);
-    }
-
-    private static List<Application> applications(Section section, int slots) {
-        List<Application> applications = new ArrayList<>();
-        Set<String> names = new HashSet<>();
-        List<Section> entries = section.sections("applications");
-        if (entries.size() > MAX_APPLICATIONS) {
-            section.refuse("applications", "expected at most " + MAX_APPLICATIONS + ", found " + entries.size());
-        }
-        for (Section entry : entries) {
-            String name = entry.string("name", "the common name of a certificate");
-            Set<String> users = names(entry, "users");
-            Set<String> groups = names(entry, "groups");
-            SlotSet visibleSlots = slots(entry, slots);
-            Set<Right> rights = entry.has("allow") ? rights(entry) : Application.DEFAULT_RIGHTS;
-            entry.refuseUnknownKeys();
-            if (!name.isEmpty() && !names.add(name)) {
-                entry.refuse("name", "the application is listed twice");
-            } else if (Application.isWildcard(name) && !(users.isEmpty() && groups.isEmpty())) {
-                entry.refuse("name", "users and groups require a named application, not the wildcard");
-            } else if (!name.isEmpty()) {
-                applications.add(new Application(name, users, groups, visibleSlots, rights));
-            }
-        }
-        return applications;
-    }
-
-    private static Set<Right> rights(Section section) {
-        Set<Right> rights = EnumSet.noneOf(Right.class);
-        for (String word : section.strings("allow", "a list of operations")) {
-            try {
-                rights.addAll(Right.parse(word));
-            } catch (IllegalArgumentException e) {
-                section.refuse("allow", String.valueOf(e.getMessage()));
-            }
-        }
-        return rights;
-    }
-
-    private static Set<String> names(Section section, String key) {
-        return section.has(key) ? Set.copyOf(new HashSet<>(section.strings(key, "a list of names"))) : Set.of();
-    }
-
-    private static SlotSet slots(Section section, int slots) {
-        if (section.isList("slots")) {
-            return SlotSet.of(section.integers("slots", 0, Math.max(0, slots - 1)));
-        }
-        String expected = "all, or a list of slots";
-        String word = section.string("slots", expected);
-        if (!word.isEmpty() && !word.equals(ALL)) {
-            section.refuse("slots", "expected " + expected);
-        }
-        return SlotSet.ALL;
     }
 }

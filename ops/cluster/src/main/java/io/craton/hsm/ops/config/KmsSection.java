@@ -1,15 +1,22 @@
 package io.craton.hsm.ops.config;
 
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.ops.config.NodeConfiguration.Gateway;
 import io.craton.hsm.ops.config.NodeConfiguration.Kmip;
 import io.craton.hsm.ops.config.NodeConfiguration.Kms;
 import io.craton.hsm.ops.config.NodeConfiguration.Network;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads the {@code kms} and {@code kmip} sections. */
 final class KmsSection {
     private static final int KMIP_PORT = 5696;
+
+    /** PKCS#11 and KMIP have sections of their own. */
+    private static final Set<ApplicationInterface> INTERFACES =
+            EnumSet.complementOf(EnumSet.of(ApplicationInterface.PKCS11, ApplicationInterface.KMIP));
 
     private KmsSection() {}
 
@@ -21,8 +28,20 @@ final class KmsSection {
         if (gateway.network().isEmpty()) {
             section.refuse("port", "the KMS listener uses the certificates of gateway.tls; add that section");
         }
+        Set<ApplicationInterface> interfaces = section.has("interfaces") ? interfaces(section) : INTERFACES;
         section.refuseUnknownKeys();
-        return Optional.of(new Kms(host, port));
+        return Optional.of(new Kms(host, port, interfaces));
+    }
+
+    private static Set<ApplicationInterface> interfaces(Section section) {
+        List<String> known = ApplicationInterface.texts(INTERFACES);
+        String expected = "a list of " + String.join(", ", known);
+        List<String> named = section.strings("interfaces", expected);
+        if (!known.containsAll(named)) {
+            section.refuse("interfaces", "expected " + expected);
+            return Set.of();
+        }
+        return ApplicationInterface.parseAll(named);
     }
 
     static Kmip readKmip(Section section, Optional<Kms> kms) {

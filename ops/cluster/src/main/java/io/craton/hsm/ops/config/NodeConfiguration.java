@@ -3,12 +3,12 @@ package io.craton.hsm.ops.config;
 import io.craton.hsm.actors.message.MinorityPolicy;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.SecondFactorPolicy;
-import io.craton.hsm.auth.application.Application;
 import io.craton.hsm.auth.application.ApplicationLimits;
 import io.craton.hsm.auth.ldap.LdapSettings;
 import io.craton.hsm.auth.oidc.OidcSettings;
 import io.craton.hsm.auth.settings.ApprovalRules;
 import io.craton.hsm.auth.state.SessionTerms;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
 import io.craton.hsm.core.secret.PasswordVerifier;
 import io.craton.hsm.crypto.ApprovedProcess;
@@ -162,7 +162,6 @@ public record NodeConfiguration(
      *
      * @param minority which requests are served while the node cannot reach a majority
      * @param network the TLS listener for remote clients; empty if disabled
-     * @param applications the allowed applications; see {@link io.craton.hsm.auth.application.AllowList}
      * @param limits the limits per application
      */
     public record Gateway(
@@ -170,17 +169,13 @@ public record NodeConfiguration(
             int maxConnections,
             MinorityPolicy minority,
             Optional<Network> network,
-            List<Application> applications,
-            ApplicationLimits limits) {
-        public Gateway {
-            applications = List.copyOf(applications);
-        }
-    }
+            ApplicationLimits limits) {}
 
     /**
      * The TLS listener for remote applications.
      *
-     * @param authorities PEM file of the CAs that issue application certificates; must differ from the cluster CA
+     * @param authorities PEM file of the CAs that issue application certificates; must differ from the cluster CA. If
+     *     empty, only enrolled certificates are accepted
      * @param revocationLists DER files, one for each root and intermediate CA; if empty, revocation is not checked
      * @param advertised the address announced to applications, as {@code tls://host:port}
      * @param certificate the listener's server certificate
@@ -189,7 +184,7 @@ public record NodeConfiguration(
             String host,
             int port,
             String advertised,
-            Path authorities,
+            Optional<Path> authorities,
             List<Path> revocationLists,
             Path certificate,
             Path privateKey,
@@ -199,8 +194,16 @@ public record NodeConfiguration(
         }
     }
 
-    /** The KMS listener. It shares the certificate and the applications' CAs of the gateway's {@link Network}. */
-    public record Kms(String host, int port) {}
+    /**
+     * The KMS listener. It shares the certificate and the CAs of the gateway's {@link Network}.
+     *
+     * @param interfaces those that it serves, apart from {@link Kmip}
+     */
+    public record Kms(String host, int port, Set<ApplicationInterface> interfaces) {
+        public Kms {
+            interfaces = Set.copyOf(interfaces);
+        }
+    }
 
     /** The second port of the KMS listener. */
     public record Kmip(String host, int port, boolean allowsTls12) {}

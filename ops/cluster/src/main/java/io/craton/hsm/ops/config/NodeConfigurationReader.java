@@ -68,7 +68,7 @@ final class NodeConfigurationReader {
         Tls tls = tls(root.section("tls"));
         Optional<Admin> admin = root.has("admin") ? AdminSection.read(root.section("admin"), tls) : Optional.empty();
         SignIn signIn = SignInSection.read(root.optionalSection("sign-in"));
-        Gateway gateway = GatewaySection.read(root.section("gateway"), tls, cluster.slots(), host(cluster, self));
+        Gateway gateway = GatewaySection.read(root.section("gateway"), tls, host(cluster, self));
         Optional<NodeConfiguration.Kms> kms =
                 root.has("kms") ? KmsSection.read(root.section("kms"), gateway) : Optional.empty();
         NodeConfiguration configuration = new NodeConfiguration(

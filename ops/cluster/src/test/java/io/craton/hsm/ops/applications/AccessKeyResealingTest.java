@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.auth.application.AccessKeys;
 import io.craton.hsm.auth.application.IssuedSecret;
-import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.application.ApplicationCodec;
 import io.craton.hsm.core.application.ApplicationEvent;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.ResourceLimits;
@@ -21,6 +21,7 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +37,7 @@ class AccessKeyResealingTest {
                 issued.credential().id(),
                 1,
                 "",
+                Set.of(ApplicationInterface.AWS),
                 List.of(issued.credential()),
                 List.of(),
                 AccessPolicy.NONE,
@@ -54,7 +56,7 @@ class AccessKeyResealingTest {
                     .limit(ApplicationService.MAX_RESEALED + 1)
                     .toList();
             ApplicationRegistry registry = new ApplicationRegistry(
-                    1, issued.stream().map(AccessKeyResealingTest::holderOf).toList(), Octets.EMPTY);
+                    1, issued.stream().map(AccessKeyResealingTest::holderOf).toList(), List.of());
             assertThat(ApplicationService.reseal(registry, sealer)).isEmpty();
 
             var next = ring.seal(key(2));

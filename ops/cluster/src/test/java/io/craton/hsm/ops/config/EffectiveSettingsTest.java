@@ -31,9 +31,10 @@ class EffectiveSettingsTest {
                 .write("idp.secret", "a-client-secret-for-a-test-0123456789")
                 .with("audit.witness.url", "\"https://witness.example:8443/hooks/SECRET?token=SECRET\"")
                 .with("sign-in.oidc", """
-                        [{ name = idp, issuer = "https://idp.example", roles = [{ group = staff, roles = [viewer] }],
-                           client { id = SECRET, secret-file = idp.secret,
-                                    redirect = "https://hsm.example/sign-in/oidc/idp/return?SECRET" } }]""")
+                    [{ name = idp, issuer = "https://idp.example", roles = [{ group = staff, roles = [viewer] }],
+                       client { id = SECRET, secret-file = idp.secret,
+                                redirect = "https://hsm.example/sign-in/oidc/idp/return?SECRET" } }]\
+                    """)
                 .load()
                 .settings();
 
@@ -50,17 +51,18 @@ class EffectiveSettingsTest {
     void hidesTextFromTheEnvironmentInSettingsAndLogs() throws Exception {
         EffectiveSettings settings = new NodeFiles(directory)
                 .with("audit.checkpoint-file", "\"data\"${PATH}")
-                .with(
-                        "gateway.applications",
-                        "[{ name = ${PATH}, slots = all }, { name = a, users = [b, ${PATH}], slots = all }]")
+                .with("admin.port", "7103")
+                .with("admin.operators.authorities", "operators.pem")
+                .write("operators.pem", "-----BEGIN CERTIFICATE-----\n")
+                .with("admin.operators.revocation-lists", "none")
+                .with("admin.operators.roles", "[{ group = ${PATH}, roles = [viewer] }]")
                 .load()
                 .settings();
 
         assertThat(settings.describe().lines())
                 .contains(
                         "audit.checkpoint-file = (from the environment)",
-                        "gateway.applications[0].name = (from the environment)",
-                        "gateway.applications[1].users = (from the environment)")
+                        "admin.operators.roles[0].group = (from the environment)")
                 .noneMatch(line -> line.contains(PATH));
         assertThat(settings.redact("refused " + PATH + ".")).isEqualTo("refused (from the environment).");
     }

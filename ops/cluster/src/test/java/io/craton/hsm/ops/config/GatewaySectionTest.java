@@ -3,14 +3,11 @@ package io.craton.hsm.ops.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.craton.hsm.auth.application.Application;
-import io.craton.hsm.core.access.Right;
-import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.ops.config.NodeConfiguration.Gateway;
 import io.craton.hsm.ops.config.NodeConfiguration.Network;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,11 +32,10 @@ class GatewaySectionTest {
         Gateway gateway = new NodeFiles(directory).load().gateway();
 
         assertThat(gateway.network()).isEmpty();
-        assertThat(gateway.applications()).isEmpty();
     }
 
     @Test
-    void usesTheNodeCertificateAndGrantsNoAccessByDefault() throws ConfigurationException {
+    void usesTheNodeCertificateByDefault() throws ConfigurationException {
         Gateway gateway = files.load().gateway();
 
         assertThat(gateway.network())
@@ -47,12 +43,11 @@ class GatewaySectionTest {
                         "192.0.2.11",
                         7106,
                         "tls://192.0.2.11:7106",
-                        directory.resolve("applications.pem"),
+                        Optional.of(directory.resolve("applications.pem")),
                         List.of(),
                         directory.resolve("node.pem"),
                         directory.resolve("node.key"),
                         256));
-        assertThat(gateway.applications()).isEmpty();
     }
 
     @Test
@@ -72,21 +67,11 @@ class GatewaySectionTest {
     }
 
     @Test
-    void readsWhoSeesWhat() throws ConfigurationException {
-        files.with(
-                "gateway.applications",
-                "[{name = web, users = [www-data], slots = [0, 2]}, {name = mail, groups = [mail], slots = all, allow = [sign, export]}]");
+    void needsNoAuthorityUnlessItHasRevocationLists() throws ConfigurationException {
+        files.without("gateway.tls.authorities");
 
-        assertThat(files.load().gateway().applications())
-                .containsExactly(
-                        new Application(
-                                "web",
-                                Set.of("www-data"),
-                                Set.of(),
-                                SlotSet.of(List.of(0, 2)),
-                                Right.parse("use,create,destroy")),
-                        new Application(
-                                "mail", Set.of(), Set.of("mail"), SlotSet.ALL, Set.of(Right.SIGN, Right.EXPORT)));
+        assertThat(files.load().gateway().network().orElseThrow().authorities()).isEmpty();
+        assertProblem(files.with("gateway.tls.revocation-lists", "none"), "set authorities too");
     }
 
     @Test
@@ -97,27 +82,9 @@ class GatewaySectionTest {
     }
 
     @Test
-    void refusesSlotsThatDoNotExist() {
+    void takesNoApplications() {
         assertProblem(
-                files.with("gateway.applications", "[{name = web, slots = [0, 256]}]"),
-                "slots: expected a list of whole numbers from 0 to 255");
-        assertProblem(
-                files.with("gateway.applications", "[{name = web, slots = some}]"),
-                "slots: expected all, or a list of slots");
-        assertProblem(files.with("gateway.applications", "[{name = web}]"), "slots: missing");
-        assertProblem(
-                files.with("gateway.applications", "[{name = web, slots = all, allow = [all]}]"),
-                "allow: unknown operation \"all\"");
-    }
-
-    @Test
-    void refusesEntriesThatContradictEachOther() {
-        assertProblem(
-                files.with("gateway.applications", "[{name = web, slots = all}, {name = web, slots = [0]}]"),
-                "the application is listed twice");
-        assertProblem(
-                files.with("gateway.applications", "[{name = \"*\", users = [root], slots = all}]"),
-                "users and groups require a named application");
+                files.with("gateway.applications", "[{name = web, slots = all}]"), "gateway.applications: unknown");
     }
 
     private static void assertProblem(NodeFiles files, String problem) {

@@ -3,13 +3,19 @@ package io.craton.hsm.ops.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.ops.config.NodeConfiguration.Kmip;
 import io.craton.hsm.ops.config.NodeConfiguration.Kms;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class KmsSectionTest {
+    private static final Set<ApplicationInterface> ALL =
+            ApplicationInterface.parseAll(List.of("native", "vault", "aws", "aws-xks", "azure", "azure-ekm"));
+
     @TempDir
     Path directory;
 
@@ -30,8 +36,22 @@ class KmsSectionTest {
     void listensOnTheHostOfTheGatewayUnlessItHasItsOwn() throws ConfigurationException {
         NodeFiles files = withGateway().with("kms.port", "7110");
 
-        assertThat(files.load().kms()).contains(new Kms("192.0.2.11", 7110));
-        assertThat(files.with("kms.host", "0.0.0.0").load().kms()).contains(new Kms("0.0.0.0", 7110));
+        assertThat(files.load().kms()).contains(new Kms("192.0.2.11", 7110, ALL));
+        assertThat(files.with("kms.host", "0.0.0.0").load().kms()).contains(new Kms("0.0.0.0", 7110, ALL));
+    }
+
+    @Test
+    void servesOnlyTheInterfacesThatItNames() throws ConfigurationException {
+        NodeFiles files = withGateway().with("kms.port", "7110");
+
+        assertThat(files.with("kms.interfaces", "[vault]")
+                        .load()
+                        .kms()
+                        .orElseThrow()
+                        .interfaces())
+                .containsExactly(ApplicationInterface.VAULT);
+        assertThatThrownBy(files.with("kms.interfaces", "[kmip]")::load)
+                .hasMessageContaining("kms.interfaces: expected a list of native, vault");
     }
 
     @Test

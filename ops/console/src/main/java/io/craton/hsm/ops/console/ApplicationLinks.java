@@ -1,15 +1,25 @@
 package io.craton.hsm.ops.console;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.ops.api.application.ClientKind;
 import io.craton.hsm.ops.console.page.CommandLines;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.Predicate;
 
-/** The URL, commands and texts of an application. An imported name may contain any character. */
+/** The URL, commands and texts of an application. */
 public final class ApplicationLinks {
     private ApplicationLinks() {}
+
+    public static List<String> interfaces(JsonNode application) {
+        return application
+                .path("interfaces")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
+    }
 
     public static String page(String name) {
         return "/applications/"

@@ -118,9 +118,7 @@ final class ApplicationPages implements Area {
                                     "issuers",
                                     issuers(request),
                                     "choices",
-                                    GrantChoices.read(api, request.caller(), frame),
-                                    "replicated",
-                                    found.path("replicated").asBoolean()));
+                                    GrantChoices.read(api, request.caller(), frame)));
                 });
     }
 
@@ -257,6 +255,10 @@ final class ApplicationPages implements Area {
     /** An empty field removes the limit. Anything but a number is passed on for the API to refuse. */
     private static Map<String, Object> settings(Form form) {
         Map<String, Object> body = new HashMap<>(Map.of("description", form.text("description")));
+        // Only a change of the interfaces may need approval.
+        if (!String.join(",", form.texts("interfaces")).equals(form.text("shownInterfaces"))) {
+            body.put("interfaces", form.texts("interfaces"));
+        }
         if (!form.text("profile").isEmpty()) {
             body.put("profile", form.text("profile"));
         }

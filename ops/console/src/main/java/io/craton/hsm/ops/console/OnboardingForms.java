@@ -132,7 +132,7 @@ final class OnboardingForms {
             boolean isNew = form.text("kind").equals("new");
             Plan plan = new Plan(
                     name,
-                    client,
+                    List.of(client),
                     form.text("description"),
                     isNew ? List.of() : List.of(ApplicationPages.credential(form)),
                     form.text("slot").isEmpty() ? null : Grant.parse(ApplicationPages.grant(form, client, name)),
@@ -255,6 +255,12 @@ final class OnboardingForms {
         public void setPin(int slot) throws Stopped {
             answer(Change.of("", UnattendedApi.SET_PIN, "", "")
                     .ask(api, request, Map.of("slot", String.valueOf(slot))));
+        }
+
+        /** The form cannot tell whether its PIN is the one that was set. */
+        @Override
+        public boolean hasPin() {
+            return false;
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.node;
 
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.core.tls.RenewableTls;
@@ -12,7 +13,9 @@ import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.config.NodeConfiguration;
 import io.craton.hsm.ops.program.ProgramVersion;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** Wires this node's KMS listener, which is open exactly while the gateway is. */
@@ -48,11 +51,15 @@ final class KmsEndpoint {
                 .kmip()
                 .map(it ->
                         new KmsListener.KmipPort(AdminEndpoint.listenOn(it.host(), it.port(), tls), it.allowsTls12()));
+        Set<ApplicationInterface> interfaces = new HashSet<>(address.interfaces());
+        if (kmip.isPresent()) {
+            interfaces.add(ApplicationInterface.KMIP);
+        }
         KmsListener listener = KmsListener.start(
                 AdminEndpoint.listenOn(address.host(), address.port(), tls),
                 node,
                 access,
-                Protocols.all(access, node),
+                Protocols.of(interfaces, access, node),
                 audited.requestMemory());
         if (kmip.isPresent()) {
             var _ = listener.listenForKmip(kmip.get());

@@ -278,7 +278,6 @@ final class ServingParts implements AutoCloseable {
                     consensus,
                     agreed,
                     clusterKey,
-                    configuration.gateway().applications(),
                     listener -> raft.addChangeListener(GroupId.META, listener),
                     node.traffic()::denied,
                     TimeOfDay.CLOCK));

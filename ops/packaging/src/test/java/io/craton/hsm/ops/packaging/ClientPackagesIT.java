@@ -41,7 +41,18 @@ class ClientPackagesIT {
                 "crypto.pin-iterations = " + PinWrap.MIN_ITERATIONS + "\n",
                 StandardOpenOption.APPEND);
         craton("up", "--nodes", "1").succeeds();
-        craton("client-certificate", "www").succeeds();
+        Result.of(
+                        "env",
+                        "CRATON_HOME=" + cluster,
+                        "bash",
+                        "-c",
+                        """
+                        eval "$("$0" env)"
+                        craton-admin application onboard www --for pkcs11 --out "$CRATON_HOME/www" \\
+                            --token "$CRATON_TOKEN" --all-keys --allow use,create,destroy
+                        """,
+                        Repository.resolve("bin/craton").toString())
+                .succeeds();
     }
 
     @AfterAll
@@ -100,27 +111,27 @@ class ClientPackagesIT {
             Result.of(
                             "sh",
                             "-c",
-                            "cp $0/applications/www/* $0/user.pin $1",
+                            "cp $0/www/* $0/user.pin $1",
                             cluster.toString(),
                             system.file("/etc/craton-hsm").toString())
                     .succeeds();
             assertThat(system.run("p11tool", "--list-tokens").succeeds().out()).contains("Label: craton-demo");
 
             Result agent = system.shell("""
-                    module=%s
-                    cd /tmp
-                    GNUTLS_PIN=$(cat /etc/craton-hsm/user.pin) p11tool --login --generate-privkey ecdsa \\
-                        --curve secp256r1 --label ssh --id 01 pkcs11:token=craton-demo
-                    printf '#!/bin/sh\\ncat /etc/craton-hsm/user.pin\\n' >ask
-                    chmod 700 ask
-                    export SSH_ASKPASS=/tmp/ask SSH_ASKPASS_REQUIRE=force
-                    eval "$(ssh-agent)"
-                    cp $module /opt
-                    ssh-add -s /opt/libcraton_hsm.so || echo refused elsewhere
-                    ssh-add -s $module 2>&1
-                    ssh-add -L >key.pub
-                    ssh-add -T key.pub
-                    """.formatted(MODULE));
+                module=%s
+                cd /tmp
+                GNUTLS_PIN=$(cat /etc/craton-hsm/user.pin) p11tool --login --generate-privkey ecdsa \\
+                    --curve secp256r1 --label ssh --id 01 pkcs11:token=craton-demo
+                printf '#!/bin/sh\\ncat /etc/craton-hsm/user.pin\\n' >ask
+                chmod 700 ask
+                export SSH_ASKPASS=/tmp/ask SSH_ASKPASS_REQUIRE=force
+                eval "$(ssh-agent)"
+                cp $module /opt
+                ssh-add -s /opt/libcraton_hsm.so || echo refused elsewhere
+                ssh-add -s $module 2>&1
+                ssh-add -L >key.pub
+                ssh-add -T key.pub
+                """.formatted(MODULE));
             assertThat(agent.succeeds().out()).contains("refused elsewhere", "Card added: " + MODULE);
         }
     }
@@ -138,9 +149,9 @@ class ClientPackagesIT {
             assertThat(system.file(MODULE.replace("x86_64", "aarch64"))).exists();
 
             system.shell("""
-                            touch /etc/craton-hsm/client.key
-                            dpkg --purge craton-hsm-client:amd64 craton-hsm-client:arm64
-                            """).succeeds();
+                touch /etc/craton-hsm/client.key
+                dpkg --purge craton-hsm-client:amd64 craton-hsm-client:arm64
+                """).succeeds();
             assertThat(system.shell("find /etc /usr -ipath '*craton*' ! -type d")
                             .out())
                     .isEqualTo("/etc/craton-hsm/client.key\n");
@@ -231,7 +242,7 @@ class ClientPackagesIT {
                 program, module.toString(), cluster.resolve("user.pin").toString());
         ProcessBuilder builder =
                 new ProcessBuilder(Stream.concat(Stream.of(emulator), command).toList());
-        builder.environment().put("CRATON_HSM_CONFIG", cluster + "/applications/www/client.conf");
+        builder.environment().put("CRATON_HSM_CONFIG", cluster + "/www/client.conf");
         assertThat(Result.of(builder).succeeds().out()).contains("signed and verified");
     }
 

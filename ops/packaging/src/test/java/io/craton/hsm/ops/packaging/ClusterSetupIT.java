@@ -127,7 +127,7 @@ class ClusterSetupIT {
         assertThat(first.runAs("www-data", "sh", "-c", slots).succeeds().out())
                 .contains("first")
                 .doesNotContain("Slot 1");
-        assertThat(first.shell(slots).succeeds().out()).contains("first", "Slot 1");
+        assertThat(first.shell(slots).succeeds().out()).contains("first");
         assertThat(first.runAs("daemon", "sh", "-c", slots).out()).doesNotContain("first");
     }
 

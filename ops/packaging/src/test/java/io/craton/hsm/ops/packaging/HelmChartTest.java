@@ -28,42 +28,43 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HelmChartTest {
     /** Sets every optional value. */
     static final String EVERYTHING = """
-            image:
-              digest: sha256:0000000000000000000000000000000000000000000000000000000000000000
-              pullSecrets: [registry]
-            replicas: 5
-            cluster: {name: recovered, tokenGroups: 5, slots: 8}
-            tls:
-              revocationLists: {nodes: false, operators: false, applications: false}
-              certManager: {enabled: true, issuerRef: {name: hsm}, extraHosts: [hsm.example.org]}
-            applications: [{name: web, slots: [0, 1]}]
-            console: {enabled: false}
-            extraConfig: |
-              pkcs11.min-pin-length = 12
-              audit.keep-megabytes = 1024
-            extraVolumes: [{name: extra, emptyDir: {}}]
-            extraVolumeMounts: [{name: extra, mountPath: /extra}]
-            javaOptions: [-Xmx1g, -Xms1g]
-            persistence: {storageClass: fast}
-            services:
-              admin: {type: LoadBalancer, annotations: {a: b}}
-              client: {type: NodePort, annotations: {a: b}}
-            networkPolicy:
-              operators: [{ipBlock: {cidr: 192.0.2.0/24}}]
-              monitoring: [{podSelector: {matchLabels: {app: prometheus}}}]
-              extraEgress: [{ports: [{port: 636}]}]
-            serviceMonitor: {enabled: true, labels: {release: prometheus}}
-            antiAffinity: preferred
-            nodeAffinity:
-              requiredDuringSchedulingIgnoredDuringExecution:
-                nodeSelectorTerms: [{matchExpressions: [{key: hsm, operator: Exists}]}]
-            nodeSelector: {disk: ssd}
-            tolerations: [{key: hsm, operator: Exists}]
-            priorityClassName: high
-            podAnnotations: {a: b}
-            podLabels: {a: b}
-            podSecurityContext: {runAsUser: 1000680000, runAsGroup: null, fsGroup: null}
-            """;
+        image:
+          digest: sha256:0000000000000000000000000000000000000000000000000000000000000000
+          pullSecrets: [registry]
+        replicas: 5
+        cluster: {name: recovered, tokenGroups: 5, slots: 8}
+        tls:
+          revocationLists: {nodes: false, operators: false}
+          certManager: {enabled: true, issuerRef: {name: hsm}, extraHosts: [hsm.example.org]}
+        applications: {web: {interfaces: [vault], grants: [{token: first, key: tls}]}}
+        applyJob: {secret: officer}
+        console: {enabled: false}
+        extraConfig: |
+          pkcs11.min-pin-length = 12
+          audit.keep-megabytes = 1024
+        extraVolumes: [{name: extra, emptyDir: {}}]
+        extraVolumeMounts: [{name: extra, mountPath: /extra}]
+        javaOptions: [-Xmx1g, -Xms1g]
+        persistence: {storageClass: fast}
+        services:
+          admin: {type: LoadBalancer, annotations: {a: b}}
+          client: {type: NodePort, annotations: {a: b}}
+        networkPolicy:
+          operators: [{ipBlock: {cidr: 192.0.2.0/24}}]
+          monitoring: [{podSelector: {matchLabels: {app: prometheus}}}]
+          extraEgress: [{ports: [{port: 636}]}]
+        serviceMonitor: {enabled: true, labels: {release: prometheus}}
+        antiAffinity: preferred
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms: [{matchExpressions: [{key: hsm, operator: Exists}]}]
+        nodeSelector: {disk: ssd}
+        tolerations: [{key: hsm, operator: Exists}]
+        priorityClassName: high
+        podAnnotations: {a: b}
+        podLabels: {a: b}
+        podSecurityContext: {runAsUser: 1000680000, runAsGroup: null, fsGroup: null}
+        """;
 
     @TempDir
     Path scratch;
@@ -101,21 +102,35 @@ class HelmChartTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            replicas: 2                                | replicas
-            replica: 3                                 | replica
-            image: {digest: latest}                    | digest
-            cluster: {name: Prod}                      | name
-            cluster: {slots: 257}                      | slots
-            applications: [{name: web}]                | slots
-            javaOptions: [-Xmx1g -Xms1g]               | javaOptions
-            podSecurityContext: {runAsUser: 0}         | runAsUser
-            tls: {certManager: {enabled: true}}        | issuerRef.name
-            serviceMonitor: {enabled: true}            | networkPolicy.monitoring
-            csiProvider: {enabled: true}               | csiProvider.ca
-            """)
+        replicas: 2                                | replicas
+        replica: 3                                 | replica
+        image: {digest: latest}                    | digest
+        cluster: {name: Prod}                      | name
+        cluster: {slots: 257}                      | slots
+        applications: {web: {}}                    | interfaces
+        applications: {web: {interfaces: [aws]}}   | applyJob.secret
+        javaOptions: [-Xmx1g -Xms1g]               | javaOptions
+        podSecurityContext: {runAsUser: 0}         | runAsUser
+        tls: {certManager: {enabled: true}}        | issuerRef.name
+        serviceMonitor: {enabled: true}            | networkPolicy.monitoring
+        csiProvider: {enabled: true}               | csiProvider.ca
+        """)
     void rejectsBadValues(String values, String message) {
         assertThatThrownBy(() -> Manifests.template(scratch, Manifests.CHART, values))
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void registersApplicationsWithAJobOnlyIfThereAreAny() throws IOException {
+        Manifests manifests = Manifests.render(scratch, EVERYTHING);
+
+        JsonObject job = manifests.all("Job").getFirst();
+        assertRestricted(Manifests.at(job, "spec.template.spec").getAsJsonObject());
+        assertThat(job.toString())
+                .contains("\"apply\"", "\"secretName\":\"officer\"", "https://hsm-admin.hsm.svc:7103");
+        assertThat(manifests.get("ConfigMap", "hsm-apply").toString()).contains("applications:", "- vault");
+        assertThat(manifests.get("NetworkPolicy", RELEASE).toString()).contains("craton-hsm-apply");
+        assertThat(Manifests.render(scratch, "").all("Job")).isEmpty();
     }
 
     @Test

@@ -176,11 +176,11 @@ class ImageIT {
     }
 
     private static void signFromAnApplicationPod() throws IOException {
-        setup("client-certificate", "web");
+        admin("application onboard web --for pkcs11 --token first --all-keys --allow use,create --out web");
         Manifests example = Manifests.parse(scratch, Manifests.example("install-client"));
         JsonObject pod = at(example.get("Pod", "web"), "spec").getAsJsonObject();
         PodVolumes volumes = PodVolumes.create(
-                scratch.resolve("web"), "web", pod, Manifests.secret("web-hsm", home().resolve("applications/web")));
+                scratch.resolve("web"), "web", pod, Manifests.secret("web-hsm", home().resolve("web")));
         volumes.applyOwnership();
         containers.run(volumes, "initContainers.0").succeeds();
 

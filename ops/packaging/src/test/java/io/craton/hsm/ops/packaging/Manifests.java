@@ -9,6 +9,7 @@ import com.marcnuri.helm.Helm;
 import io.craton.hsm.core.Repository;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1DaemonSet;
+import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1NetworkPolicy;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
@@ -54,12 +55,12 @@ record Manifests(List<JsonObject> objects) {
     /** Reads YAML with Helm's parser, which is also that of Kubernetes. */
     static Manifests parse(Path scratch, String yaml) throws IOException {
         Path chart = chart(scratch, """
-                {{- $objects := list }}
-                {{- range regexSplit "(?m)^---$" (.Files.Get "input") -1 }}
-                {{- with fromYaml . }}{{ $objects = append $objects . }}{{ end }}
-                {{- end }}
-                {{ toJson (dict "objects" $objects) }}
-                """);
+            {{- $objects := list }}
+            {{- range regexSplit "(?m)^---$" (.Files.Get "input") -1 }}
+            {{- with fromYaml . }}{{ $objects = append $objects . }}{{ end }}
+            {{- end }}
+            {{ toJson (dict "objects" $objects) }}
+            """);
         Files.writeString(chart.resolve("input"), yaml);
         String json = template(scratch, chart, "");
         return new Manifests(
@@ -154,6 +155,7 @@ record Manifests(List<JsonObject> objects) {
             switch (object.get("kind").getAsString()) {
                 case "ConfigMap" -> V1ConfigMap.fromJson(json);
                 case "DaemonSet" -> V1DaemonSet.fromJson(json);
+                case "Job" -> V1Job.fromJson(json);
                 case "NetworkPolicy" -> V1NetworkPolicy.fromJson(json);
                 case "Pod" -> V1Pod.fromJson(json);
                 case "PodDisruptionBudget" -> V1PodDisruptionBudget.fromJson(json);

@@ -1,7 +1,5 @@
 package io.craton.hsm.ops.packaging;
 
-import static org.awaitility.Awaitility.await;
-
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
@@ -13,12 +11,12 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(1_200)
 abstract class PackagedPages {
     private static final String PROLOGUE = """
-            export HOME=$(mktemp -d) CRATON_HOME=/root/demo
-            cd $HOME
-            eval "$(craton-hsm demo env)"
-            trap 'echo "Failed: $BASH_COMMAND"' ERR
-            exec 2>&1
-            """;
+        export HOME=$(mktemp -d) CRATON_HOME=/root/demo
+        cd $HOME
+        eval "$(craton-hsm demo env)"
+        trap 'echo "Failed: $BASH_COMMAND"' ERR
+        exec 2>&1
+        """;
 
     private static RootFileSystem system;
 
@@ -28,8 +26,6 @@ abstract class PackagedPages {
         system.install(Packages.deb("node-deb"), Packages.deb("admin-deb"));
         system.run("/usr/lib/craton-hsm-admin/bin/create-cache").succeeds();
         run("craton-hsm demo --nodes 1");
-        await().atMost(Result.DEADLINE)
-                .until(() -> run("craton-admin application list -o json").matches("(?s).*\"replicated\" ?: ?true.*"));
     }
 
     @AfterAll

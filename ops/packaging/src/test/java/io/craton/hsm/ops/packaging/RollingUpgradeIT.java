@@ -104,8 +104,6 @@ class RollingUpgradeIT {
         String craton = Repository.resolve("bin/craton").toString();
         Result.of("env", "CRATON_HOME=" + home, craton, "init", ADDRESSES.get(0), ADDRESSES.get(1), ADDRESSES.get(2))
                 .succeeds();
-        Result.of("env", "CRATON_HOME=" + home, craton, "client-certificate", "load")
-                .succeeds();
         systems.forEach(system -> Result.of("cp", "-a", home.toString(), system.file("/root") + "/")
                 .succeeds());
         nodes.forEach((name, node) -> {
@@ -162,10 +160,11 @@ class RollingUpgradeIT {
         }
         for (String command : List.of(
                 "token create --label first --so-pin-file /root/so-pin --pin-file /root/pin",
-                "application onboard load --for pkcs11 --credential cn:load",
-                "application grant load --token first --all-keys --allow use,create")) {
+                "application onboard load --for pkcs11 --token first --all-keys --allow use,create --out /root/load")) {
             runAs("security-officer", command).succeeds();
         }
+        application.shell("mkdir -m 700 /root/load").succeeds();
+        workstation.copy("/root/load/.", application, "/root/load");
         Load generator = new Load(workstation, loop(), "generate", "key");
         loads.add(generator);
         loads.add(new Load(workstation, loop(), "sign", "first"));
@@ -175,7 +174,7 @@ class RollingUpgradeIT {
     }
 
     private static String loop() {
-        return "CRATON_HSM_CONFIG=/root/cluster/applications/load/client.conf"
+        return "CRATON_HSM_CONFIG=/root/load/client.conf"
                 + " p11_loop /usr/lib/*/pkcs11/libcraton_hsm.so first /root/pin";
     }
 

@@ -9,7 +9,6 @@ import io.craton.hsm.ops.program.ProgramVersion;
 import io.craton.hsm.ops.program.UnknownCommand;
 import io.craton.hsm.ops.setup.commands.CaCommands;
 import io.craton.hsm.ops.setup.commands.CertificateCommands;
-import io.craton.hsm.ops.setup.commands.ClientCertificateCommand;
 import io.craton.hsm.ops.setup.commands.HomeCommand;
 import io.craton.hsm.ops.setup.commands.InitCommand;
 import io.craton.hsm.ops.setup.commands.InstallCommand;
@@ -51,7 +50,6 @@ public final class SetupMain {
         commands.put("init", InitCommand.class);
         commands.put("install", InstallCommand.class);
         commands.put("kubernetes-secrets", KubernetesSecretsCommand.class);
-        commands.put("client-certificate", ClientCertificateCommand.class);
         commands.put("operator-certificate", OperatorCertificateCommand.class);
         commands.put("certificate", CertificateCommands.class);
         commands.put("ca", CaCommands.class);

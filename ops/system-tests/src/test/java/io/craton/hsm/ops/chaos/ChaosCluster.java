@@ -43,10 +43,6 @@ final class ChaosCluster implements AutoCloseable {
     private static final String IN_PLACE =
             "node.data-directory = data\ngateway.socket = gateway.sock\nstatus.socket = status.sock\n";
 
-    /** The clients also read keys and change their states. */
-    private static final String ALL_RIGHTS = "gateway.applications = [ { name = any-local-user, slots = all,"
-            + " allow = [ use, export, create, destroy, lifecycle, so ] } ]\n";
-
     /** The group of the tokens that the applications and the probes use. */
     static final String TOKEN_GROUP = "g1";
 
@@ -142,12 +138,18 @@ final class ChaosCluster implements AutoCloseable {
                     Files.createDirectories(home(node).resolve("data/raft")).resolve("founding"));
             Files.writeString(
                     home(node).resolve("node.conf"),
-                    IN_PLACE + ALL_RIGHTS + "limits { start-seconds = " + SERVING.toSeconds()
-                            + " }\ncrypto.pin-iterations = " + PinWrap.MIN_ITERATIONS + "\n",
+                    IN_PLACE + "limits { start-seconds = " + SERVING.toSeconds() + " }\ncrypto.pin-iterations = "
+                            + PinWrap.MIN_ITERATIONS + "\n",
                     StandardOpenOption.APPEND);
         }
         all().forEach(this::startNode);
         awaitServing();
+        // The clients also read keys and change their states.
+        operators()
+                .securityOfficer()
+                .doneWhenAvailable("application onboard clients --for pkcs11-local --credential user:"
+                        + System.getProperty("user.name")
+                        + " --grant \"slot=all keys=all allow=use,export,create,destroy,lifecycle,so\"");
         clients.prepare();
         operators()
                 .securityOfficer()

@@ -99,7 +99,7 @@ final class Probes implements AutoCloseable {
 
     private HttpClient onboard(AdminProgram admin, String name, String rights) {
         Path files = operators.home().resolve(name);
-        admin.doneWhenAvailable("application onboard " + name + " --for pkcs11 --token " + Token.PROBED
+        admin.doneWhenAvailable("application onboard " + name + " --for kmip,native,vault,aws --token " + Token.PROBED
                 + " --all-keys --allow " + rights + " --out " + files);
         return connect(files.resolve("client"));
     }

@@ -207,11 +207,13 @@ class AnonymousFloodIT {
         Application(KmsApplication application) throws Exception {
             TestCluster cluster = application.cluster();
             this.application = application;
-            this.files = cluster.home().resolve("applications").resolve(application.name());
+            KmsApplication remote = KmsApplication.forPkcs11(cluster, application.name() + "-pkcs11", "use");
+            this.files = remote.certificate();
             this.vault = Signer.Https.connect(application, NODE, HttpClient.Version.HTTP_2);
             encrypt(vault, 16);
-            this.pkcs11 = Signer.Pkcs11.start(application);
-            this.kmip = KmipApplication.of(cluster, NODE, files.resolve("client"));
+            this.pkcs11 = Signer.Pkcs11.start(remote);
+            this.kmip =
+                    KmipApplication.of(cluster, NODE, application.certificate().resolve("client"));
             this.kmipSocket = kmip.tls().getSocketFactory().createSocket("127.0.0.1", kmip.port());
             kmipSocket.setSoTimeout((int) Signer.DEADLINE.toMillis());
             locateOnOldConnection();

@@ -10,7 +10,6 @@ import io.craton.hsm.ops.status.NodeReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -47,13 +46,11 @@ class ApplicationFaultsIT {
             register(admin);
             String killed = signWhileTheLeaderOfMetaIsKilled(cluster);
             assertThat(revoke(admin).path("unconfirmedNodes").toString()).contains(killed);
-            restartWithAnotherFile(cluster, killed);
+            restart(cluster, killed);
         }
     }
 
     private static void runDocumentedCommands(AdminProgram admin, TestCluster cluster) throws IOException {
-        await().atMost(PATIENCE)
-                .until(() -> admin.json("application list").path("replicated").asBoolean());
         List<String> commands = Files.readAllLines(Repository.resolve("docs/operate/applications.md")).stream()
                 .filter(line -> line.startsWith("craton-admin "))
                 .toList();
@@ -92,20 +89,12 @@ class ApplicationFaultsIT {
         return leader;
     }
 
-    /** The node's replica and its file both admit this user. */
-    private static void restartWithAnotherFile(TestCluster cluster, String node) throws IOException {
-        Path home = cluster.home().resolve(node);
-        Files.writeString(
-                home.resolve("node.conf"),
-                "gateway.applications = [ { name = file, users = [ \"" + ME + "\" ], slots = all } ]\n",
-                StandardOpenOption.APPEND);
+    /** The node's replica still admits this user. */
+    private static void restart(TestCluster cluster, String node) {
         cluster.craton("start", node);
         LoopClient client = cluster.loop(cluster.clientConfiguration(node), "sign", "mine", 1);
         client.await();
         assertThat(client.linesSoFar()).noneMatch(line -> line.startsWith("ok "));
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(Files.readString(home.resolve("log/node.log")))
-                        .containsOnlyOnce("ignoring gateway.applications"));
     }
 
     private static List<Operation> finish(LoopClient client) {

@@ -29,11 +29,10 @@ class ApplicationsIT {
         for (String key : List.of("shop-key", "not-for-the-shop")) {
             cluster.loop(cluster.preferring("n1"), "sign", key, 0).lines();
         }
-        cluster.craton("client-certificate", "shop");
-        List<Path> nodes = oneNodeEach(cluster.home().resolve("applications/shop/client.conf"));
-
-        admin.done("application onboard shop --for pkcs11 --credential cn:shop");
-        admin.done("application grant shop --token " + cluster.token() + " --key shop-key");
+        Path files = directory.resolve("shop");
+        admin.done(
+                "application onboard shop --for pkcs11 --token " + cluster.token() + " --key shop-key --out " + files);
+        List<Path> nodes = oneNodeEach(files.resolve("client.conf"));
         List<LoopClient> clients = nodes.stream()
                 .map(node -> cluster.loop(node, "sign", "shop-key", 120))
                 .toList();
@@ -43,9 +42,10 @@ class ApplicationsIT {
                     .singleElement()
                     .asString()
                     .endsWith(" shop-key");
-            assertThat(admin.done("application list --slot 0 --key shop-key")).contains("cn:shop");
+            assertThat(admin.done("application list --slot 0 --key shop-key"))
+                    .containsPattern("(?m)^shop +active +pkcs11 ");
             assertThat(admin.done("application list --slot 0 --key not-for-the-shop"))
-                    .doesNotContain("cn:shop");
+                    .doesNotContainPattern("(?m)^shop ");
 
             long beforeNanos = System.nanoTime();
             // A busy node may miss the time for its confirmation. Repeating the command asks again.
@@ -67,7 +67,7 @@ class ApplicationsIT {
         assertThat(admin.json("application show shop").path("state").asText()).isEqualTo("revoked");
         LoopClient again = cluster.loop(nodes.getLast(), "list", "-", 0);
         again.await();
-        assertThat(again.linesSoFar()).as("the wildcard does not take over").noneMatch(line -> line.startsWith("key "));
+        assertThat(again.linesSoFar()).noneMatch(line -> line.startsWith("key "));
     }
 
     private static void assertSignedOnlyBefore(LoopClient client, long beforeNanos, long revokedNanos) {

@@ -83,7 +83,7 @@ class ApplyIT {
     }
 
     private static String application(String name, String credential, String key, String allow) {
-        return "applications: {%s: {credentials: ['%s'], grants: [{token: shop, key: %s, allow: [%s]}]}}\n"
+        return "applications: {%s: {interfaces: [pkcs11, native], credentials: ['%s'], grants: [{token: shop, key: %s, allow: [%s]}]}}\n"
                 .formatted(name, credential, key, allow);
     }
 

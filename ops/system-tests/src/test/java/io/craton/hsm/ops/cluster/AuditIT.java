@@ -46,7 +46,7 @@ class AuditIT {
         Awaitility.await().atMost(PATIENCE).untilAsserted(() -> {
             JsonNode report = admin.json("key usage who-used-it --since 1h");
             assertThat(signatures(report)).isEqualTo(atN2 + atN3);
-            assertThat(report.at("/uses/0/name").asText()).isEqualTo("user " + System.getProperty("user.name"));
+            assertThat(report.at("/uses/0/name").asText()).isEqualTo("demo-local");
             assertThat(report.at("/keys/0/token").asText()).isEqualTo(cluster.token());
             JsonNode newest = admin.json("audit search --key who-used-it --operation Sign --limit 1");
             assertThat(newest.at("/0/node").asText()).isEqualTo("n3");

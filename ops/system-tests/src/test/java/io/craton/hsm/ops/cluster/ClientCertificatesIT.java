@@ -51,45 +51,33 @@ class ClientCertificatesIT {
 
     @Test
     void anApplicationSignsWithACertificateThatNoCaHasIssued() throws IOException {
-        CLUSTER.craton("client-certificate", "shop");
-        admin("demo", "application", "onboard", "shop", "--for=pkcs11", "--credential=cn:shop");
-        admin("demo", "application", "grant", "shop", "--grant", "slot=all keys=all allow=use,create");
+        Path first = CLUSTER.onboardRemote("shop", "use,create");
         Path enrolled = HOME.resolve("enrolled");
 
         admin("demo", "application", "certificate", "shop", "--out", enrolled.toString());
 
         for (String file : List.of("client.conf", "ca.pem")) {
-            Files.copy(HOME.resolve("applications/shop").resolve(file), enrolled.resolve(file));
+            Files.copy(first.resolve(file), enrolled.resolve(file));
         }
         assertSigns(enrolled, "shop");
         assertThat(admin("demo", "cluster", "client-certificates")).containsPattern("application +shop +\\w+ +valid");
-
-        admin("demo", "application", "revoke", "shop", "--yes");
-
-        assertThat(CLUSTER.craton("certificate", "list", "--all")).containsPattern("shop .* revoked");
     }
 
     @Test
-    void bothCasAreReplacedWithoutARestart() throws IOException {
+    void theOperatorsCaIsReplacedWithoutARestart() throws IOException {
         CLUSTER.makeOperator("left", "auditors");
         CLUSTER.craton("ca", "add", "--operators");
-        CLUSTER.craton("ca", "add", "--applications");
         CLUSTER.craton("operator-certificate", "demo");
-        CLUSTER.craton("client-certificate", "web");
         awaitAccepted("demo");
         awaitAccepted("left");
-        // Each listener loads its own files, and only once they have stopped changing.
-        await().atMost(PATIENCE).untilAsserted(() -> assertSigns(HOME.resolve("applications/web"), "before"));
 
         try (ApiClient open = ApiClient.operator(HOME, "n1", "left")) {
             assertThat(open.get("/api/v1/operator").status()).isEqualTo(200);
             CLUSTER.craton("ca", "drop", "--operators", "--force");
-            CLUSTER.craton("ca", "drop", "--applications", "--force");
             assertThat(open.get("/api/v1/operator").status()).isEqualTo(401);
         }
 
         awaitAccepted("demo");
-        assertSigns(HOME.resolve("applications/web"), "web");
     }
 
     private static void awaitAccepted(String operator) {

@@ -166,9 +166,12 @@ class ConsolePicturesIT {
         post(page, "/applications/code-signing/credentials", "kind", "jwt", "jwt", "gitlab", "claims", "ref=main");
         send(page, "/applications/billing/api-tokens", "days", "90");
         for (String service : List.of("billing", "checkout", "web-shop")) {
-            cluster.craton("client-certificate", service);
-            Path configuration =
-                    cluster.home().resolve("applications").resolve(service).resolve("client.conf");
+            Path files = cluster.applicationFiles(service);
+            AdminProgram admin = AdminProgram.demo(cluster, cluster.home());
+            admin.done("application certificate " + service + " --out " + files);
+            admin.done(
+                    "application onboard " + service + " --for pkcs11 --credential cn:" + service + " --out " + files);
+            Path configuration = files.resolve("client.conf");
             applications.add(cluster.loop(configuration, "sign", service + "-2026", LOAD_SECONDS));
         }
     }

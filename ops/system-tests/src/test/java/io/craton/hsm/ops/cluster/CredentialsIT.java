@@ -15,6 +15,8 @@ import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.craton.hsm.core.Repository;
+import io.craton.hsm.core.tls.TestAuthority;
+import io.craton.hsm.core.tls.TlsFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -23,6 +25,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,6 +47,7 @@ class CredentialsIT {
     private static final String KUBERNETES = "https://kubernetes.default.svc.cluster.local";
 
     private static TestCluster cluster;
+    private static TestAuthority authority;
     private static AdminProgram admin;
     private static HttpClient anonymous;
 
@@ -102,11 +106,16 @@ class CredentialsIT {
 
     @BeforeAll
     static void start(@TempDir Path folder) {
-        cluster = TestCluster.up(3);
+        authority = TestAuthority.create(folder, "company");
+        String settings = "gateway.tls { authorities = \"%s\", revocation-lists = [ \"%s\" ] }\n"
+                .formatted(authority.certificate(), authority.revoke());
+        cluster = TestCluster.up(3, home -> {
+            for (String node : List.of("n1", "n2", "n3")) {
+                Files.writeString(home.resolve(node).resolve("node.conf"), settings, StandardOpenOption.APPEND);
+            }
+        });
         admin = AdminProgram.demo(cluster, folder);
         anonymous = ApiClient.builder(cluster.home(), null).build();
-        await().atMost(PATIENCE)
-                .until(() -> admin.json("application list").path("replicated").asBoolean());
     }
 
     @AfterAll
@@ -194,16 +203,19 @@ class CredentialsIT {
 
     @Test
     void certificatesWorkOnOpenConnectionsUntilTheyAreRevoked() throws IOException {
-        cluster.craton("client-certificate", "till");
+        TlsFiles files = authority.issue("till");
+        Files.copy(files.certificate(), directory.resolve("client.pem"));
+        Files.copy(files.privateKey(), directory.resolve("client.key"));
         KmsApplication.create(cluster, "till", "use");
+        admin.done("application set till --add-credential cn:till");
         admin.done("application certificate till --out " + directory.resolve("next"));
-        Client issued = Client.withCertificate(cluster.home().resolve("applications/till"));
+        Client issued = Client.withCertificate(directory);
         Client enrolled = Client.withCertificate(directory.resolve("next"));
         Client issuedSignIn = issued.signIn("n1");
         Client enrolledSignIn = enrolled.signIn("n3");
         assertOnAllNodes(200, issued, issuedSignIn, enrolled, enrolledSignIn);
 
-        cluster.craton("client-certificate", "--revoke", "till");
+        authority.revoke(files.certificate());
         for (String node : cluster.nodes()) {
             await().atMost(PATIENCE).until(() -> issuedSignIn.listKeys(node) == 401);
         }

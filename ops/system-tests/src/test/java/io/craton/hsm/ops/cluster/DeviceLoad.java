@@ -59,12 +59,10 @@ final class DeviceLoad implements AutoCloseable {
                 .split(" ");
         admin.done("key generate --type ec --label " + ROTATED.name() + " --token " + name + " --pin-file "
                 + token.pinFile());
-        admin.doneWhenAvailable("application grant " + name + " --token " + name + " --all-keys --allow use");
-        KmsApplication application = new KmsApplication(
-                token, name, admin.done("application api-token create " + name).strip());
+        KmsApplication application = KmsApplication.create(token, name + "-kms", "use");
         for (String node : NODES) {
             transit.add(new Signer.Transit(Signer.Https.connect(application, node, HttpClient.Version.HTTP_1_1)));
-            kmip.add(KmipApplication.of(token, node, host.root().resolve("client")));
+            kmip.add(KmipApplication.of(token, node, application.certificate().resolve("client")));
         }
         kmipKey = kmip.getFirst()
                 .call(Operation.LOCATE, Tag.ATTRIBUTES.of(KmipClient.name("nginx"), ObjectType.PRIVATE_KEY.item()))

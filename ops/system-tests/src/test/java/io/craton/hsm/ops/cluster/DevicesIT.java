@@ -384,9 +384,8 @@ class DevicesIT {
         assertThat(node.copiesInMemory(secrets)).isZero();
 
         readControl("n1");
-        KmsApplication.create(cluster, "control");
-        cluster.craton("client-certificate", "control");
-        KmipApplication kmip = KmipApplication.of(cluster, "n1", cluster.home().resolve("applications/control/client"));
+        Path certificate = KmsApplication.create(cluster, "control").certificate();
+        KmipApplication kmip = KmipApplication.of(cluster, "n1", certificate.resolve("client"));
         kmip.call(Operation.GET, kmip.locate("control").getFirst());
         for (String traffic : List.of(node.localTraffic(), node.decryptedTraffic())) {
             assertThat(List.of(RawFiles.text(control), "craton-k-")).allMatch(traffic::contains);

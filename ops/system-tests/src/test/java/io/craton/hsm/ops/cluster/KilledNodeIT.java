@@ -12,6 +12,7 @@ import io.craton.hsm.ops.alerts.AlertKind;
 import io.craton.hsm.ops.cluster.ApiClient.Reply;
 import io.craton.hsm.ops.cluster.LoopClient.Operation;
 import io.craton.hsm.ops.program.ExitCode;
+import io.craton.hsm.ops.setup.cluster.NodeConf;
 import io.craton.hsm.ops.status.NodeReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -130,17 +131,20 @@ class KilledNodeIT {
     }
 
     /**
-     * The configuration from {@code bin/craton client-certificate}, limited to the given number of gateways, with the
+     * The configuration from {@code application onboard}, limited to the given number of gateways, with the
      * node that is killed first.
      */
     private static Path remoteConfiguration(String application, int gateways) throws IOException {
-        assertThat(cluster.craton("client-certificate", application)).contains("tls://127.0.0.1:");
-        Path files = cluster.home().resolve("applications").resolve(application);
+        Path files = cluster.onboardRemote(application, "use,create,destroy");
         List<String> lines = Files.readAllLines(files.resolve("client.conf"));
         List<String> all =
                 lines.stream().filter(line -> line.startsWith("socket = ")).toList();
         assertThat(all).hasSize(3).allMatch(line -> line.startsWith("socket = tls://"));
-        String first = all.get(cluster.nodes().indexOf(VICTIM));
+        String first = "socket = "
+                + NodeConf.read(cluster.home().resolve(VICTIM).resolve("node.conf"))
+                        .gatewayUrl()
+                        .orElseThrow();
+        assertThat(all).contains(first);
         Stream<String> inOrder = Stream.concat(Stream.of(first), all.stream().filter(line -> !line.equals(first)))
                 .limit(gateways);
         return Files.write(

@@ -21,9 +21,7 @@ class KmipVectorsIT {
     void aRunningNodePassesTheTestCasesOfOasis() throws IOException {
         List<Path> cases = CasePlayer.cases();
         TestCluster cluster = TestCluster.shared().withOwnToken("kmip-cases");
-        String application = KmsApplication.create(cluster, "kmip-cases").name();
-        cluster.craton("client-certificate", application);
-        Path files = cluster.home().resolve("applications").resolve(application);
+        Path files = KmsApplication.create(cluster, "kmip-cases").certificate();
         SSLContext tls = TestAuthority.foreign(
                         new TlsFiles(cluster.caFile(), files.resolve("client.pem"), files.resolve("client.key")))
                 .context();

@@ -3,17 +3,20 @@ package io.craton.hsm.ops.cluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 /** An application that has a grant for the token of {@code cluster}, and an API token for the KMS listener. */
 record KmsApplication(TestCluster cluster, String name, String apiToken) {
+    private static final String INTERFACES = "native,vault,aws,aws-xks,azure,azure-ekm,kmip";
+
     /** With all rights on the keys of the token. */
     static KmsApplication create(TestCluster cluster, String name) {
         return create(cluster, name, "use,export,create,destroy,lifecycle");
     }
 
-    /** Also makes the token unattended. The application has the credential {@code cn:NAME} too. */
+    /** Also makes the token unattended. The application may use every interface but PKCS#11. */
     static KmsApplication create(TestCluster cluster, String name, String rights) {
         AdminProgram admin = admin(cluster);
         if (!admin.json("token show --token " + cluster.token())
@@ -22,13 +25,30 @@ record KmsApplication(TestCluster cluster, String name, String apiToken) {
             admin.doneWhenAvailable(
                     "token unattended on --yes --token " + cluster.token() + " --pin-file " + cluster.pinFile());
         }
-        admin.done("application onboard " + name + " --for pkcs11 --credential cn:" + name);
-        admin.doneWhenAvailable(
-                "application grant " + name + " --token " + cluster.token() + " --all-keys --allow " + rights);
-        return new KmsApplication(
-                cluster,
-                name,
-                admin.done("application api-token create " + name).strip());
+        try {
+            Path files = Files.createTempDirectory(cluster.home(), "kms");
+            admin.doneWhenAvailable("application onboard %s --for %s --token %s --all-keys --allow %s --out %s"
+                    .formatted(name, INTERFACES, cluster.token(), rights, files));
+            return new KmsApplication(
+                    cluster, name, Files.readString(files.resolve("api.token")).strip());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** One that has only PKCS#11, and therefore no API token. */
+    static KmsApplication forPkcs11(TestCluster cluster, String name, String rights) {
+        cluster.onboardRemote(name, rights);
+        return new KmsApplication(cluster, name, "");
+    }
+
+    /** The directory with {@code client.pem} and {@code client.key}, which the first call creates. */
+    Path certificate() {
+        Path files = cluster.applicationFiles(name);
+        if (!Files.exists(files.resolve("client.pem"))) {
+            admin(cluster).done("application certificate " + name + " --out " + files);
+        }
+        return files;
     }
 
     private static AdminProgram admin(TestCluster cluster) {

@@ -75,9 +75,8 @@ class KmsListenerIT {
 
     @Test
     @Tag("full")
-    void acceptsAClientCertificateOfTheApplicationsCa() {
-        cluster.craton("client-certificate", application.name());
-        Path files = cluster.home().resolve("applications").resolve(application.name());
+    void acceptsAClientCertificate() {
+        Path files = application.certificate();
 
         assertThat(ClientCommand.of(cluster, "curl", "-sS", "--noproxy", "*", "-d", PLAINTEXT)
                         .and("--cacert", cluster.caFile(), "--cert", files.resolve("client.pem"))
@@ -92,7 +91,7 @@ class KmsListenerIT {
     void explainsAnAttendedTokenAndServesItAfterTheStepsOfThePage(@TempDir Path directory) throws IOException {
         TestCluster attended = cluster.withOwnToken("kms-page");
         AdminProgram admin = AdminProgram.demo(attended, directory);
-        admin.done("application onboard kms-early --for pkcs11 --credential cn:kms-early");
+        admin.done("application onboard kms-early --for vault --credential none");
         admin.doneWhenAvailable("application grant kms-early --all-keys --token " + attended.token());
         String apiToken = admin.done("application api-token create kms-early").strip();
         String path = "/v1/" + attended.token() + "/encrypt/orders";

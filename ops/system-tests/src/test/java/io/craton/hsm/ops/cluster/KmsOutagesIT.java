@@ -172,7 +172,7 @@ class KmsOutagesIT {
 
     /** Waits until a connection for each node succeeds in a row, with only a client certificate. */
     private static void awaitServiceThroughTheProxy() {
-        Path files = cluster.home().resolve("applications").resolve(application.name());
+        Path files = application.certificate();
         ClientCommand curl = ClientCommand.of(cluster, "curl", "-sS", "--noproxy", "*")
                 .and("--cacert", cluster.caFile(), "--cert", files.resolve("client.pem"))
                 .and("--key", files.resolve("client.key"), "--connect-to", "::127.0.0.1:" + proxyPort)

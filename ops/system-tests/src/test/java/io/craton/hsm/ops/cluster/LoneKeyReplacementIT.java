@@ -81,7 +81,7 @@ class LoneKeyReplacementIT {
 
     private AccessKey createAccessKey() {
         try (ApiClient api = ApiClient.demo(home, "n1")) {
-            api.post("/api/v1/applications", "{\"name\":\"web\"}");
+            api.post("/api/v1/applications", "{\"name\":\"web\",\"interfaces\":[\"aws\"]}");
             return AccessKey.of(
                     api.post("/api/v1/applications/web/access-keys", "{}").at(""));
         }

@@ -50,7 +50,6 @@ final class NodeStart {
         Files.createDirectories(node.resolve("data"));
         Files.createDirectory(copy.resolve("ca"));
         Files.createDirectory(copy.resolve("operators"));
-        Files.createDirectory(copy.resolve("applications"));
         for (String file : List.of(
                 "cluster.key",
                 "cluster.name",
@@ -58,8 +57,6 @@ final class NodeStart {
                 "ca/ca.crl",
                 "operators/operators.pem",
                 "operators/operators.crl",
-                "applications/applications.pem",
-                "applications/applications.crl",
                 "n1/node.conf",
                 "n1/node.pem",
                 "n1/node.key")) {
@@ -105,16 +102,16 @@ final class NodeStart {
         Path configuration = node.resolve("node.conf");
         Files.createFile(Files.createDirectories(node.resolve("data/raft")).resolve("founding"));
         Files.writeString(configuration, """
-                cluster {
-                  name = another
-                  key-file = ../cluster.key
-                  nodes = [ { name = n1, host = 127.0.0.1, raft-port = %d, actor-port = %d } ]
-                }
-                node { name = n1, data-directory = data }
-                tls { ca = ../ca/ca.pem, certificate = node.pem, private-key = node.key }
-                gateway { socket = gateway.sock }
-                status { socket = status.sock }
-                """.formatted(raftPort, actorPort));
+            cluster {
+              name = another
+              key-file = ../cluster.key
+              nodes = [ { name = n1, host = 127.0.0.1, raft-port = %d, actor-port = %d } ]
+            }
+            node { name = n1, data-directory = data }
+            tls { ca = ../ca/ca.pem, certificate = node.pem, private-key = node.key }
+            gateway { socket = gateway.sock }
+            status { socket = status.sock }
+            """.formatted(raftPort, actorPort));
         return start(configuration);
     }
 

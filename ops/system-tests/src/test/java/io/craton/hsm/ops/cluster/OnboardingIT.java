@@ -113,7 +113,7 @@ class OnboardingIT {
                 .contains("Private Key Object");
 
         admin.done("pin revoke --token " + cluster.token() + " --application " + PREFIX + "web");
-        assertThat(admin.run(command).err()).contains("kept (revoked)");
+        assertThat(admin.run(command).err()).contains("already has a PIN in this token (revoked)");
         assertThat(shell("web", tool + " -O 2>&1 || true")).contains("CKR_PIN_LOCKED");
         assertThat(admin.run(command.replace(PREFIX, PREFIX + "second-") + " --credential cn:second")
                         .err())
@@ -128,7 +128,7 @@ class OnboardingIT {
 
         String elsewhere = command.replace("/taken", "/elsewhere");
         assertThat(admin.run(elsewhere).err()).contains("already has another credential");
-        assertThat(admin.run(elsewhere.replace("vault", "pkcs11")).err()).contains("already has another credential");
+        assertThat(admin.run(elsewhere.replace("vault", "pkcs11")).err()).contains("exists for another interface");
         assertThat(admin.run(command.replace(PREFIX, PREFIX + "not-")).err()).contains("api.token does not belong");
         assertThat(admin.json("application show " + PREFIX + "taken").path("credentials"))
                 .hasSize(1);
@@ -140,7 +140,9 @@ class OnboardingIT {
         admin.done(onboard("single", "vault") + " --key one");
 
         assertThat(admin.run(onboard("idle", "vault") + " --key one").err()).contains("exists with other grants");
-        assertThat(admin.run(onboard("single", "vault") + " --key o*").err()).contains("The existing grant was kept");
+        AdminProgram.Ended wider = admin.run(onboard("single", "vault") + " --key o*");
+        assertThat(wider.err()).contains("already has another grant");
+        assertThat(wider.exitCode()).isEqualTo(ExitCode.FAILED);
     }
 
     @Test
@@ -265,12 +267,12 @@ class OnboardingIT {
         admin.done(
                 "application ungrant " + name + " --token " + cluster.token() + " --owner " + name + " --allow export");
 
-        assertThat(admin.run(command).err()).contains("The existing grant was kept");
+        assertThat(admin.run(command).err()).contains("already has another grant");
         JsonNode repeated = admin.json("application show " + name);
 
         assertThat(repeated.path("credentials")).hasSize(1);
         assertThat(repeated.path("grants").toString()).contains("create").doesNotContain("export");
-        assertThat(admin.run(onboard("narrowed", "mongodb")).err()).contains("another product");
+        assertThat(admin.run(onboard("narrowed", "mongodb")).err()).contains("another interface or product");
         assertThat(admin.run(command.replace(name, PREFIX + "other")).err()).contains("use another --out");
         admin.done("application set " + name + " --remove-credential "
                 + repeated.at("/credentials/0/text").asText());

@@ -74,7 +74,7 @@ class OneKeyIT {
     void connect(@TempDir Path directory) throws IOException {
         this.directory = directory;
         admin = AdminProgram.demo(cluster, directory);
-        pkcs11 = Signer.Pkcs11.start(application("pkcs11", "use"));
+        pkcs11 = Signer.Pkcs11.start(KmsApplication.forPkcs11(cluster, cluster.token() + "-pkcs11", "use"));
         signers.add(pkcs11);
         grpc = Signer.Rpc.connect(application("grpc", "use"), "n1");
         signers.add(grpc);

@@ -104,7 +104,7 @@ final class SampleContent {
         admin.done(
                 "application api-token create shop --days " + API_TOKEN_DAYS + " --out " + sample.resolve(API_TOKEN));
         admin.done("application set shop --signatures-per-second 543");
-        expect("application show shop", "cn:shop", accessKey, "543", "lifecycle");
+        expect("application show shop", "aws-xks", accessKey, "543", "lifecycle");
         admin.doneApproved(cluster, "operator grant auditor --name alice");
         expect("operator list", "alice");
         admin.done("backup schedule --every 7d --keep-count 321");

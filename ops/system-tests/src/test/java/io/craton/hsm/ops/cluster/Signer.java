@@ -82,12 +82,6 @@ sealed interface Signer extends AutoCloseable {
     @Override
     void close() throws IOException;
 
-    /** Issues a client certificate, and returns the directory of its files. */
-    private static Path certificate(KmsApplication application) {
-        application.cluster().craton("client-certificate", application.name());
-        return application.cluster().home().resolve("applications").resolve(application.name());
-    }
-
     private static String base64(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
     }
@@ -97,7 +91,7 @@ sealed interface Signer extends AutoCloseable {
         private static final String SIGNATURE_INVALID = "c0";
 
         static Pkcs11 start(KmsApplication application) throws IOException {
-            Path configuration = certificate(application).resolve("client.conf");
+            Path configuration = application.certificate().resolve("client.conf");
             Files.writeString(configuration, LimitClient.patient(configuration));
             return start(application, configuration);
         }
@@ -165,7 +159,7 @@ sealed interface Signer extends AutoCloseable {
         }
 
         static Rpc connect(KmsApplication application, int port) throws IOException {
-            Path files = certificate(application);
+            Path files = application.certificate();
             TlsChannelCredentials.Builder tls = TlsChannelCredentials.newBuilder()
                     .trustManager(application.cluster().caFile().toFile())
                     .keyManager(

@@ -39,12 +39,14 @@ class StrictSignInIT {
 
     @BeforeAll
     static void start() {
-        cluster = TestCluster.up(
-                1,
-                home -> Files.writeString(
-                        home.resolve("n1/node.conf"),
-                        "sign-in.certificate.second-factor = required\n",
-                        StandardOpenOption.APPEND));
+        cluster = TestCluster.up(1, home -> {
+            // The demo operator could not register the application that creates the demo token.
+            Files.createFile(home.resolve("token.initialised"));
+            Files.writeString(
+                    home.resolve("n1/node.conf"),
+                    "sign-in.certificate.second-factor = required\n",
+                    StandardOpenOption.APPEND);
+        });
         browser = new ConsoleBrowser(cluster);
     }
 

@@ -194,6 +194,25 @@ final class TestCluster implements AutoCloseable {
         return view(new Token(slot, device));
     }
 
+    /** Registers a remote PKCS#11 application with these rights on this view's token, and returns its directory. */
+    Path onboardRemote(String name, String rights) {
+        return onboardRemote(name, "--token " + token(), rights);
+    }
+
+    /** @param slot the option that names the token of the grant */
+    Path onboardRemote(String name, String slot, String rights) {
+        Path files = applicationFiles(name);
+        AdminProgram.demo(this, directory)
+                .doneWhenAvailable("application onboard %s --for pkcs11 %s --all-keys --allow %s --out %s"
+                        .formatted(name, slot, rights, files));
+        return files;
+    }
+
+    /** The directory for the certificate of an application. */
+    Path applicationFiles(String name) {
+        return home.resolve("client-" + name);
+    }
+
     /** Runs {@code craton-admin token policy} for this view's token. */
     void changePolicy(String options) {
         AdminProgram.demo(this, directory).doneApproved(this, "token policy --token " + token() + " " + options);

@@ -51,10 +51,7 @@ class WindowsClientIT {
         windows = WindowsMachine.create(TestCluster.shared(), directory);
         cluster = TestCluster.shared().withOwnToken(APPLICATION);
         admin = AdminProgram.demo(cluster, directory);
-        cluster.craton("client-certificate", APPLICATION);
-        admin.done("application onboard " + APPLICATION + " --for pkcs11 --credential cn:" + APPLICATION);
-        admin.done("application grant %s --token %s --all-keys --allow use,create,destroy"
-                .formatted(APPLICATION, cluster.token()));
+        cluster.onboardRemote(APPLICATION, "use,create,destroy");
         NativeProgram.compileForWindows("cng", directory, "-municode");
         Files.copy(cluster.pinFile(), directory.resolve("user.pin"));
         openSsl("prepare");
@@ -82,8 +79,7 @@ class WindowsClientIT {
     private static void copyFilesOf(String application) throws IOException {
         for (String name : List.of("client.conf", "ca.pem", "client.pem", "client.key")) {
             Path copy = windows.configuration(name);
-            Files.copy(
-                    cluster.home().resolve("applications").resolve(application).resolve(name), copy, REPLACE_EXISTING);
+            Files.copy(cluster.applicationFiles(application).resolve(name), copy, REPLACE_EXISTING);
             Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rw-------"));
         }
     }
@@ -117,7 +113,7 @@ class WindowsClientIT {
     @Test
     void theLibraryConformsToTheStandard() throws IOException {
         int slot = cluster.takeSlot();
-        cluster.craton("client-certificate", "--slots", String.valueOf(slot), "windows-conformance");
+        cluster.onboardRemote("windows-conformance", "--slot " + slot, "use,export,create,destroy,lifecycle,so");
         copyFilesOf("windows-conformance");
         NativeProgram.compileForWindows("conformance", directory);
 
@@ -211,10 +207,7 @@ class WindowsClientIT {
 
     @Test
     void anOverwriteWithoutTheRightToDestroyChangesNothing() throws IOException {
-        cluster.craton("client-certificate", "windows-creator");
-        admin.done("application onboard windows-creator --for pkcs11 --credential cn:windows-creator");
-        admin.done("application grant windows-creator --token %s --all-keys --allow use,create"
-                .formatted(cluster.token()));
+        cluster.onboardRemote("windows-creator", "use,create");
         copyFilesOf("windows-creator");
         storePin();
         assertThat(provider("overwrite", "kept")).isEqualTo(SUCCESS);

@@ -54,18 +54,17 @@ class InitIT {
     void revokesEveryCertificateThatWasIssuedToAName() throws Exception {
         Commands commands = new Commands(directory.resolve("c"));
         commands.craton("init", "192.0.2.11", "192.0.2.12", "192.0.2.13").succeeds();
-        Path applications = commands.home().resolve("applications");
+        Path operators = commands.home().resolve("operators");
         X509Certificate first = issued(commands, "web");
         X509Certificate renewed = issued(commands, "web");
         X509Certificate other = issued(commands, "web2");
-        commands.craton("client-certificate", "--revoke", "web").succeeds();
-        X509CRL list = list(applications.resolve("applications.crl"));
+        commands.craton("operator-certificate", "--revoke", "web").succeeds();
+        X509CRL list = list(operators.resolve("operators.crl"));
         assertThat(first).isNotEqualTo(renewed);
         assertThat(list.isRevoked(first)).isTrue();
         assertThat(list.isRevoked(renewed)).isTrue();
         assertThat(list.isRevoked(other)).isFalse();
 
-        Path operators = commands.home().resolve("operators");
         commands.craton("operator-certificate", "--revoke", "cluster-admin").succeeds();
         X509CRL formerOperators = list(operators.resolve("operators.crl"));
         assertThat(formerOperators.isRevoked(PemFiles.certificates(operators.resolve("cluster-admin.pem"))
@@ -84,21 +83,9 @@ class InitIT {
         assertThat(nodes.isRevoked(PemFiles.certificates(node).getFirst())).isFalse();
     }
 
-    @Test
-    void issuesClientCertificatesForTheSlotsThatAreNamedAndKeepsThemWhenItRenewsThem() throws Exception {
-        Commands commands = new Commands(directory.resolve("d"));
-        commands.craton("init", "192.0.2.11", "192.0.2.12", "192.0.2.13").succeeds();
-        assertThat(issued(commands, "web").getSubjectX500Principal().getName()).isEqualTo("CN=web,OU=slot-0");
-        commands.craton("client-certificate", "--slots", "2,3", "web").succeeds();
-        assertThat(issued(commands, "web").getSubjectX500Principal().getName()).isEqualTo("CN=web,OU=slot-3,OU=slot-2");
-        commands.craton("client-certificate", "--slots", "all", "web").succeeds();
-        assertThat(issued(commands, "web").getSubjectX500Principal().getName()).isEqualTo("CN=web");
-        commands.craton("client-certificate", "--slots", "256", "web").fails(2);
-    }
-
-    private static X509Certificate issued(Commands commands, String application) throws Exception {
-        commands.craton("client-certificate", application).succeeds();
-        return PemFiles.certificates(commands.home().resolve("applications/" + application + "/client.pem"))
+    private static X509Certificate issued(Commands commands, String operator) throws Exception {
+        commands.craton("operator-certificate", "--roles", "viewer", operator).succeeds();
+        return PemFiles.certificates(commands.home().resolve("operators/" + operator + ".pem"))
                 .getFirst();
     }
 

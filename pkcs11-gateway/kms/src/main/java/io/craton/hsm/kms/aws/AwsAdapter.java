@@ -1,6 +1,7 @@
 package io.craton.hsm.kms.aws;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsAccess;
@@ -30,6 +31,11 @@ public final class AwsAdapter implements KmsAdapter {
     }
 
     @Override
+    public ApplicationInterface served() {
+        return ApplicationInterface.AWS;
+    }
+
+    @Override
     public boolean serves(KmsRequest request) {
         return request.path().equals("/") && request.method().equals("POST");
     }
@@ -39,7 +45,7 @@ public final class AwsAdapter implements KmsAdapter {
         try {
             Optional<String> target = request.header(TARGET);
             SignatureV4 signature = SignatureV4.of(request, target.isPresent() ? "kms" : "sts", access.now());
-            var application = access.authenticate(request, signature.proof());
+            var application = access.authenticate(served(), request, signature.proof());
             if (target.isEmpty()) {
                 return CallerIdentity.answer(request, application.peer().name());
             }

@@ -2,6 +2,7 @@ package io.craton.hsm.kms.aws;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.keys.KeyService;
@@ -68,6 +69,11 @@ public final class XksAdapter implements KmsAdapter {
     }
 
     @Override
+    public ApplicationInterface served() {
+        return ApplicationInterface.AWS_XKS;
+    }
+
+    @Override
     public boolean serves(KmsRequest request) {
         String path = request.path();
         return path.startsWith(ROOT) || path.startsWith(ROOT, path.indexOf('/', 1));
@@ -93,7 +99,7 @@ public final class XksAdapter implements KmsAdapter {
 
     private KeyService keys(KmsRequest request, String token) {
         SignatureV4 signature = SignatureV4.of(request, "kms-xks-proxy", access.now());
-        var application = access.authenticate(request, signature.proof());
+        var application = access.authenticate(served(), request, signature.proof());
         try {
             return access.keysOrDefault(request, application, token);
         } catch (Refusal refusal) {

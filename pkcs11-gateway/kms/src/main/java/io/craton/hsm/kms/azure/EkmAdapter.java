@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
@@ -79,13 +80,18 @@ public final class EkmAdapter implements KmsAdapter {
     }
 
     @Override
+    public ApplicationInterface served() {
+        return ApplicationInterface.AZURE_EKM;
+    }
+
+    @Override
     public boolean serves(KmsRequest request) {
         return request.path().startsWith(PREFIX);
     }
 
     @Override
     public KmsResponse handle(KmsRequest request) {
-        Authenticated application = access.authenticate(request, request.bearerToken());
+        Authenticated application = access.authenticate(served(), request, request.bearerToken());
         if (!request.method().equals("POST")) {
             throw new Refusal(ProblemKind.METHOD_NOT_ALLOWED, "All paths take POST.");
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Proof;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.SignInToken;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.time.TimeOfDay;
@@ -118,7 +119,7 @@ final class IdentityRoutes {
         if (credential == null) {
             throw new Refusal(ProblemKind.NOT_SIGNED_IN, "The request has no credential.");
         }
-        return access.signIn(request, new Proof.Bearer(credential));
+        return access.signIn(ApplicationInterface.AZURE, request, new Proof.Bearer(credential));
     }
 
     private static AccessToken token(SignInToken token, @Nullable String resource) {

@@ -3,6 +3,7 @@ package io.craton.hsm.kms.azure;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Proof;
 import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.keys.FaultText;
@@ -101,6 +102,11 @@ public final class KeyVaultAdapter implements KmsAdapter {
     }
 
     @Override
+    public ApplicationInterface served() {
+        return ApplicationInterface.AZURE;
+    }
+
+    @Override
     public boolean serves(KmsRequest request) {
         String[] segments = request.path().split("/", 3);
         return (segments.length > 1 && COLLECTIONS.contains(segments[1])) || IdentityRoutes.serves(request);
@@ -116,7 +122,7 @@ public final class KeyVaultAdapter implements KmsAdapter {
         // A client's first request has no body, and must get the challenge even if there is a client certificate.
         String token = request.bearerToken()
                 .orElseThrow(() -> new Refusal(ProblemKind.NOT_SIGNED_IN, "The request has no bearer token."));
-        Authenticated application = access.authenticate(request, new Proof.Bearer(token));
+        Authenticated application = access.authenticate(served(), request, new Proof.Bearer(token));
         checkParameters(request.parameters());
         List<String> path = List.of(request.path().substring(1).split("/", 0));
         String pattern = patternOf(request.method(), path);

@@ -1,6 +1,7 @@
 package io.craton.hsm.kms.rpc;
 
 import com.google.protobuf.Message;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.keys.FaultText;
@@ -53,6 +54,11 @@ public final class GrpcAdapter implements KmsAdapter {
     @Override
     public String protocol() {
         return "grpc";
+    }
+
+    @Override
+    public ApplicationInterface served() {
+        return ApplicationInterface.NATIVE;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.craton.hsm.kms.rpc;
 
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.kms.KmsAccess;
@@ -28,6 +29,11 @@ public final class RestAdapter implements KmsAdapter {
     @Override
     public String protocol() {
         return "rest";
+    }
+
+    @Override
+    public ApplicationInterface served() {
+        return ApplicationInterface.NATIVE;
     }
 
     @Override

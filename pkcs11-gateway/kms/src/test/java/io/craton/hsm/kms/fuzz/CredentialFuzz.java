@@ -19,6 +19,8 @@ import io.craton.hsm.auth.application.RegistryAuthenticator;
 import io.craton.hsm.auth.application.SignInTokens;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.application.ApplicationInterface;
+import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.JwtIssuer;
 import io.craton.hsm.core.application.RegisteredApplication;
@@ -36,6 +38,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
@@ -65,18 +68,20 @@ public final class CredentialFuzz {
                 new Credential.Jwt("ci", Map.of("sub", "web*")),
                 new Credential.Jwt("ci", Map.of("/k8s/namespace", "shop")));
         var author = new RegisteredApplication.Author("anne", 0);
-        APPLICATIONS = new AllowList(
+        APPLICATIONS = new AllowList(new ApplicationRegistry(
+                1,
                 List.of(new RegisteredApplication(
                         "web",
                         1,
                         "",
+                        Set.of(ApplicationInterface.NATIVE),
                         credentials,
                         List.of(),
                         AccessPolicy.UNRESTRICTED,
                         ResourceLimits.DEFAULT,
                         false,
                         author)),
-                List.of(new JwtIssuer("ci", "https://ci", "craton", "", new JWKSet(ISSUER_KEY).toString(), "")));
+                List.of(new JwtIssuer("ci", "https://ci", "craton", "", new JWKSet(ISSUER_KEY).toString(), ""))));
     }
 
     private CredentialFuzz() {}
@@ -113,7 +118,7 @@ public final class CredentialFuzz {
                 _ -> {},
                 ClusterTime.of(CLOCK));
         try {
-            authenticator.authenticate(new Proof.Bearer(token), "127.0.0.1");
+            authenticator.authenticate(new Proof.Bearer(token), ApplicationInterface.NATIVE, "127.0.0.1");
             return true;
         } catch (Refusal refusal) {
             assertThat(refusal.kind()).isEqualTo(ProblemKind.NOT_SIGNED_IN);

@@ -7,7 +7,6 @@ import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.gateway.wire.Ckr;
 import io.craton.hsm.gateway.wire.Reply;
 import io.craton.hsm.gateway.wire.Request;
@@ -39,7 +38,7 @@ public final class RequestDispatcher {
     private final KeyRequests publicKeys;
     private final OperationRequests operations;
     private final ReceiptRequests receipts;
-    private final SlotSet visible;
+
     private final InFlightChanges changes;
 
     /**
@@ -59,29 +58,7 @@ public final class RequestDispatcher {
         this.publicKeys = new KeyRequests(hsm, templates.withoutLogin());
         this.operations = new OperationRequests(hsm);
         this.receipts = new ReceiptRequests(hsm);
-        this.visible = SlotSet.ALL;
         this.changes = new InFlightChanges();
-    }
-
-    private RequestDispatcher(RequestDispatcher all, SlotSet visible) {
-        this.hsm = all.hsm;
-        this.deadlinesMissed = all.deadlinesMissed;
-        this.failures = all.failures;
-        this.slots = all.slots;
-        this.sessions = all.sessions;
-        this.objects = all.objects;
-        this.keys = all.keys;
-        this.publicObjects = all.publicObjects;
-        this.publicKeys = all.publicKeys;
-        this.operations = all.operations;
-        this.receipts = all.receipts;
-        this.visible = visible;
-        this.changes = all.changes;
-    }
-
-    /** A dispatcher for an application that sees only these slots. The others do not exist for it. */
-    public RequestDispatcher within(SlotSet seen) {
-        return new RequestDispatcher(this, seen);
     }
 
     /**
@@ -117,7 +94,7 @@ public final class RequestDispatcher {
             case Request.Gateways gateways -> WireResult.refused(Ckr.ARGUMENTS_BAD, NO_TOKEN);
             case Request.Ping ping -> WireResult.done(new Reply.Ping(), NO_TOKEN);
             case Request.Goodbye goodbye -> WireResult.done(new Reply.Goodbye(), NO_TOKEN);
-            case Request.SlotList list -> WireResult.of(slots.list(call, visible), FaultCodes::codeInSession, NO_TOKEN);
+            case Request.SlotList list -> WireResult.of(slots.list(call), FaultCodes::codeInSession, NO_TOKEN);
             case Request.PresentReceipts r ->
                 WireResult.of(receipts.present(call, r, this::isVisible), FaultCodes::codeInSession, NO_TOKEN);
             case Request.TokenInfo r -> inSlot(call, r.slot(), slot -> slots.token(call, slot));
@@ -186,7 +163,7 @@ public final class RequestDispatcher {
 
     /** The stamp is read last, so that the reply to a change carries the new stamp. */
     private WireResult inSlot(Call call, long number, Function<SlotId, Outcome<Reply>> action) {
-        if (number < 0 || number >= hsm.slots() || !visible.has(new SlotId((int) number))) {
+        if (number < 0 || number >= hsm.slots()) {
             return WireResult.refused(FaultCodes.codeOf(Fault.SLOT_ID_INVALID), NO_TOKEN);
         }
         SlotId slot = new SlotId((int) number);
@@ -232,6 +209,6 @@ public final class RequestDispatcher {
     }
 
     private boolean isVisible(SlotId slot) {
-        return slot.value() < hsm.slots() && visible.has(slot);
+        return slot.value() < hsm.slots();
     }
 }

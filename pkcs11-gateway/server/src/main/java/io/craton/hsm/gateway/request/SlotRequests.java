@@ -8,7 +8,6 @@ import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.hsm.TokenView.PinStanding;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.gateway.wire.Ckf;
 import io.craton.hsm.gateway.wire.Reply;
@@ -30,8 +29,8 @@ final class SlotRequests {
         this.hsm = hsm;
     }
 
-    Outcome<Reply> list(Call call, SlotSet visible) {
-        return hsm.ask(call, new HsmRequest.ListTokens(visible))
+    Outcome<Reply> list(Call call) {
+        return hsm.ask(call, new HsmRequest.ListTokens())
                 .map(tokens -> new Reply.SlotList(
                         tokens.stream().map(SlotRequests::entry).toList()));
     }

@@ -37,7 +37,8 @@ public final class RequestFuzz {
     public static void fuzzerTestOneInput(byte[] input) {
         InterceptedHsm hsm = InterceptedHsm.withDemoToken();
         hsm.interceptor = new StableHandles();
-        ApplicationId application = hsm.admit(new Peer.LocalUser(1000)).application();
+        ApplicationId application =
+                hsm.admit(new Peer.Named("app-1000", "user 1000")).application();
         LongAdder failures = new LongAdder();
         try {
             answerAll(new RequestDispatcher(hsm, new LongAdder(), failures), application, input);

@@ -232,7 +232,7 @@ final class EdgeService implements HsmService {
                 parts.end(call, r.session(), r.operationNumber(), operation -> operation.finishVerify(r.signature()));
             case HsmRequest.CancelOperation r -> parts.cancel(call, r.session(), r.operationNumber());
 
-            case HsmRequest.ListTokens r -> sessions.views(call, r.slots());
+            case HsmRequest.ListTokens _ -> sessions.views(call);
             case HsmRequest.GetToken r -> sessions.view(call, r.slot());
             case HsmRequest.InitToken r -> sessions.initToken(call, r.slot(), r.soPin(), r.label());
             case HsmRequest.InitPin r -> sessions.initPin(call, r.session(), r.pin());
@@ -372,12 +372,6 @@ final class EdgeService implements HsmService {
 
     @Override
     public boolean isGenuine(ApplicationTicket ticket, Peer peer) {
-        return wasIssuedTo(peer, ticket)
-                || (peer instanceof Peer.LocalUser(int _, long generation, String _)
-                        && wasIssuedTo(new Peer.LocalUser(0, generation), ticket));
-    }
-
-    private boolean wasIssuedTo(Peer peer, ApplicationTicket ticket) {
         return clusterKey.verify(
                 Purpose.RESUME,
                 identity(ticket.application(), peer),

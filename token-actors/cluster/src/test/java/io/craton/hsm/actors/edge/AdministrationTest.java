@@ -218,7 +218,8 @@ class AdministrationTest {
     }
 
     private RequestId operator() {
-        ApplicationId id = cluster.service("n2").admit(new Peer.LocalUser(0)).application();
+        ApplicationId id =
+                cluster.service("n2").admit(new Peer.Named("app-0", "user 0")).application();
         return new RequestId(id, 1);
     }
 

@@ -216,7 +216,8 @@ class EndedSessionTest {
     }
 
     private RequestId operator() {
-        return new RequestId(cluster.service("n1").admit(new Peer.LocalUser(0)).application(), 1);
+        return new RequestId(
+                cluster.service("n1").admit(new Peer.Named("app-0", "user 0")).application(), 1);
     }
 
     private static long deadline() {

@@ -86,7 +86,7 @@ class OverloadedTokenTest {
     void answersEveryRequestOfAFloodDuringOneCommitAndWorksAfterwards() {
         TestApplication greedy = new TestApplication(cluster, "n1");
         SessionHandle session = greedy.open(slot);
-        TestApplication other = new TestApplication(cluster, "n2", new Peer.LocalUser(1001));
+        TestApplication other = new TestApplication(cluster, "n2", new Peer.Named("app-1001", "user 1001"));
         holdACommit();
 
         send(FLOOD, replyTo -> new TokenMessage.ReadSession(greedy.id(), session, replyTo));
@@ -116,7 +116,7 @@ class OverloadedTokenTest {
     void admitsOtherApplicationsWhileOneHasUsedUpItsShareWithLargeRequests() {
         TestApplication greedy = new TestApplication(cluster, "n1");
         SessionHandle session = greedy.open(slot);
-        ApplicationId other = new TestApplication(cluster, "n1", new Peer.LocalUser(1001)).id();
+        ApplicationId other = new TestApplication(cluster, "n1", new Peer.Named("app-1001", "user 1001")).id();
         Attributes large = Attributes.builder()
                 .put(AttributeType.VALUE, Octets.wrap(new byte[1 << 19]))
                 .build();

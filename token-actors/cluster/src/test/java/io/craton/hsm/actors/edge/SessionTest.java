@@ -464,32 +464,23 @@ class SessionTest {
 
     @Test
     void knowsItsOwnTicketsOnEveryNodeAndNoOthers() {
-        ApplicationTicket ticket = cluster.service("n1").admit(new Peer.LocalUser(1000));
-        assertThat(cluster.service("n3").isGenuine(ticket, new Peer.LocalUser(1000)))
+        ApplicationTicket ticket = cluster.service("n1").admit(new Peer.Named("app-1000", "user 1000"));
+        assertThat(cluster.service("n3").isGenuine(ticket, new Peer.Named("app-1000", "user 1000")))
                 .isTrue();
-        assertThat(cluster.service("n3").isGenuine(ticket, new Peer.LocalUser(1001)))
+        assertThat(cluster.service("n3").isGenuine(ticket, new Peer.Named("app-1001", "user 1001")))
                 .isFalse();
         byte[] proof = ticket.proof().toByteArray();
         proof[0] ^= 1;
         ApplicationTicket forged = new ApplicationTicket(ticket.application(), Octets.wrap(proof));
-        assertThat(cluster.service("n1").isGenuine(forged, new Peer.LocalUser(1000)))
+        assertThat(cluster.service("n1").isGenuine(forged, new Peer.Named("app-1000", "user 1000")))
                 .isFalse();
         assertThat(cluster.service("n1")
-                        .isGenuine(new ApplicationTicket(ticket.application(), Octets.EMPTY), new Peer.LocalUser(1000)))
+                        .isGenuine(
+                                new ApplicationTicket(ticket.application(), Octets.EMPTY),
+                                new Peer.Named("app-1000", "user 1000")))
                 .isFalse();
-        assertThat(cluster.service("n1").admit(new Peer.LocalUser(1000))).isNotEqualTo(ticket);
-    }
-
-    @Test
-    void knowsAProcessThatWasRootAndGaveThatUp() {
-        ApplicationTicket ticket = cluster.service("n1").admit(new Peer.LocalUser(0));
-        assertThat(cluster.service("n2").isGenuine(ticket, new Peer.LocalUser(33)))
-                .isTrue();
-        assertThat(cluster.service("n2").isGenuine(ticket, new Peer.Named("web", "user 33")))
-                .isFalse();
-        ApplicationTicket other = cluster.service("n1").admit(new Peer.LocalUser(33));
-        assertThat(cluster.service("n2").isGenuine(other, new Peer.LocalUser(0)))
-                .isFalse();
+        assertThat(cluster.service("n1").admit(new Peer.Named("app-1000", "user 1000")))
+                .isNotEqualTo(ticket);
     }
 
     @Test
@@ -499,7 +490,7 @@ class SessionTest {
                 .isTrue();
         assertThat(cluster.service("n2").isGenuine(ticket, new Peer.Named("mail", "user 33")))
                 .isFalse();
-        assertThat(cluster.service("n2").isGenuine(ticket, new Peer.LocalUser(33)))
+        assertThat(cluster.service("n2").isGenuine(ticket, new Peer.Named("app-33", "user 33")))
                 .isFalse();
     }
 

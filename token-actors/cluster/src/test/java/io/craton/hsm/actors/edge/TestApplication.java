@@ -55,7 +55,7 @@ public final class TestApplication {
     private Principal principal;
 
     public TestApplication(FakeCluster cluster, String node) {
-        this(cluster, node, new Peer.LocalUser(1000));
+        this(cluster, node, new Peer.Named("app-1000", "user 1000"));
     }
 
     TestApplication(FakeCluster cluster, String node, Peer owner) {

@@ -2,6 +2,7 @@ package io.craton.hsm.ops.route.application;
 
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Rates;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.ResourceLimits;
@@ -40,14 +41,12 @@ final class ApplicationEntries {
             @Nullable GrantedKeys keys) {
         Rates rates = application.policy().rates();
         ResourceLimits limits = application.limits();
-        long changedMillis = application.changed().atMillis();
         return new ApplicationEntry(
                 application.name(),
                 application.description(),
                 application.profile().text(),
                 application.revoked() ? "revoked" : "active",
-                application.isImported(),
-                application.isWildcard(),
+                ApplicationInterface.texts(application.interfaces()),
                 rules(application.credentials()),
                 generated(SecretKind.API_TOKEN, application),
                 generated(SecretKind.ACCESS_KEY, application),
@@ -62,7 +61,7 @@ final class ApplicationEntries {
                         limits.sessions(),
                         limits.requestMegabytes()),
                 application.changed().name(),
-                changedMillis == 0 ? null : Instant.ofEpochMilli(changedMillis).toString(),
+                Instant.ofEpochMilli(application.changed().atMillis()).toString(),
                 settings,
                 keys);
     }

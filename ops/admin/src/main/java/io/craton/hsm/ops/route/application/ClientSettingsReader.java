@@ -9,7 +9,6 @@ import io.craton.hsm.actors.view.TokenDetails;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.application.ClientProfile;
-import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.time.TimeOfDay;
@@ -55,8 +54,7 @@ final class ClientSettingsReader {
         }
         return of(
                 node.authorities(),
-                application.credentials(),
-                application.profile(),
+                application,
                 GrantedTokens.details(node, application.policy()::sees)
                         .limit(MAX_TOKENS)
                         .map(ClientSettingsReader::token)
@@ -77,8 +75,7 @@ final class ClientSettingsReader {
 
     static ClientSettings of(
             String authorities,
-            List<Credential> credentials,
-            ClientProfile profile,
+            RegisteredApplication application,
             List<Token> tokens,
             List<String> gateways,
             List<String> urls,
@@ -96,6 +93,7 @@ final class ClientSettingsReader {
                         orElse(urls, HTTPS + "HOST:PORT"),
                         orElse(kmip, "HOST:PORT")))
                 .toList();
+        ClientProfile profile = application.profile();
         long nowMillis = TimeOfDay.CLOCK.millis();
         return new ClientSettings(
                 authorities,
@@ -105,11 +103,12 @@ final class ClientSettingsReader {
                         .toList(),
                 silentNodes,
                 Stream.of(ClientInterface.values())
+                        .filter(it -> application.interfaces().contains(it.served()))
                         .map(it -> new ClientSettings.InterfaceSettings(
                                 it.text(),
                                 it.title(),
                                 filled(it.template(profile), values),
-                                it.missingAmong(credentials, nowMillis).orElse(null)))
+                                it.missingFor(application, nowMillis).orElse(null)))
                         .toList());
     }
 
@@ -179,9 +178,9 @@ final class ClientSettingsReader {
                 hints.add("Only PKCS#11 reaches " + name + " until you run 'craton-admin token unattended on --slot "
                         + token.slot() + "'.");
             } else if (tokens.size() > 1 && !DNS_LABEL.matcher(token.label()).matches()) {
-                hints.add(
-                        "The label of " + name
-                                + " is not a valid AWS region or Azure vault name. Use an application that has only this token.");
+                hints.add("The label of " + name
+                        + " is not a valid AWS region or Azure vault name. Use an application that has only"
+                        + " this token.");
             }
         }
         return hints;

@@ -4,7 +4,7 @@ import io.craton.hsm.actors.admin.AdminService;
 import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Grant;
-import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotId;
@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -43,17 +44,16 @@ final class GrantHint {
         }
     }
 
-    /** A warning if the application has a credential that is only for the KMS listener, or none at all, and the grant names a token that needs a PIN. */
+    /** A warning if the grant names a token that needs a PIN, and the application has an interface without one. */
     static Optional<String> ofAttendedToken(NodeAccess node, RegisteredApplication application, Grant grant) {
-        List<Credential> credentials = application.credentials();
-        if (!credentials.isEmpty() && credentials.stream().noneMatch(Credential::isOnlyForKms)) {
+        if (application.interfaces().equals(Set.of(ApplicationInterface.PKCS11))) {
             return Optional.empty();
         }
         return GrantedTokens.details(node, grant::covers)
                 .filter(token -> !token.isUnattended())
                 .map(token -> token.description().view())
                 .findFirst()
-                .map(token -> "API tokens, access keys and JWTs work only with unattended tokens, and "
+                .map(token -> "All interfaces but PKCS#11 work only with unattended tokens, and "
                         + Wording.token(token.label(), token.slot().value())
                         + " is not. Run 'craton-admin token unattended on --slot "
                         + token.slot().value() + "'.");

@@ -7,6 +7,7 @@ import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.ApplicationCommand.Settings;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.ApplicationMachine.Decision;
 import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.application.ClientProfile;
@@ -43,6 +44,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -117,7 +119,7 @@ public final class RegistryResource {
                 }
             }
             entries.sort(Comparator.comparing(ApplicationEntry::name));
-            return new RegisteredApplications(registry.isImported(), entries);
+            return new RegisteredApplications(entries);
         });
     }
 
@@ -159,15 +161,12 @@ public final class RegistryResource {
     }
 
     private static ApplicationCommand create(NewApplication request) {
-        boolean hasNone = ApplicationApi.NO_CREDENTIAL.equals(request.credentials());
-        List<Credential> credentials = hasNone ? List.of() : credentials(request.credentials());
         return new ApplicationCommand.Create(
                 request.name(),
                 new Settings(
                         request.description(),
-                        credentials.isEmpty() && !hasNone
-                                ? List.of(new Credential.CommonName(request.name()))
-                                : credentials,
+                        interfaces(request.interfaces()),
+                        credentials(request.credentials()),
                         List.of(),
                         request.connections(),
                         request.sessions(),
@@ -180,6 +179,7 @@ public final class RegistryResource {
     private static Settings settings(ApplicationChange request) {
         return new Settings(
                 request.description(),
+                interfaces(request.interfaces()),
                 credentials(request.addCredentials()),
                 credentials(request.removeCredentials()),
                 request.connections(),
@@ -188,6 +188,10 @@ public final class RegistryResource {
                 request.signaturesPerSecond(),
                 request.operationsPerSecond(),
                 profile(request.profile()));
+    }
+
+    private static @Nullable Set<ApplicationInterface> interfaces(@Nullable List<String> texts) {
+        return texts == null ? null : ApplicationInterface.parseAll(texts);
     }
 
     private static @Nullable ClientProfile profile(@Nullable String text) {

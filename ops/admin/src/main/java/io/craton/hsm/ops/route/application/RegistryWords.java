@@ -6,6 +6,7 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.application.ApplicationCommand;
 import io.craton.hsm.core.application.ApplicationCommand.Settings;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.JwtIssuer;
@@ -20,6 +21,7 @@ import io.craton.hsm.ops.route.ServingNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +67,7 @@ final class RegistryWords {
                 about(
                         registry,
                         name,
-                        "Delete revoked application " + quote(name) + ": a wildcard may then admit its credentials");
+                        "Delete revoked application " + quote(name) + ": its credentials are no longer blocked");
             case ApplicationCommand.SetIssuer(JwtIssuer issuer) ->
                 aboutIssuer(
                         registry,
@@ -91,7 +93,8 @@ final class RegistryWords {
         return about(registry, name, words)
                 .basedOn(find(registry, name).policy().grants().stream()
                         .map(Grant::text)
-                        .toList());
+                        .toList())
+                .basedOn(names(find(registry, name).interfaces()));
     }
 
     private static ChangeSummary aboutIssuer(ApplicationRegistry registry, String name, String beginning) {
@@ -104,16 +107,16 @@ final class RegistryWords {
 
     private static ChangeSummary grant(ApplicationRegistry registry, String name, Grant grant, GrantedTokens tokens) {
         List<String> serials = tokens.serials(grant)
-                .orElseThrow(
-                        () -> new Refusal(
-                                ProblemKind.UNAVAILABLE,
-                                "A token of this grant does not answer, so approvers cannot see what it gives access to. Try again."));
+                .orElseThrow(() -> new Refusal(
+                        ProblemKind.UNAVAILABLE,
+                        "A token of this grant does not answer, so approvers cannot see what it gives access"
+                                + " to. Try again."));
         RegisteredApplication application = find(registry, name);
         return about(
                         registry,
                         name,
-                        "Grant application " + quote(name) + " (" + holders(application) + "): "
-                                + tokens.describe(grant))
+                        "Grant application " + quote(name) + " (" + holders(application) + "; for "
+                                + names(application.interfaces()) + "): " + tokens.describe(grant))
                 .basedOn(application.credentials())
                 .basedOn(serials);
     }
@@ -126,6 +129,10 @@ final class RegistryWords {
         return registry.find(name).orElseThrow();
     }
 
+    private static String names(Set<ApplicationInterface> interfaces) {
+        return String.join(", ", ApplicationInterface.texts(interfaces));
+    }
+
     private static String holders(RegisteredApplication application) {
         List<Credential> all = application.credentials();
         return !all.isEmpty() && all.size() <= 3
@@ -135,6 +142,7 @@ final class RegistryWords {
 
     private static String changes(Settings settings) {
         List<String> parts = new ArrayList<>();
+        Optional.ofNullable(settings.interfaces()).ifPresent(it -> parts.add("interfaces " + names(it)));
         settings.addedCredentials().forEach(it -> parts.add("admit " + it.describe()));
         settings.removedCredentials().forEach(it -> parts.add("no longer admit " + it.describe()));
         limit("signatures per second", settings.signaturesPerSecond()).ifPresent(parts::add);

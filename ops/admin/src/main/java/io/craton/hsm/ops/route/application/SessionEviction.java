@@ -31,7 +31,7 @@ final class SessionEviction {
         this.deadlineNanos = deadlineNanos;
     }
 
-    /** Returns whether every token has confirmed. The processes that a wildcard has admitted have other owners. */
+    /** Returns whether every token has confirmed. */
     boolean evict(RegisteredApplication application) {
         OwnerId owner = Peer.ownerOf(application);
         // A group without a leader must leave time for the others.

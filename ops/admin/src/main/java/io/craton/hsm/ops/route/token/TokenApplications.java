@@ -39,11 +39,10 @@ record TokenApplications(NodeAccess node) {
                 .orElse(List.of());
     }
 
-    /** Removes the slot from all grants that name it. Grants in configuration files stay until the cluster is upgraded. */
+    /** Removes the slot from all grants that name it. */
     void withdraw(SlotId slot, ApiCall<?> call) {
         try {
             if (node.applications().orElse(null) instanceof ApplicationService service
-                    && service.read().isImported()
                     && service.change(
                                     new ApplicationCommand.WithdrawSlot(slot),
                                     call.caller().id().toString())

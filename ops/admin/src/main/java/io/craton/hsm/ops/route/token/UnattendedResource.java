@@ -92,11 +92,11 @@ public final class UnattendedResource {
                 token,
                 call.request().userPin(),
                 proof -> tokens().setUnattended(token.id(), proof, unattended, call.deadlineNanos()));
-        return new Changed(
-                "The " + token.name()
-                        + (unattended
-                                ? " is unattended: the cluster key with a disk or a backup opens its keys without a PIN."
-                                : " is attended, and every application needs the user PIN. Backups from the time when it was unattended still open its keys with the cluster key."));
+        return new Changed("The " + token.name()
+                + (unattended
+                        ? " is unattended: the cluster key with a disk or a backup opens its keys without a" + " PIN."
+                        : " is attended, and every application needs the user PIN. Backups from the time when"
+                                + " it was unattended still open its keys with the cluster key."));
     }
 
     private Changed setPin(ApiCall<NewPinRequest> call) {
@@ -198,10 +198,6 @@ public final class UnattendedResource {
                             new Refusal(ProblemKind.NOT_FOUND, "There is no such application, or it is revoked."));
         } catch (UnavailableException e) {
             throw new Refusal(ProblemKind.UNAVAILABLE, "Applications are unavailable: " + e.getMessage() + ".");
-        }
-        if (application.isWildcard()) {
-            throw Refusal.conflict("The application " + quote(name)
-                    + " is a wildcard that admits many callers. Register each of them first.");
         }
         return Peer.ownerOf(application);
     }

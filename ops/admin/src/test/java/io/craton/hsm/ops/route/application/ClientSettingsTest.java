@@ -3,14 +3,20 @@ package io.craton.hsm.ops.route.application;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.core.application.RegisteredApplication;
+import io.craton.hsm.core.application.ResourceLimits;
 import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.ops.api.application.ClientInterface;
 import io.craton.hsm.ops.api.application.ClientSettings;
 import io.craton.hsm.ops.route.application.ClientSettingsReader.Token;
 import java.io.IOException;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -21,13 +27,29 @@ class ClientSettingsTest {
     private static ClientSettings settings(List<Credential> credentials, Token... tokens) {
         return ClientSettingsReader.of(
                 "",
-                credentials,
-                ClientProfile.PYKMIP,
+                application(EnumSet.allOf(ApplicationInterface.class), credentials, ClientProfile.PYKMIP),
                 List.of(tokens),
                 List.of("tls://a:1", "tls://b:1"),
                 List.of("https://a.example:2", "https://b.example:2"),
                 List.of("a:3", "b:3", "c:4"),
                 List.of());
+    }
+
+    static RegisteredApplication application(
+            Set<ApplicationInterface> interfaces, List<Credential> credentials, ClientProfile profile) {
+        return new RegisteredApplication(
+                "web",
+                1,
+                "",
+                interfaces,
+                credentials,
+                List.of(),
+                AccessPolicy.NONE,
+                ResourceLimits.DEFAULT,
+                false,
+                new RegisteredApplication.Author("anne", 0),
+                0,
+                profile);
     }
 
     private static String text(ClientSettings settings, ClientInterface wanted) {
@@ -71,11 +93,11 @@ class ClientSettingsTest {
                 .containsExactly("AWS KMS", "AWS XKS");
         assertThat(usableWith(new Credential.Generated(SecretKind.ACCESS_KEY, id, Octets.EMPTY, 1)))
                 .isEmpty();
+        assertThat(usableWith(Credential.parse("cn:www"))).containsExactly("PKCS#11");
         assertThat(usableWith(Credential.parse("user:www"))).containsExactly("PKCS#11 on a node's machine");
         assertThat(ClientSettingsReader.of(
                                 "",
-                                List.of(),
-                                ClientProfile.VSPHERE,
+                                application(Set.of(ApplicationInterface.KMIP), List.of(), ClientProfile.VSPHERE),
                                 List.of(),
                                 List.of(),
                                 List.of(),

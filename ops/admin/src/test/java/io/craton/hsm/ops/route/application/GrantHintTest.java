@@ -8,7 +8,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.application.ResourceLimits;
 import io.craton.hsm.core.hsm.HsmRequest;
@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -57,15 +58,16 @@ class GrantHintTest {
     @Test
     void warnsAnApplicationWithoutAPinOfAnAttendedToken() {
         for (String grant : List.of("slot=0 keys=all", "slot=all keys=all")) {
-            assertThat(await().atMost(PATIENCE).until(() -> warning("jwt:ci,sub=web", grant), Optional::isPresent))
+            assertThat(await().atMost(PATIENCE)
+                            .until(() -> warning(ApplicationInterface.VAULT, grant), Optional::isPresent))
                     .hasValueSatisfying(it -> assertThat(it).contains("token unattended on --slot 0"));
         }
-        assertThat(warning("cn:web", "slot=all keys=all")).isEmpty();
+        assertThat(warning(ApplicationInterface.PKCS11, "slot=all keys=all")).isEmpty();
 
         KeyFixture.done(keys.asSecurityOfficer(
                 AdminOperation.TOKEN_SET_UNATTENDED, Map.of("unattended", true, "userPin", "1234")));
 
-        assertThat(warning("jwt:ci,sub=web", "slot=0 keys=all")).isEmpty();
+        assertThat(warning(ApplicationInterface.VAULT, "slot=0 keys=all")).isEmpty();
     }
 
     @Test
@@ -137,12 +139,13 @@ class GrantHintTest {
                         () -> assertThatThrownBy(() -> isAccepted(conditions)).hasMessageContaining(words));
     }
 
-    private Optional<String> warning(String credential, String grant) {
+    private Optional<String> warning(ApplicationInterface used, String grant) {
         RegisteredApplication web = new RegisteredApplication(
                 "web",
                 1,
                 "",
-                List.of(Credential.parse(credential)),
+                Set.of(used),
+                List.of(),
                 List.of(),
                 AccessPolicy.NONE,
                 ResourceLimits.DEFAULT,

@@ -1,12 +1,16 @@
 package io.craton.hsm.ops.route.application;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.SecretKind;
 import io.craton.hsm.ops.api.Endpoint;
+import io.craton.hsm.ops.api.application.ApplicationApi;
 import io.craton.hsm.ops.api.application.ApplicationEntry;
 import io.craton.hsm.ops.api.application.ClientKind;
 import io.craton.hsm.ops.api.application.ClientSettings;
@@ -14,37 +18,84 @@ import io.craton.hsm.ops.api.application.Onboarding;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** What {@code OnboardingIT} cannot show without waiting for a day. */
+/** A repetition of {@code onboard} fails, before it changes anything, unless the application is as it asks. */
 class OnboardingTest {
-    @Test
-    void aRepetitionReportsAnExpiredCredential() {
-        Credential expired = new Credential.Generated(SecretKind.ACCESS_KEY, "A".repeat(20), Octets.EMPTY, 1);
+    private static final String GRANT = "slot=0 label=odrers allow=use";
+    private static final String ID = "A".repeat(20);
+
+    /** Onboards an application that exists for AWS with {@link #GRANT}. */
+    private static Onboarding.Registered repeat(String clients, String description, String grant, long expiresMillis)
+            throws IOException {
+        Credential key = new Credential.Generated(SecretKind.ACCESS_KEY, ID, Octets.EMPTY, expiresMillis);
         ClientSettings settings = ClientSettingsReader.of(
-                "", List.of(expired), ClientProfile.NONE, List.of(), List.of(), List.of(), List.of(), List.of());
+                "",
+                ClientSettingsTest.application(Set.of(ApplicationInterface.AWS), List.of(key), ClientProfile.NONE),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
         ApplicationEntry shop = new ApplicationEntry(
                 "shop",
-                "",
+                "Shop",
                 ClientProfile.NONE.text(),
                 "active",
-                false,
-                false,
-                List.of(new ApplicationEntry.Rule(expired.text(), "")),
+                List.of("aws"),
+                List.of(new ApplicationEntry.Rule(key.text(), "")),
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of(),
+                List.of(new ApplicationEntry.Rule(GRANT, "")),
                 new ApplicationEntry.Limits(0, 0, 0, 0, 0),
                 "",
-                null,
+                "",
                 settings,
                 null);
-        Onboarding.Plan plan =
-                new Onboarding.Plan("shop", ClientKind.parse("aws"), null, List.of(expired.text()), null, false);
+        Onboarding.Plan plan = new Onboarding.Plan(
+                "shop",
+                ClientKind.parseAll(List.of(clients.split(",", -1))),
+                description,
+                List.of(key.text()),
+                Grant.parse(grant),
+                false);
+        return new Onboarding<>(new Unchangeable(shop), plan).register("shop");
+    }
 
-        assertThatThrownBy(() -> new Onboarding<>(new Unchangeable(shop), plan).register("shop"))
-                .hasMessageContaining("has expired");
+    @Test
+    void theSameRequestChangesNothing() throws IOException {
+        assertThat(repeat("aws", "Shop", GRANT, Long.MAX_VALUE).settings()).contains("AWS_REGION");
+    }
+
+    @Test
+    void aRepetitionReportsAnExpiredCredential() {
+        assertThatThrownBy(() -> repeat("aws", "Shop", GRANT, 1)).hasMessageContaining("has expired");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        aws         | Shop  | slot=0 label=orders allow=use        | another grant
+        aws         | Shop  | slot=0 label=odrers allow=use,create | another grant
+        aws         | Shop  | slot=0 label=odrers allow=sign       | another grant
+        aws-xks     | Shop  | slot=0 label=odrers allow=use        | another interface
+        aws,aws-xks | Shop  | slot=0 label=odrers allow=use        | another interface
+        aws         | Store | slot=0 label=odrers allow=use        | another description
+        """)
+    void aDifferentRequestFails(String clients, String description, String grant, String reason) {
+        assertThatThrownBy(() -> repeat(clients, description, grant, Long.MAX_VALUE))
+                .hasMessageContaining(reason);
+    }
+
+    @Test
+    void refusesToCreateACertificateThatCouldNotWork() {
+        List<ClientKind> clients = ClientKind.parseAll(List.of("pykmip", "pkcs11"));
+
+        assertThatThrownBy(() -> new Onboarding.Plan("shop", clients, null, List.of(), null, false))
+                .hasMessageContaining("work nowhere else");
     }
 
     private record Unchangeable(ApplicationEntry application) implements Onboarding.Calls<IOException> {
@@ -56,7 +107,15 @@ class OnboardingTest {
         @Override
         public <Q extends Record, R extends Record> R call(Endpoint<Q, R> endpoint, Q request, Object... path)
                 throws IOException {
-            throw refusal("unexpected call");
+            if (!endpoint.equals(ApplicationApi.SHOW)) {
+                throw refusal("unexpected change");
+            }
+            return endpoint.response().cast(application);
+        }
+
+        @Override
+        public boolean hasPin() {
+            return false;
         }
 
         @Override

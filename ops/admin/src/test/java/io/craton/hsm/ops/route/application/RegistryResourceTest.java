@@ -11,13 +11,13 @@ import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
-import io.craton.hsm.auth.application.Application;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Grant;
-import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.application.ApplicationCommand;
+import io.craton.hsm.core.application.ApplicationInterface;
+import io.craton.hsm.core.application.ApplicationRegistry;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.fault.Outcome;
@@ -27,7 +27,6 @@ import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
@@ -35,6 +34,7 @@ import io.craton.hsm.core.object.Template;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.ops.api.Done;
 import io.craton.hsm.ops.api.Nothing;
+import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChange;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationChanged;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationQuery;
 import io.craton.hsm.ops.api.application.ApplicationApi.GrantRequest;
@@ -42,6 +42,7 @@ import io.craton.hsm.ops.api.application.ApplicationApi.KeyFilter;
 import io.craton.hsm.ops.api.application.ApplicationApi.NewApplication;
 import io.craton.hsm.ops.api.application.ApplicationApi.RegisteredApplications;
 import io.craton.hsm.ops.api.application.ApplicationEntry;
+import io.craton.hsm.ops.api.application.ClientSettings;
 import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.api.token.TokenApi.BlankRequest;
 import io.craton.hsm.ops.api.token.UnattendedApi;
@@ -61,7 +62,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -79,7 +79,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The real service on two nodes with different configuration files. */
+/** The real service on two nodes. */
 class RegistryResourceTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final List<Runnable> LISTENERS = new CopyOnWriteArrayList<>();
@@ -96,23 +96,29 @@ class RegistryResourceTest {
     }
 
     @BeforeAll
-    static void startBoth(@TempDir Path folder) {
+    static void startBoth(@TempDir Path folder) throws UnavailableException {
         cluster = new AgreedCluster(folder, List.of(ApplicationService.KIND));
-        first = start("n1", "listed");
-        await().atMost(PATIENCE).until(() -> first.current().isImported());
-        second = start("n2", "ignored");
-        await().atMost(PATIENCE).ignoreExceptions().until(() -> second.read().isImported());
+        first = start("n1");
+        second = start("n2");
+        await().atMost(PATIENCE).ignoreExceptions().until(() -> second.read().equals(ApplicationRegistry.BLANK));
+        first.change(creation("listed", "user:www"), "anne");
+        first.change(new ApplicationCommand.AddGrant("listed", Grant.parse("slot=0 keys=all")), "anne");
     }
 
-    private static ApplicationService start(String name, String configured) {
+    private static ApplicationCommand creation(String name, String credential) {
+        return new ApplicationCommand.Create(
+                name,
+                ApplicationCommand.Settings.of(
+                        Set.of(ApplicationInterface.PKCS11), List.of(Credential.parse(credential))));
+    }
+
+    private static ApplicationService start(String name) {
         AgreedCluster.Node node = cluster.node(name);
         return new ApplicationService(
                 node.system(),
                 node.consensus(),
                 node.states(),
                 ClusterKey.of(new byte[ClusterKey.BYTES]),
-                List.of(new Application(
-                        configured, Set.of("www"), Set.of(), SlotSet.of(List.of(0)), EnumSet.allOf(Right.class))),
                 listener -> {
                     LISTENERS.add(listener);
                     return () -> LISTENERS.remove(listener);
@@ -125,11 +131,7 @@ class RegistryResourceTest {
     void aDeletedTokenLeavesNoGrantsToTheNextTokenInItsSlot() throws UnavailableException {
         fixture.node.initialize(new SlotId(1), "payments");
         fixture.admin.allSlotsAnswer = true;
-        first.change(
-                new ApplicationCommand.Create(
-                        "payer",
-                        ApplicationCommand.Settings.of(List.of(new Credential.CommonName("payer")), List.of())),
-                "anne");
+        first.change(creation("payer", "cn:payer"), "anne");
         first.change(new ApplicationCommand.AddGrant("payer", Grant.parse("slot=0,1 keys=all allow=use")), "anne");
         List<Route<?, ?>> recovery = new RecoveryResource(fixture).routes();
         String path = "/api/v1/slots/{slot}/blank";
@@ -236,10 +238,7 @@ class RegistryResourceTest {
         SlotId slot = new SlotId(1);
         fixture.node.initialize(slot, "payments");
         fixture.admin.allSlotsAnswer = true;
-        first.change(
-                new ApplicationCommand.Create(
-                        "till", ApplicationCommand.Settings.of(List.of(new Credential.CommonName("till")), List.of())),
-                "anne");
+        first.change(creation("till", "cn:till"), "anne");
         UnattendedApi.ApplicationRequest till = new UnattendedApi.ApplicationRequest("till");
 
         Fixture.assertRefused(setPin("till"), 409, null);
@@ -307,11 +306,12 @@ class RegistryResourceTest {
     }
 
     private static NewApplication named(String name, String... credentials) {
-        return new NewApplication(name, null, List.of(credentials), null, null, null, null, null, null);
+        return new NewApplication(
+                name, null, List.of("pkcs11"), List.of(credentials), null, null, null, null, null, null);
     }
 
     private void create(String name, String grant) {
-        changed(AdminOperation.APPLICATION_CREATE, named(name), "");
+        changed(AdminOperation.APPLICATION_CREATE, named(name, "cn:" + name), "");
         changed(AdminOperation.APPLICATION_GRANT, new GrantRequest(grant), name);
     }
 
@@ -324,16 +324,27 @@ class RegistryResourceTest {
     }
 
     @Test
-    void onlyTheFirstFileIsImported() throws UnavailableException {
-        assertThat(second.read().applications())
-                .extracting(RegisteredApplication::name)
-                .contains("listed")
-                .doesNotContain("ignored");
-        assertThat(Fixture.value(
-                                call(AdminOperation.APPLICATION_SHOW, new ApplicationQuery(null), "listed"),
-                                ApplicationEntry.class)
-                        .changedBy())
-                .isEqualTo("configuration file of n1");
+    void setsAndShowsInterfacesAndAnApprovedGrantHoldsOnlyForThem() throws UnavailableException {
+        ApplicationCommand grant = new ApplicationCommand.AddGrant("moving", Grant.parse("slot=0 label=root"));
+        fixture.node.initialize(new SlotId(0), "demo");
+        create("moving", "slot=0 label=moving");
+        ChangeSummary approved = summary(grant);
+
+        changed(AdminOperation.APPLICATION_SET, withInterfaces("kmip", "aws-xks"), "moving");
+
+        ApplicationEntry shown = Fixture.value(
+                call(AdminOperation.APPLICATION_SHOW, new ApplicationQuery(null), "moving"), ApplicationEntry.class);
+        assertThat(shown.interfaces()).containsExactly("aws-xks", "kmip");
+        assertThat(Objects.requireNonNull(shown.settings()).interfaces())
+                .extracting(ClientSettings.InterfaceSettings::name)
+                .containsExactly("aws-xks", "kmip");
+        assertThat(summary(grant)).isNotEqualTo(approved);
+        Fixture.assertRefused(call(AdminOperation.APPLICATION_SET, withInterfaces(), "moving"), 400, null);
+        Fixture.assertRefused(call(AdminOperation.APPLICATION_SET, withInterfaces("all"), "moving"), 400, null);
+    }
+
+    private static ApplicationChange withInterfaces(String... interfaces) {
+        return new ApplicationChange(null, List.of(interfaces), null, null, null, null, null, null, null, null);
     }
 
     @Test
@@ -434,8 +445,8 @@ class RegistryResourceTest {
         create("twice", "slot=0 label=twice");
         ChangeSummary approved = summary(grant);
         assertThat(approved.words())
-                .isEqualTo(
-                        "Grant application \"twice\" (certificate with common name twice): Use keys with label \"root\" in token \"demo\" (slot 0)");
+                .isEqualTo("Grant application \"twice\" (certificate with common name twice; for pkcs11): Use keys with"
+                        + " label \"root\" in token \"demo\" (slot 0)");
 
         changed(AdminOperation.APPLICATION_REVOKE, new Nothing(), "twice");
         create("twice", "slot=0 label=twice");

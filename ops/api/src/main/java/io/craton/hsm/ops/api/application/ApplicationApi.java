@@ -29,16 +29,17 @@ public final class ApplicationApi {
     public static final Endpoint<KeyFilter, RegisteredApplications> LIST =
             new Endpoint<>(AdminOperation.APPLICATION_LIST_REGISTERED, KeyFilter.class, RegisteredApplications.class);
 
-    /** In place of the credentials of a new application that has none yet. */
-    public static final List<String> NO_CREDENTIAL = List.of("none");
-
     /** @param keys whether to search the tokens for the keys that the grants select */
     public record ApplicationQuery(@Nullable Boolean keys) {}
 
-    /** @param credentials by default, the certificate whose common name is {@code name}; or only {@code none} */
+    /**
+     * @param interfaces on which its credentials work, such as {@code pkcs11} or {@code vault}; at least one
+     * @param credentials none by default
+     */
     public record NewApplication(
             String name,
             @Nullable String description,
+            List<String> interfaces,
             @Nullable List<String> credentials,
             @Nullable Integer signaturesPerSecond,
             @Nullable Integer operationsPerSecond,
@@ -48,9 +49,10 @@ public final class ApplicationApi {
             @Nullable String profile)
             implements OnRecord {}
 
-    /** An absent field stays as it is. A limit of 0 removes the limit. */
+    /** An absent field stays as it is. {@code interfaces} replaces all of them. A limit of 0 removes the limit. */
     public record ApplicationChange(
             @Nullable String description,
+            @Nullable List<String> interfaces,
             @Nullable List<String> addCredentials,
             @Nullable List<String> removeCredentials,
             @Nullable Integer signaturesPerSecond,
@@ -59,7 +61,11 @@ public final class ApplicationApi {
             @Nullable Integer sessions,
             @Nullable Integer requestMegabytes,
             @Nullable String profile)
-            implements OnRecord {}
+            implements OnRecord {
+        public static ApplicationChange ofCredentials(@Nullable List<String> added, @Nullable List<String> removed) {
+            return new ApplicationChange(null, null, added, removed, null, null, null, null, null, null);
+        }
+    }
 
     /** @param grant for example {@code slot=0 label=web allow=use} */
     public record GrantRequest(String grant) implements OnRecord {}
@@ -108,8 +114,7 @@ public final class ApplicationApi {
             @Nullable String keyLabel,
             @Nullable String keyId) {}
 
-    /** @param replicated false while the cluster reads applications from the configuration files */
-    public record RegisteredApplications(boolean replicated, List<ApplicationEntry> applications) {}
+    public record RegisteredApplications(List<ApplicationEntry> applications) {}
 
     private ApplicationApi() {}
 

@@ -9,10 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param profile the KMIP product, or {@code none}
  * @param state {@code active} or {@code revoked}
- * @param imported whether it comes from a configuration file; the slots in its certificates then restrict it too
- * @param wildcard whether it admits callers that no other application names
- * @param blockedCredentials former credentials, which no wildcard admits
- * @param changedAt absent for an entry that has not been imported yet
+ * @param interfaces on which its credentials work
+ * @param blockedCredentials former credentials
  * @param settings only if a single, active application is shown
  * @param keys those that the grants select; only on request
  */
@@ -22,8 +20,7 @@ public record ApplicationEntry(
         String description,
         String profile,
         String state,
-        boolean imported,
-        boolean wildcard,
+        List<String> interfaces,
         List<Rule> credentials,
         List<GeneratedEntry> apiTokens,
         List<GeneratedEntry> accessKeys,
@@ -31,7 +28,7 @@ public record ApplicationEntry(
         List<Rule> grants,
         Limits limits,
         String changedBy,
-        @Nullable String changedAt,
+        String changedAt,
         @Nullable ClientSettings settings,
         @Nullable GrantedKeys keys) {
     /**

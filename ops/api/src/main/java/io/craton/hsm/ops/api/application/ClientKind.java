@@ -2,6 +2,7 @@ package io.craton.hsm.ops.api.application;
 
 import io.craton.hsm.core.access.KeyCondition;
 import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.core.application.ClientProfile.Content;
 import java.util.LinkedHashMap;
@@ -30,6 +31,30 @@ public record ClientKind(ClientInterface api, ClientProfile profile) {
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalArgumentException("the client is one of " + String.join(", ", texts(_ -> true))));
+    }
+
+    /** The names of the interfaces that these clients use. */
+    public static List<String> interfacesOf(List<ClientKind> clients) {
+        return ApplicationInterface.texts(
+                clients.stream().map(it -> it.api.served()).distinct().toList());
+    }
+
+    /** The KMIP product among these clients. */
+    public static ClientProfile profileOf(List<ClientKind> clients) {
+        return clients.stream()
+                .filter(ClientKind::isKmip)
+                .map(ClientKind::profile)
+                .findFirst()
+                .orElse(ClientProfile.NONE);
+    }
+
+    /** @throws IllegalArgumentException with a message for the operator */
+    public static List<ClientKind> parseAll(List<String> texts) {
+        List<ClientKind> clients = texts.stream().map(ClientKind::parse).toList();
+        if (clients.isEmpty() || clients.stream().filter(ClientKind::isKmip).count() > 1) {
+            throw new IllegalArgumentException("name at least one client, and at most one KMIP product");
+        }
+        return clients;
     }
 
     public static List<String> texts(Predicate<ClientKind> wanted) {

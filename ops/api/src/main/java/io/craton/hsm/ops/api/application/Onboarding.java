@@ -17,15 +17,20 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Onboards an application, for the command line and the console. It makes only the changes that are missing, each as
- * an ordinary operation with its own approvals and audit record, so it can be repeated. Not thread-safe.
+ * an ordinary operation with its own approvals and audit record, so it can be repeated. It never changes
+ * what an earlier run or an operator has set: if that contradicts the plan, it fails. Not thread-safe.
  *
  * @param <X> how the caller reports a failure
  */
 public final class Onboarding<X extends Exception> {
+    /** In place of the credentials of an application that gets none yet. */
+    private static final List<String> NO_CREDENTIAL = List.of("none");
+
     /** The admin API, as the signed-in operator. */
     public interface Calls<X extends Exception> {
         /** @param path the value of the path variable, if there is one */
@@ -37,16 +42,20 @@ public final class Onboarding<X extends Exception> {
         /** Sets the PIN of the application. Only the caller handles PINs. */
         void setPin(int slot) throws X;
 
+        /** Whether the caller still has the PIN that an earlier run has set. */
+        boolean hasPin() throws X;
+
         X refusal(String reason);
     }
 
     /**
+     * @param clients their interfaces are those of the application; the first gets the credential and the settings
      * @param credentials what already identifies the application, including what an earlier run has created
      * @param ownPin whether it gets a PIN for the token of the grant
      */
     public record Plan(
             String name,
-            ClientKind client,
+            List<ClientKind> clients,
             @Nullable String description,
             List<String> credentials,
             @Nullable Grant grant,
@@ -54,9 +63,17 @@ public final class Onboarding<X extends Exception> {
         /** @throws IllegalArgumentException with a message for the operator */
         public Plan {
             ApplicationMachine.requireName(name);
-            List<Credential> parsed = credentials.equals(ApplicationApi.NO_CREDENTIAL)
+            clients = List.copyOf(clients);
+
+            ClientKind client = clients.getFirst();
+            List<Credential> parsed = credentials.equals(NO_CREDENTIAL)
                     ? List.of()
                     : credentials.stream().map(Credential::parse).toList();
+            if (!client.api().isPkcs11()
+                    && clients.stream().anyMatch(it -> it.api().isPkcs11())) {
+                throw new IllegalArgumentException(
+                        "name PKCS#11 first: the certificates of its applications work nowhere else");
+            }
             // The text of a secret's credential has no expiry.
             Optional<String> missing = client.api().missingAmong(parsed, Long.MIN_VALUE);
             if (missing.isPresent() && (!parsed.isEmpty() || client.api() == ClientInterface.PKCS11_LOCAL)) {
@@ -72,7 +89,11 @@ public final class Onboarding<X extends Exception> {
         }
 
         public Plan with(String credential) {
-            return new Plan(name, client, description, List.of(credential), grant, ownPin);
+            return new Plan(name, clients, description, List.of(credential), grant, ownPin);
+        }
+
+        public ClientKind client() {
+            return clients.getFirst();
         }
     }
 
@@ -94,55 +115,68 @@ public final class Onboarding<X extends Exception> {
      * @param directory where the settings expect the application's files
      */
     public Registered register(String directory) throws X {
+        List<String> interfaces = ClientKind.interfacesOf(plan.clients());
+        String profile = ClientKind.profileOf(plan.clients()).text();
         Optional<ApplicationEntry> existing = api.find();
+        boolean isGranted = false;
         if (existing.isPresent()) {
+            requireSame(existing.get(), interfaces, profile);
+            requireUsable(existing.get());
+            isGranted = isGranted(existing.get());
             resume(existing.get());
         } else {
             requireNoSecret();
-            List<String> credentials = plan.credentials().isEmpty() ? ApplicationApi.NO_CREDENTIAL : plan.credentials();
             api.call(
                     ApplicationApi.CREATE,
                     new NewApplication(
                             plan.name(),
                             plan.description(),
-                            credentials,
+                            interfaces,
+                            plan.credentials(),
                             null,
                             null,
                             null,
                             null,
                             null,
-                            plan.client().isKmip() ? plan.client().text() : null));
+                            profile));
         }
         Grant grant = plan.grant();
-        if (grant != null) {
-            grant(grant, existing.map(ApplicationEntry::grants).orElse(List.of()));
-            if (plan.ownPin()) {
-                setPin(grant.slots().numbers().getFirst());
-            }
+        if (grant != null && !isGranted) {
+            hints.add(api.call(ApplicationApi.GRANT, new GrantRequest(grant.text()), plan.name())
+                    .words());
+        }
+        if (grant != null && plan.ownPin()) {
+            setPin(grant.slots().numbers().getFirst());
         }
         return result(directory);
     }
 
     /** Adds credentials, which get all grants of the application. */
     public static <X extends Exception> void enrol(Calls<X> api, String name, List<String> credentials) throws X {
-        api.call(
-                ApplicationApi.SET,
-                new ApplicationChange(null, credentials, null, null, null, null, null, null, null),
-                name);
+        api.call(ApplicationApi.SET, ApplicationChange.ofCredentials(credentials, null), name);
     }
 
-    /** A mistyped name must not give a program the keys of an unrelated application. */
-    private void resume(ApplicationEntry application) throws X {
+    private void requireSame(ApplicationEntry application, List<String> interfaces, String profile) throws X {
         String subject = "the application " + plan.name();
-        List<String> held = texts(application.credentials());
+        String advice = "; use another name, or run 'craton-admin application set " + plan.name();
         if (application.state().equals("revoked")) {
             throw api.refusal(subject + " is revoked; use another name, or delete it first");
         }
-        if (!application.profile().equals(plan.client().profile().text())) {
-            throw api.refusal(
-                    subject + " exists for another product; use another name, or run 'craton-admin application set "
-                            + plan.name() + " --for " + plan.client().profile().text() + "'");
+        if (!application.interfaces().equals(interfaces)
+                || !application.profile().equals(profile)) {
+            throw api.refusal(subject + " exists for another interface or product" + advice + " --for "
+                    + plan.clients().stream().map(ClientKind::text).collect(Collectors.joining(",")) + "'");
         }
+        String description = plan.description();
+        if (description != null && !description.isEmpty() && !description.equals(application.description())) {
+            throw api.refusal(subject + " exists with another description" + advice + " --description TEXT'");
+        }
+    }
+
+    /** A mistyped name must not give a program the keys of an unrelated application. */
+    private void requireUsable(ApplicationEntry application) throws X {
+        String subject = "the application " + plan.name();
+        List<String> held = texts(application.credentials());
         if (!Collections.disjoint(texts(application.blockedCredentials()), plan.credentials())) {
             throw api.refusal("this credential of " + subject + " is blocked; use a new one");
         }
@@ -156,12 +190,18 @@ public final class Onboarding<X extends Exception> {
             throw api.refusal(
                     subject + " exists with other grants, which a new credential would get; use another name");
         }
+    }
+
+    private void resume(ApplicationEntry application) throws X {
+        String subject = "the application " + plan.name();
+        List<String> held = texts(application.credentials());
         if (held.isEmpty() && !plan.credentials().isEmpty()) {
             requireNoSecret();
             enrol(api, plan.name(), plan.credentials());
         } else if (!held.isEmpty() && (plan.credentials().isEmpty() || !held.containsAll(plan.credentials()))) {
             throw api.refusal(subject
-                    + " already has another credential; use another name. If that credential is lost, remove it with 'craton-admin application set "
+                    + " already has another credential; use another name. If that credential is lost, remove it with"
+                    + " 'craton-admin application set "
                     + plan.name() + " --remove-credential " + held.getFirst() + "'");
         }
         ClientSettings settings = application.settings();
@@ -181,18 +221,21 @@ public final class Onboarding<X extends Exception> {
         }
     }
 
-    /** A repetition must not widen a grant that an operator has narrowed. */
-    private void grant(Grant wanted, List<Rule> held) throws X {
-        List<Grant> earlier = texts(held).stream()
+    /** A repetition must not widen a grant that an operator has narrowed, or leave a mistyped one in effect. */
+    private boolean isGranted(ApplicationEntry application) throws X {
+        Grant wanted = plan.grant();
+        if (wanted == null) {
+            return false;
+        }
+        List<Grant> earlier = texts(application.grants()).stream()
                 .map(Grant::parse)
                 .filter(it -> it.slots().numbers().containsAll(wanted.slots().numbers()))
                 .toList();
-        if (earlier.isEmpty()) {
-            hints.add(api.call(ApplicationApi.GRANT, new GrantRequest(wanted.text()), plan.name())
-                    .words());
-        } else if (!earlier.contains(wanted)) {
-            hints.add("The existing grant was kept. Change it with 'craton-admin application grant' or 'ungrant'.");
+        if (!earlier.isEmpty() && !earlier.contains(wanted)) {
+            throw api.refusal("the application " + plan.name() + " already has another grant in this token ("
+                    + earlier.getFirst().text() + "); change it with 'craton-admin application grant' and 'ungrant'");
         }
+        return !earlier.isEmpty();
     }
 
     /** A repetition must not unlock a PIN, or undo its revocation. */
@@ -206,9 +249,9 @@ public final class Onboarding<X extends Exception> {
                 .findFirst();
         if (earlier.isEmpty()) {
             api.setPin(slot);
-        } else {
-            hints.add("The existing PIN of the application was kept ("
-                    + earlier.get().words() + "). Replace it with 'craton-admin pin set'.");
+        } else if (!api.hasPin() || earlier.get().revoked() || earlier.get().locked()) {
+            throw api.refusal("the application " + plan.name() + " already has a PIN in this token ("
+                    + earlier.get().words() + "); replace it with 'craton-admin pin set'");
         }
     }
 

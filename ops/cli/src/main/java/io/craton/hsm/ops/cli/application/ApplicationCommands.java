@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.core.application.ClientProfile;
 import io.craton.hsm.ops.api.application.ApplicationApi;
 import io.craton.hsm.ops.api.application.ApplicationApi.ApplicationQuery;
+import io.craton.hsm.ops.api.application.ClientKind;
 import io.craton.hsm.ops.cli.certificate.ClientCertificateCommands;
 import io.craton.hsm.ops.cli.client.AdminClient;
 import io.craton.hsm.ops.cli.client.CliException;
@@ -17,7 +17,6 @@ import io.craton.hsm.ops.cli.command.TokenOption;
 import io.craton.hsm.ops.program.ExitCode;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -53,7 +52,7 @@ public final class ApplicationCommands {
     private static final String EXAMPLES = "%nExamples:%n";
     static final String CREDENTIALS =
             "cn:NAME or subject:SUBJECT of a certificate, user:NAME or group:NAME on a node's machine,"
-                    + " jwt:ISSUER,CLAIM=VALUE, any-certificate or any-local-user. Repeatable.";
+                    + " or jwt:ISSUER,CLAIM=VALUE. Repeatable.";
 
     private ApplicationCommands() {}
 
@@ -72,14 +71,6 @@ public final class ApplicationCommands {
         }
     }
 
-    /** The values for the help text. */
-    static final class Products implements Iterable<String> {
-        @Override
-        public Iterator<String> iterator() {
-            return ClientProfile.texts().iterator();
-        }
-    }
-
     /** The options of {@code set}, except those for credentials. */
     static final class Settings {
         @Option(names = "--description", paramLabel = "TEXT", description = "What the application is, and who runs it.")
@@ -87,10 +78,11 @@ public final class ApplicationCommands {
 
         @Option(
                 names = "--for",
+                split = ",",
                 paramLabel = "CLIENT",
-                completionCandidates = Products.class,
-                description = "The KMIP product: ${COMPLETION-CANDIDATES}. It changes no grant.")
-        private @Nullable String profile;
+                completionCandidates = OnboardCommand.Clients.class,
+                description = "All its interfaces, or its KMIP product: ${COMPLETION-CANDIDATES}. It changes no grant.")
+        private List<String> clients = new ArrayList<>();
 
         @Option(
                 names = "--signatures-per-second",
@@ -122,13 +114,15 @@ public final class ApplicationCommands {
                 description = "Memory for long requests on each node; 0 for the node's default.")
         private @Nullable Integer requestMegabytes;
 
-        RequestBody body() {
+        RequestBody body() throws CliException {
             RequestBody body = new RequestBody();
             if (description != null) {
                 body.put("description", description);
             }
-            if (profile != null) {
-                body.put("profile", profile);
+            if (!clients.isEmpty()) {
+                List<ClientKind> kinds = kinds();
+                body.put("interfaces", ClientKind.interfacesOf(kinds));
+                body.put("profile", ClientKind.profileOf(kinds).text());
             }
             put(body, "signaturesPerSecond", signatures);
             put(body, "operationsPerSecond", operations);
@@ -136,6 +130,14 @@ public final class ApplicationCommands {
             put(body, "sessions", sessions);
             put(body, "requestMegabytes", requestMegabytes);
             return body;
+        }
+
+        private List<ClientKind> kinds() throws CliException {
+            try {
+                return ClientKind.parseAll(clients);
+            } catch (IllegalArgumentException e) {
+                throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
+            }
         }
 
         private static void put(RequestBody body, String field, @Nullable Integer value) {
@@ -182,9 +184,6 @@ public final class ApplicationCommands {
             JsonNode list = client.get(AdminOperation.APPLICATION_LIST_REGISTERED.pathWith()
                     + (query.isEmpty() ? "" : "?" + String.join("&", query)));
             print(list, () -> ApplicationText.table(list));
-            if (!list.path("replicated").asBoolean()) {
-                note("These are the entries of this node's configuration file. The cluster has not imported them yet.");
-            }
             return ExitCode.OK;
         }
     }
@@ -209,7 +208,8 @@ public final class ApplicationCommands {
             footerHeading = EXAMPLES,
             footer = {
                 "  craton-admin application set web --signatures-per-second 500",
-                "  craton-admin application set web --add-credential cn:web2"
+                "  craton-admin application set web --add-credential cn:web2",
+                "  craton-admin application set shop --for vault,native"
             })
     static final class Change extends Named {
         @Option(names = "--add-credential", paramLabel = "CREDENTIAL", description = CREDENTIALS)
@@ -341,8 +341,7 @@ public final class ApplicationCommands {
 
         @Override
         public Integer call() throws CliException {
-            confirmation.require(() -> "This unblocks the credentials of " + name
-                    + ". If the cluster has a wildcard application, it admits them again.");
+            confirmation.require(() -> "This unblocks the credentials of " + name + ".");
             return changed(request(name), "Application " + name + " deleted.");
         }
     }

@@ -14,17 +14,19 @@ final class ApplicationText {
 
     /** One row for each credential or grant, whichever an application has more of. */
     static String table(JsonNode list) {
-        TextTable table = new TextTable("NAME", "STATE", "CREDENTIALS", "GRANTS");
+        TextTable table = new TextTable("NAME", "STATE", "INTERFACES", "CREDENTIALS", "GRANTS");
         for (JsonNode application : list.path("applications")) {
             JsonNode credentials = application.path("credentials");
             JsonNode grants = application.path("grants");
             table.row(
                     application.path("name").asText(),
                     application.path("state").asText(),
+                    interfaces(application),
                     credentials.path(0).path("text").asText(),
                     grants.path(0).path("words").asText("no access"));
             for (int i = 1; i < Math.max(credentials.size(), grants.size()); i++) {
                 table.row(
+                        " ",
                         " ",
                         " ",
                         credentials.path(i).path("text").asText(" "),
@@ -38,6 +40,7 @@ final class ApplicationText {
         TextTable table =
                 new TextTable("Name:", PlainText.of(application.path("name").asText()));
         table.row("Description:", application.path("description").asText());
+        table.row("Interfaces:", interfaces(application));
         table.row("Profile:", application.path("profile").asText());
         table.row("State:", application.path("state").asText());
         rows(table, "Credentials:", rules(application.path("credentials")), "none");
@@ -59,10 +62,15 @@ final class ApplicationText {
         table.row("Request memory:", limit(limits.path("requestMegabytes"), " MiB per node", "default of the node"));
         table.row("Changed by:", application.path("changedBy").asText());
         table.row("Changed at:", application.path("changedAt").asText());
-        if (application.path("imported").asBoolean()) {
-            table.row("Origin:", "configuration file; the slots in a certificate restrict it further");
-        }
         return table + (application.has("settings") ? settings(application.path("settings")) : "");
+    }
+
+    private static String interfaces(JsonNode application) {
+        return application
+                .path("interfaces")
+                .valueStream()
+                .map(JsonNode::asText)
+                .collect(Collectors.joining(","));
     }
 
     private static String settings(JsonNode settings) {

@@ -54,7 +54,8 @@ import picocli.CommandLine.Parameters;
             "Register an application, grant it keys, and write its credential and settings.",
             "Without --allow, it may use the keys, but not export them. A KMIP product gets the operations that it"
                     + " needs, by default on the objects that it creates.",
-            "After a failure or an approval, repeat the command."
+            "After a failure or an approval, repeat the command. It fails if the application exists with other"
+                    + " settings."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -88,10 +89,13 @@ final class OnboardCommand extends AdminCommand {
     @Option(
             names = "--for",
             required = true,
+            split = ",",
             paramLabel = "CLIENT",
             completionCandidates = Clients.class,
-            description = "The interface or KMIP product: ${COMPLETION-CANDIDATES}.")
-    private String clientName = "";
+            description =
+                    "The interfaces or the KMIP product: ${COMPLETION-CANDIDATES}. Its credentials work nowhere else."
+                            + " With several, the first gets the credential and the settings.")
+    private List<String> clients = new ArrayList<>();
 
     @Option(names = "--description", paramLabel = "TEXT", description = "What the application is, and who runs it.")
     private @Nullable String description;
@@ -150,7 +154,8 @@ final class OnboardCommand extends AdminCommand {
     }
 
     private Plan plan(AdminClient client) throws CliException {
-        ClientKind kind = ClientKind.parse(clientName);
+        List<ClientKind> kinds = ClientKind.parseAll(clients);
+        ClientKind kind = kinds.getFirst();
         require(
                 kind.api() != ClientInterface.PKCS11_LOCAL || !credentials.isEmpty(),
                 "name the Unix user of the application, such as --credential user:www-data");
@@ -164,7 +169,7 @@ final class OnboardCommand extends AdminCommand {
         require(directory().matches("[^'\"\\p{Cntrl}]*"), "--out must not contain quotes or control characters");
         return new Plan(
                 name,
-                kind,
+                kinds,
                 description,
                 credentials,
                 grant.isEmpty() ? null : grant.grant(client, kind.rights(), kind.ownKeys(name)),
@@ -343,6 +348,16 @@ final class OnboardCommand extends AdminCommand {
             try (Pin user = new Pin(SecretSource.read(userPinFile, "User PIN", "--pin-file"));
                     Pin own = newPin()) {
                 call(UnattendedApi.SET_PIN, new UnattendedApi.NewPinRequest(name, user, own), slot);
+            }
+        }
+
+        @Override
+        public boolean hasPin() throws CliException {
+            try {
+                written.add(PIN_FILE);
+                return files.hasOwn(PIN_FILE);
+            } catch (IOException e) {
+                throw new CliException(ExitCode.FAILED, "cannot read " + PIN_FILE + ": " + FileErrors.reason(e));
             }
         }
 

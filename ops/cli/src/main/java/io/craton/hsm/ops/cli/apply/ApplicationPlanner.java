@@ -74,6 +74,11 @@ final class ApplicationPlanner {
     }
 
     private void create(DesiredState.Application wanted) throws CliException {
+        List<String> interfaces = wanted.interfaces();
+        if (interfaces == null) {
+            subject.conflict("a new application needs interfaces, such as [pkcs11]");
+            return;
+        }
         Differences settings = new Differences();
         List<String> credentials = settings.of("credentials", null, wanted.credentials());
         refuseTaken(Objects.requireNonNullElse(credentials, List.of()));
@@ -81,7 +86,8 @@ final class ApplicationPlanner {
         var request = new NewApplication(
                 name,
                 values.description(),
-                credentials == null || credentials.isEmpty() ? ApplicationApi.NO_CREDENTIAL : credentials,
+                interfaces,
+                credentials,
                 values.signaturesPerSecond(),
                 values.operationsPerSecond(),
                 values.connections(),
@@ -152,6 +158,7 @@ final class ApplicationPlanner {
         ApplicationEntry.Limits limits = present == null ? null : present.limits();
         return new ApplicationChange(
                 settings.of("description", present == null ? null : present.description(), wanted.description()),
+                settings.of("interfaces", present == null ? null : present.interfaces(), wanted.interfaces()),
                 null,
                 null,
                 settings.of(
@@ -177,7 +184,7 @@ final class ApplicationPlanner {
                         removed.stream().map(it -> "remove the credential " + it))
                 .collect(Collectors.joining(", "));
         if (!description.isEmpty()) {
-            var request = new ApplicationChange(null, added, removed, null, null, null, null, null, null);
+            var request = ApplicationChange.ofCredentials(added, removed);
             subject.add(
                     added.isEmpty() ? Plan.Action.remove : Plan.Action.add,
                     description,

@@ -52,6 +52,7 @@ import picocli.CommandLine.Parameters;
             "        tls: {type: ec-p-256}",
             "  applications:",
             "    web:",
+            "      interfaces: [pkcs11]",
             "      credentials: [\"user:www-data\"]",
             "      grants: [{token: shop, key: tls, allow: [sign]}]",
             "  backups: {every: 6h, keep-days: 30}"

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.KeyCondition;
 import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.ApplicationMachine;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.id.SlotSet;
@@ -99,6 +100,7 @@ record DesiredState(
 
     record Application(
             @Nullable String description,
+            @Nullable List<String> interfaces,
             @Nullable List<String> credentials,
             @Nullable List<Access> grants,
             @Nullable Integer signaturesPerSecond,
@@ -107,6 +109,10 @@ record DesiredState(
             @Nullable Integer sessions,
             @Nullable Integer requestMegabytes) {
         Application {
+            if (interfaces != null) {
+                require(!interfaces.isEmpty(), "interfaces must not be empty");
+                interfaces = ApplicationInterface.texts(ApplicationInterface.parseAll(interfaces));
+            }
             if (credentials != null) {
                 credentials = credentials.stream()
                         .map(it -> Credential.parse(it).text())

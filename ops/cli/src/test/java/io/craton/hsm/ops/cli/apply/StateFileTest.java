@@ -25,32 +25,34 @@ class StateFileTest {
     /** A semicolon stands for a line break. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            '' | line 1: expected tokens
-            tokens:; a:;  unatended: true;  device: b | line 3: unknown setting "unatended"; expected allow, device, key-policy,
-            tokens:; a: {}; a: {} | line 3: Duplicate field 'a'
-            tokens: [a] | expected entries of the form
-            tokens: {a: {unattended: 1}} | expected true or false
-            tokens:; a:;  keys:;   k:;    usage: [sign];backups: {} | line 4: type is missing
-            tokens: {a: {keys: {k: {type: des}}}} | The type must be one of
-            tokens: {a: {keys: {k: {type: ec, usage: [encrypt]}}}} | sign, derive
-            tokens: {a: {keys: {k: {type: ec, usage: sign}}}} | expected a list
-            tokens: {a: {keys: {k: {type: ec, limits: {sing: {total: 1}}}}}} | The operation must be one of
-            tokens: {a: {keys: {k: {type: ec, rotation: {every: 90m0}}}}} | expected a period
-            tokens: {a: {keys: {k: {type: ec, rotation: {every: 59m}}}}} | at least 1h
-            applications:; web:;  grants:;backups: {} | line 3: the value is missing
-            applications: {web: {grants: [{token: a}]}} | either all-keys, or
-            applications: {web: {grants: [{token: a, key: b, alow: [sign]}]}} | unknown setting "alow"
-            applications: {web: {grants: [{token: a, key: b, allow: []}]}} | unknown operation
-            applications: {web: {grants: [{token: &t a, key: *t}]}} | aliases
-            applications: {web: {credentials: ["token:0123456789abcdef"]}} | cannot be listed
-            applications: {"a b": {}} | a name has 1 to 64
-            backups: {keep-days: 010} | begin with 0
-            backups: {keep-days: 0.5} | expected a whole number
-            backups: {keep-days: ""} | expected a whole number
-            backups: {every: 3600} | expected a period
-            backups: {};---;tokens: {} | only one document
-            backups: {;tokens | line 2:
-            """)
+        '' | line 1: expected tokens
+        tokens:; a:;  unatended: true;  device: b | line 3: unknown setting "unatended"; expected allow, device, key-policy,
+        tokens:; a: {}; a: {} | line 3: Duplicate field 'a'
+        tokens: [a] | expected entries of the form
+        tokens: {a: {unattended: 1}} | expected true or false
+        tokens:; a:;  keys:;   k:;    usage: [sign];backups: {} | line 4: type is missing
+        tokens: {a: {keys: {k: {type: des}}}} | The type must be one of
+        tokens: {a: {keys: {k: {type: ec, usage: [encrypt]}}}} | sign, derive
+        tokens: {a: {keys: {k: {type: ec, usage: sign}}}} | expected a list
+        tokens: {a: {keys: {k: {type: ec, limits: {sing: {total: 1}}}}}} | The operation must be one of
+        tokens: {a: {keys: {k: {type: ec, rotation: {every: 90m0}}}}} | expected a period
+        tokens: {a: {keys: {k: {type: ec, rotation: {every: 59m}}}}} | at least 1h
+        applications:; web:;  grants:;backups: {} | line 3: the value is missing
+        applications: {web: {grants: [{token: a}]}} | either all-keys, or
+        applications: {web: {grants: [{token: a, key: b, alow: [sign]}]}} | unknown setting "alow"
+        applications: {web: {grants: [{token: a, key: b, allow: []}]}} | unknown operation
+        applications: {web: {grants: [{token: &t a, key: *t}]}} | aliases
+        applications: {web: {credentials: ["token:0123456789abcdef"]}} | cannot be listed
+        applications: {web: {interfaces: [all]}} | an interface is one of
+        applications: {web: {interfaces: []}} | must not be empty
+        applications: {"a b": {}} | a name has 1 to 64
+        backups: {keep-days: 010} | begin with 0
+        backups: {keep-days: 0.5} | expected a whole number
+        backups: {keep-days: ""} | expected a whole number
+        backups: {every: 3600} | expected a period
+        backups: {};---;tokens: {} | only one document
+        backups: {;tokens | line 2:
+        """)
     void refusesAMistakeAndSaysWhereItIs(String text, String message) {
         assertThatThrownBy(() -> read(text.replace(';', '\n')))
                 .hasMessageContaining(message)

@@ -14,7 +14,9 @@ import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.application.ApplicationCommand;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.core.application.RegisteredApplication;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.fault.Fault;
@@ -58,6 +60,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -189,6 +192,7 @@ public record PendingRevocations(
             case Revocation.OfCredential(String name, Credential credential) ->
                 change(new ApplicationCommand.Change(
                         name, ApplicationCommand.Settings.of(List.of(), List.of(credential))));
+            case Revocation.OfInterface it -> remove(it);
             case Revocation.OfJwtIssuer(String name) -> change(new ApplicationCommand.RemoveIssuer(name));
             case Revocation.OfApplicationPin it -> revoke(it, deadlineNanos);
             case Revocation.OfUnattended(int slot) -> restrict(slot, new UnattendedChange.Disabled(), deadlineNanos);
@@ -304,11 +308,24 @@ public record PendingRevocations(
         return new RequestId(NO_PROCESS, ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE));
     }
 
+    /** An application cannot be without an interface, and the log is no reason to give it a new one. */
+    private void remove(Revocation.OfInterface it) throws UnavailableException {
+        Set<ApplicationInterface> left = new HashSet<>(applications
+                .read()
+                .find(it.application())
+                .map(RegisteredApplication::interfaces)
+                .orElse(Set.of()));
+        if (left.remove(it.removed())) {
+            change(
+                    left.isEmpty()
+                            ? new ApplicationCommand.Revoke(it.application())
+                            : new ApplicationCommand.Change(
+                                    it.application(), ApplicationCommand.Settings.of(left, List.of())));
+        }
+    }
+
     /** A refusal means that the backup does not have the application or the grant. */
     private void change(ApplicationCommand command) throws UnavailableException {
-        if (!applications.read().isImported()) {
-            throw new UnavailableException("the cluster has no registry of applications yet");
-        }
         var _ = applications.change(command, AUTHOR.toString());
     }
 

@@ -5,6 +5,7 @@ import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.certificate.CertificateRevocation;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.KeyEdit;
@@ -45,6 +46,8 @@ sealed interface Revocation {
     record OfGrant(String application, String grant) implements Revocation {}
 
     record OfCredential(String application, Credential credential) implements Revocation {}
+
+    record OfInterface(String application, ApplicationInterface removed) implements Revocation {}
 
     /** The definition that the backup has was removed or replaced. The log has only a digest of the new keys. */
     record OfJwtIssuer(String name) implements Revocation {}
@@ -116,7 +119,9 @@ sealed interface Revocation {
                 List.of(new OfCertificate(
                         name,
                         CertificateRevocation.serialOf(details.path("serial").asText())));
-            case APPLICATION_SET -> credentials(details, "removeCredentials");
+            case APPLICATION_SET ->
+                Stream.concat(credentials(details, "removeCredentials").stream(), interfaces(details, false))
+                        .toList();
             case JWT_ISSUER_SET, JWT_ISSUER_REMOVE -> List.of(new OfJwtIssuer(name));
             case PIN_SET, PIN_REVOKE, PIN_REMOVE -> pin(record);
             case TOKEN_SET_UNATTENDED ->
@@ -156,7 +161,9 @@ sealed interface Revocation {
             case KEY_ACTIVATE -> keys(record, "objects", KeyState.SUSPENDED);
             case APPLICATION_GRANT ->
                 List.of(new OfGrant(name, details.path("grant").asText()));
-            case APPLICATION_SET -> credentials(details, "addCredentials");
+            case APPLICATION_SET ->
+                Stream.concat(credentials(details, "addCredentials").stream(), interfaces(details, true))
+                        .toList();
             case BREAK_GLASS_ROTATE -> isInBackup ? List.of(new OfBreakGlass()) : List.of();
             case OPERATOR_RESET_SECOND_FACTOR -> isInBackup ? signIns(details, true) : List.of();
             case PIN_SET, PIN_REMOVE -> isInBackup ? pin(record) : List.of();
@@ -277,11 +284,19 @@ sealed interface Revocation {
     /** A record has a list as one text. A subject contains commas too, but none that a kind of credential follows. */
     private static List<Revocation> credentials(JsonNode details, String detail) {
         String list = details.path(detail).asText().replaceAll("^\\[|]$", "");
-        return Stream.of(list.split(", (?=[a-z]+:|any-)"))
+        return Stream.of(list.split(", (?=[a-z-]+:)"))
                 .flatMap(Revocation::credential)
                 .<Revocation>map(
                         credential -> new OfCredential(details.path("name").asText(), credential))
                 .toList();
+    }
+
+    /** Those that a change of the interfaces names, or those that it leaves out. */
+    private static Stream<Revocation> interfaces(JsonNode details, boolean named) {
+        List<String> texts = List.of(details.path("interfaces").asText().split("[\\[\\], ]+", -1));
+        return Stream.of(ApplicationInterface.values())
+                .filter(it -> details.has("interfaces") && texts.contains(it.text()) == named)
+                .map(it -> new OfInterface(details.path("name").asText(), it));
     }
 
     /** Nothing for an empty list, and for the last entry of a cut list of added credentials. */

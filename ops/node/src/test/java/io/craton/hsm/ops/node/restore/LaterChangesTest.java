@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.application.Credential;
 import io.craton.hsm.core.audit.Act;
 import io.craton.hsm.core.audit.Actor;
@@ -125,6 +126,20 @@ class LaterChangesTest {
                         new Revocation.OfCredential("web", new Credential.Subject("CN=a,O=b")),
                         new Revocation.OfCredential("web", new Credential.CommonName("c")),
                         new Revocation.OfSignIns(new OperatorId("ldap", "eve"), true));
+    }
+
+    @Test
+    void repeatsTheLossOfAnInterfaceUnlessItWasGivenBack() throws IOException {
+        Act.Detail web = detail("name", "web");
+        done(1, "application.set", web, detail("interfaces", List.of("pkcs11")));
+        done(2, "application.set", web, detail("interfaces", List.of("native", "vault", "aws-xks", "azure", "kmip")));
+        done(3, "application.set", web, detail("description", "Shop"));
+
+        assertThat(pending(read(log.toString())))
+                .containsOnly(
+                        new Revocation.OfInterface("web", ApplicationInterface.PKCS11),
+                        new Revocation.OfInterface("web", ApplicationInterface.AWS),
+                        new Revocation.OfInterface("web", ApplicationInterface.AZURE_EKM));
     }
 
     @Test

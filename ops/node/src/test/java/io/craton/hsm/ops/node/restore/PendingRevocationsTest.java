@@ -4,14 +4,15 @@ import static io.craton.hsm.ops.route.KeyFixture.done;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
 import io.craton.hsm.actors.edge.AgreedCluster;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
-import io.craton.hsm.auth.application.Application;
-import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.application.ApplicationCommand;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.ChainHead;
 import io.craton.hsm.core.fault.Fault;
@@ -25,7 +26,6 @@ import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
@@ -182,11 +182,16 @@ class PendingRevocationsTest {
 
     @Test
     @Tag("full")
-    void revokesThePinOfAnApplicationAndMakesTheTokenAttendedAgain() throws IOException {
+    void revokesThePinOfAnApplicationAndMakesTheTokenAttendedAgain() throws IOException, UnavailableException {
         try (AgreedCluster cluster = new AgreedCluster(directory, List.of(ApplicationService.KIND));
-                ApplicationService applications = withApplicationWeb(cluster.node("n1"))) {
+                ApplicationService applications = applicationsOf(cluster.node("n1"))) {
             await().atMost(Duration.ofMinutes(1))
-                    .until(() -> applications.current().isImported());
+                    .ignoreExceptions()
+                    .until(() -> applications.read().applications().isEmpty());
+            applications.change(
+                    new ApplicationCommand.Create(
+                            "web", ApplicationCommand.Settings.of(Set.of(ApplicationInterface.PKCS11), List.of())),
+                    "anne");
             node.applications = Optional.of(applications);
             String on = "{\"unattended\":true,\"userPin\":\"1234\"}";
             String pin = "{\"application\":\"web\",\"userPin\":\"1234\",\"newPin\":\"web-pin-1\"}";
@@ -207,13 +212,12 @@ class PendingRevocationsTest {
         }
     }
 
-    private static ApplicationService withApplicationWeb(AgreedCluster.Node node) {
+    private static ApplicationService applicationsOf(AgreedCluster.Node node) {
         return new ApplicationService(
                 node.system(),
                 node.consensus(),
                 node.states(),
                 ClusterKey.of(new byte[ClusterKey.BYTES]),
-                List.of(new Application("web", Set.of("www"), Set.of(), SlotSet.of(List.of(0)), Right.USE)),
                 _ -> () -> {},
                 _ -> {},
                 Clock.systemUTC());

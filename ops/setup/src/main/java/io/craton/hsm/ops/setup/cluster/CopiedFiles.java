@@ -46,7 +46,7 @@ public record CopiedFiles(Path directory) {
             throw new SetupException(
                     directory + " is for " + describe(conf()) + ", but " + target + " has " + describe(installed));
         }
-        Set<NodeFile> wanted = EnumSet.range(NodeFile.NODE_LIST, NodeFile.APPLICATION_CA);
+        Set<NodeFile> wanted = EnumSet.range(NodeFile.NODE_LIST, NodeFile.OPERATOR_CA);
         if (Files.exists(NodeFile.PRIVATE_KEY.in(directory))) {
             checkKey();
             wanted.addAll(Set.of(NodeFile.PRIVATE_KEY, NodeFile.CERTIFICATE));

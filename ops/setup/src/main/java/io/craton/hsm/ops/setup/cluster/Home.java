@@ -10,7 +10,7 @@ import java.time.InstantSource;
 import java.util.List;
 
 /**
- * A {@code CRATON_HOME}: one private directory with the CAs in {@code ca}, {@code operators} and {@code applications},
+ * A {@code CRATON_HOME}: one private directory with the CAs in {@code ca} and {@code operators},
  * and a directory {@code nN} for each node. The nodes of a demo cluster run in these directories. For a cluster on
  * several machines, each has the layout of an {@link Installation}.
  */

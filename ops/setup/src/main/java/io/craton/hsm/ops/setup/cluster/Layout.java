@@ -12,7 +12,7 @@ public sealed interface Layout permits Home, Installation {
     /** The directory that has the keys of the CAs below it, and is locked while they are used. */
     Path secrets();
 
-    /** The directory with a CA's key and records. Operators and applications get their files there too. */
+    /** The directory with a CA's key and records. Operators get their files there too. */
     Path directory(Purpose purpose);
 
     Authority authority(Purpose purpose, InstantSource clock);

@@ -5,7 +5,6 @@ import java.time.Duration;
 /** How long certificates and revocation lists are valid. */
 public final class Lifetimes {
     public static final Duration NODE = Duration.ofDays(365);
-    public static final Duration APPLICATION = Duration.ofDays(365);
     public static final Duration OPERATOR = Duration.ofDays(90);
 
     /** For the nodes and operators of a demo cluster, which nobody maintains. */

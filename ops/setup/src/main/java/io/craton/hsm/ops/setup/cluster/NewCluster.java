@@ -147,7 +147,7 @@ public final class NewCluster {
 
     private static List<Path> generated(Home home) {
         return SafeFiles.list(home.directory()).stream()
-                .filter(entry -> entry.getFileName().toString().matches("ca|operators|applications|cluster\\.key|n\\d+")
+                .filter(entry -> entry.getFileName().toString().matches("ca|operators|cluster\\.key|n\\d+")
                         || Files.exists(NodeFile.CONFIGURATION.in(entry)))
                 .toList();
     }

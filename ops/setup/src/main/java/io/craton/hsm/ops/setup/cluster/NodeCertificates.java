@@ -107,7 +107,6 @@ public final class NodeCertificates {
     public X509Certificate addAuthority() {
         X509Certificate added = authority.addSuccessor(cluster.listEnd());
         cluster.distribute();
-        new Applications(cluster).updateTrust();
         return added;
     }
 
@@ -126,7 +125,6 @@ public final class NodeCertificates {
         }
         // Also without a successor, because an earlier call may have been interrupted here.
         cluster.renewList(Purpose.NODES);
-        new Applications(cluster).updateTrust();
         if (next == null) {
             throw new SetupException("nothing to drop: run 'ca add' first");
         }

@@ -11,8 +11,6 @@ public enum NodeFile {
     NODE_CA("ca.pem"),
     OPERATOR_LIST("operators.crl"),
     OPERATOR_CA("operators.pem"),
-    APPLICATION_LIST("applications.crl"),
-    APPLICATION_CA("applications.pem"),
     PRIVATE_KEY("node.key"),
     CERTIFICATE("node.pem"),
     /** Last, because it marks the files as complete: the service starts only if it exists. */
@@ -38,7 +36,6 @@ public enum NodeFile {
         return switch (purpose) {
             case NODES -> List.of(NODE_LIST, NODE_CA);
             case OPERATORS -> List.of(OPERATOR_LIST, OPERATOR_CA);
-            case APPLICATIONS -> List.of(APPLICATION_LIST, APPLICATION_CA);
         };
     }
 }

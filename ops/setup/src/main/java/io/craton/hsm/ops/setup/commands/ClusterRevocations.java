@@ -21,9 +21,8 @@ import java.util.Optional;
  * What operators have revoked with {@code craton-admin}. The records of the CAs do not show it.
  *
  * @param operators the response to {@link AdminOperation#OPERATOR_CERTIFICATE_LIST}
- * @param applications the response to {@link AdminOperation#APPLICATION_LIST_REGISTERED}
  */
-record ClusterRevocations(Operators files, JsonNode operators, JsonNode applications) {
+record ClusterRevocations(Operators files, JsonNode operators) {
     /** Asks with the certificate of any operator whose key is here. Empty if no node answers. */
     static Optional<ClusterRevocations> ask(Cluster cluster) {
         Operators files = new Operators(cluster);
@@ -43,8 +42,6 @@ record ClusterRevocations(Operators files, JsonNode operators, JsonNode applicat
                     return Optional.of(new ClusterRevocations(
                             files,
                             client.call(AdminOperation.OPERATOR_CERTIFICATE_LIST, Map.of())
-                                    .orElseThrow(),
-                            client.call(AdminOperation.APPLICATION_LIST_REGISTERED, Map.of())
                                     .orElseThrow()));
                 } catch (CliException e) {
                     if (e.exitCode() == ExitCode.UNAVAILABLE) {
@@ -65,12 +62,6 @@ record ClusterRevocations(Operators files, JsonNode operators, JsonNode applicat
                         .path("revocations")
                         .valueStream()
                         .anyMatch(it -> it.path("name").asText().equalsIgnoreCase(name) && covers(it, issued));
-            case APPLICATIONS ->
-                applications
-                        .path("applications")
-                        .valueStream()
-                        .flatMap(it -> it.path("blockedCredentials").valueStream())
-                        .anyMatch(it -> it.path("text").asText().equals("cn:" + name));
         };
     }
 

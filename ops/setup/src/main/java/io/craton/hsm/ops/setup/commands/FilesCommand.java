@@ -142,7 +142,7 @@ abstract class FilesCommand implements Callable<Integer> {
                     + " No restart is needed.");
         }
         if (!inPlace.isEmpty()) {
-            print("To apply this, copy ca/ca.pem, ca/ca.crl, operators/operators.crl and applications/applications.crl"
+            print("To apply this, copy ca/ca.pem, ca/ca.crl and operators/operators.crl"
                     + " to each machine, with node.pem and node.key from its directory:\n" + inPlace);
         }
     }

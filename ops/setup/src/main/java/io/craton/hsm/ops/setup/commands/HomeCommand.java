@@ -63,11 +63,11 @@ public final class HomeCommand extends FilesCommand {
         } else {
             print("Created node " + node.name() + ". Copy these files into one directory on " + node.host() + ":");
             print("  " + node.name() + "/ cluster.key ca/ca.pem ca/ca.crl operators/operators.pem"
-                    + " operators/operators.crl applications/applications.pem applications/applications.crl");
+                    + " operators/operators.crl");
             print("Start it with: " + program() + " node --config DIRECTORY/" + node.name() + "/node.conf");
         }
-        print(
-                "If the cluster key has been replaced since init, first overwrite cluster.key with that of a running node.");
+        print("If the cluster key has been replaced since init, first overwrite cluster.key with that of a running"
+                + " node.");
         print("Then run: craton-admin node add " + node.name() + " --host " + node.host() + " --raft-port "
                 + node.raftPort() + " --actor-port " + node.actorPort());
     }

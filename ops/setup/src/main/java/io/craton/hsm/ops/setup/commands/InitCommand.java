@@ -30,34 +30,35 @@ import picocli.CommandLine.Parameters;
 public final class InitCommand extends FilesCommand {
     @SuppressWarnings("InlineFormatString") // Templates of many lines are easier to read on their own.
     private static final String STEPS = """
-            Created cluster %s in %s. Remaining steps:
+        Created cluster %s in %s. Remaining steps:
 
-            1. Install the package craton-hsm-node on each machine, and copy its directory there:
-            %s
-            2. On each machine, install the files, delete the copy and start the node:
-                 sudo craton-hsm install --new-cluster DIRECTORY && rm -r DIRECTORY
-                 sudo systemctl enable --now craton-hsm
-               The nodes must reach each other on ports %s and %s. Operators use %s and %s,
-               and applications %s (PKCS#11), %s (gRPC, REST and the Vault API) and %s (KMIP).
-            3. Give each operator their two files from %2$s/operators:
-                 cluster-admin.pem, .key     nodes, backups and upgrades
-                 security-officer.pem, .key  tokens, operators and the cluster key
-                 crypto-officer.pem, .key    keys and other objects
-                 auditor.pem, .key           the audit log
-               Move break-glass.password, the password for emergencies, from there to a safe place.
-            4. As the security officer, sign in and create a token:
-                 craton-admin login --endpoint %s \\
-                   --ca %2$s/ca/ca.pem \\
-                   --certificate %2$s/operators/security-officer.pem \\
-                   --private-key %2$s/operators/security-officer.key
-                 craton-admin token create --label first --unattended
-            5. Onboard each application:
-                 craton-admin application onboard NAME --for pkcs11 --token first --key LABEL --out NAME
-            6. Keep %2$s on an encrypted disk, away from the nodes and their backups.
-               It has the cluster key, without which no backup can be restored, and the keys of the CAs.
-            7. Plan the renewals. Operators' certificates expire in %s days ("operator-certificate NAME").
-               The nodes' certificates expire in %s days, and the cluster then stops ("certificate renew --all").
-            """;
+        1. Install the package craton-hsm-node on each machine, and copy its directory there:
+        %s
+        2. On each machine, install the files, delete the copy and start the node:
+             sudo craton-hsm install --new-cluster DIRECTORY && rm -r DIRECTORY
+             sudo systemctl enable --now craton-hsm
+           The nodes must reach each other on ports %s and %s. Operators use %s and %s,
+           and applications %s (PKCS#11), %s (gRPC, REST and the Vault API) and %s (KMIP).
+        3. Give each operator their two files from %2$s/operators:
+             cluster-admin.pem, .key     nodes, backups and upgrades
+             security-officer.pem, .key  tokens, operators and the cluster key
+             crypto-officer.pem, .key    keys and other objects
+             auditor.pem, .key           the audit log
+           Move break-glass.password, the password for emergencies, from there to a safe place.
+        4. As the security officer, sign in and create a token:
+             craton-admin login --endpoint %s \\
+               --ca %2$s/ca/ca.pem \\
+               --certificate %2$s/operators/security-officer.pem \\
+               --private-key %2$s/operators/security-officer.key
+             craton-admin token create --label first --unattended
+        5. Onboard each application:
+             craton-admin application onboard NAME --for pkcs11 --token first --key LABEL --out NAME
+        6. Keep %2$s on an encrypted disk, away from the nodes and their backups.
+           It has the cluster key, without which no backup can be restored, and the keys of the CAs.
+        7. Plan the renewals. Operators' certificates expire in %s days
+           ("craton-admin operator certificate renew").
+           The nodes' certificates expire in %s days, and the cluster then stops ("certificate renew --all").
+        """;
 
     @Parameters(
             paramLabel = "HOST",

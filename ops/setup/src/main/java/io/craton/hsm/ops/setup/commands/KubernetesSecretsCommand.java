@@ -25,8 +25,8 @@ import picocli.CommandLine.Option;
         name = "kubernetes-secrets",
         description = {
             "Create or update the Secrets for the Helm chart.",
-            "The first run creates the CAs, the cluster key, four operators and the nodes' certificates. Later runs keep"
-                    + " them, and write the Secrets again after certificates were renewed or revoked."
+            "The first run creates the CAs, the cluster key, four operators and the nodes' certificates. Later runs"
+                    + " keep them, and write the Secrets again after certificates were renewed or revoked."
         },
         footer = {
             "%nExamples:",
@@ -37,23 +37,24 @@ public final class KubernetesSecretsCommand extends FilesCommand {
     private static final int DEFAULT_REPLICAS = 3;
 
     private static final String CREATED = """
-            Created the Secrets for the release %s in the namespace %s. Remaining steps:
+        Created the Secrets for the release %s in the namespace %s. Remaining steps:
 
-            1. Load them, and install the chart (docs/install/kubernetes.md):
-                 kubectl create -f %s
-                 kubectl apply --server-side -f %s
-            2. Keep %s on an encrypted disk, away from the backups.
-               It has the cluster key, without which no backup can be restored, and the keys of the CAs.
-            3. Plan the renewals. Operators' certificates expire in %s days ("operator-certificate NAME").
-               The nodes' certificates expire in %s days, and the cluster then stops ("certificate renew --all").
-            """;
+        1. Load them, and install the chart (docs/install/kubernetes.md):
+             kubectl create -f %s
+             kubectl apply --server-side -f %s
+        2. Keep %s on an encrypted disk, away from the backups.
+           It has the cluster key, without which no backup can be restored, and the keys of the CAs.
+        3. Plan the renewals. Operators' certificates expire in %s days
+           ("craton-admin operator certificate renew").
+           The nodes' certificates expire in %s days, and the cluster then stops ("certificate renew --all").
+        """;
 
     private static final String UPDATED = """
-            Updated the Secrets for %s. Load them:
-              kubectl apply --server-side -f %s
-            If certificates of running nodes were renewed, restart the pods:
-              kubectl --namespace %s rollout restart statefulset/%s
-            """;
+        Updated the Secrets for %s. Load them:
+          kubectl apply --server-side -f %s
+        If certificates of running nodes were renewed, restart the pods:
+          kubectl --namespace %s rollout restart statefulset/%s
+        """;
 
     @Option(names = "--release", paramLabel = "NAME", description = "The name of the Helm release.")
     private @Nullable String name;

@@ -21,13 +21,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code operator-certificate}: the certificate with which a person signs in. */
+/** {@code operator-certificate}: the way back in, when no operator can enrol a certificate. */
 @Command(
         name = "operator-certificate",
         description = {
-            "Issue, renew or revoke the certificate of an operator.",
-            "Without --roles and --group, it renews the operator's certificate. The old certificate stays valid until it"
-                    + " expires, so use --revoke first if you want to withdraw a role."
+            "Issue or revoke the certificate of an operator offline, with the key of the CA.",
+            "This is for a new cluster and for recovery, when nobody can enrol or approve a certificate. Otherwise use"
+                    + " 'craton-admin operator certificate', which is audited.",
+            "Without --roles and --group, it renews the operator's certificate. The old certificate stays valid until"
+                    + " it expires, so use --revoke first if you want to withdraw a role."
         },
         footer = {
             "%nExamples:",
@@ -51,8 +53,8 @@ public final class OperatorCertificateCommand extends FilesCommand {
     @Option(
             names = "--group",
             paramLabel = "GROUP",
-            description =
-                    "A group of your own, to which 'craton-admin operator grant' gives roles as ou=NAME. Can be repeated.")
+            description = "A group of your own, to which 'craton-admin operator grant' gives roles as ou=NAME. Can be"
+                    + " repeated.")
     private List<String> groups = new ArrayList<>();
 
     @Option(names = "--days", paramLabel = "N", description = "Lifetime of the certificate (default: 90).")

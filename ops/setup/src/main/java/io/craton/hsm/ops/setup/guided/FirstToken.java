@@ -2,6 +2,7 @@ package io.craton.hsm.ops.setup.guided;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.secret.RandomPin;
 import io.craton.hsm.ops.cli.client.CliException;
 import io.craton.hsm.ops.program.ExitCode;
@@ -13,12 +14,17 @@ import io.craton.hsm.ops.setup.files.SetupException;
 import io.craton.hsm.ops.setup.join.AdminApi;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The token in slot 0 of a new cluster. Each PIN is on disk before it is set, and no token is initialised twice. */
+/**
+ * The token in slot 0 of a new cluster, and the application through which root can try it. Each PIN is on disk before it
+ * is set, and no token is initialised twice.
+ */
 final class FirstToken {
     private static final int SLOT = 0;
+    private static final String APPLICATION = "local-root";
 
     /** Deriving keys from PINs can time out on a busy machine. Fewer than the attempts after which a PIN is refused. */
     private static final int MAX_TIMEOUTS = 3;
@@ -79,22 +85,57 @@ final class FirstToken {
             return Optional.of("the token in slot 0 does not answer");
         }
         if (!token.required("initialized").asBoolean()) {
-            change(AdminOperation.TOKEN_INIT, Map.of("label", label, "soPin", pin(soPinFile())));
+            change(AdminOperation.TOKEN_INIT, Map.of("label", label, "soPin", pin(soPinFile())), SLOT);
         }
         if (!token.at("/userPin/set").asBoolean() && Files.exists(soPinFile())) {
-            change(AdminOperation.PIN_RESET, Map.of("soPin", pin(soPinFile()), "newPin", pin(userPinFile())));
+            change(AdminOperation.PIN_RESET, Map.of("soPin", pin(soPinFile()), "newPin", pin(userPinFile())), SLOT);
         }
         // A token that has keys is in use, and an operator may have made it attended on purpose.
         if (!token.path("unattended").asBoolean()
                 && token.path("objects").asInt() == 0
                 && Files.exists(userPinFile())) {
-            change(AdminOperation.TOKEN_SET_UNATTENDED, Map.of("unattended", true, "userPin", pin(userPinFile())));
+            change(
+                    AdminOperation.TOKEN_SET_UNATTENDED,
+                    Map.of("unattended", true, "userPin", pin(userPinFile())),
+                    SLOT);
         }
+        admitRoot();
         return Optional.empty();
     }
 
-    private void change(AdminOperation operation, Map<String, ?> fields) {
-        if (api.call(operation, fields, SLOT).isEmpty()) {
+    private void admitRoot() {
+        Optional<JsonNode> earlier = api.call(AdminOperation.APPLICATION_LIST_REGISTERED, Map.of())
+                .orElseThrow()
+                .path("applications")
+                .valueStream()
+                .filter(it -> it.path("name").asText().equals(APPLICATION))
+                .findFirst();
+        if (earlier.isEmpty()) {
+            change(
+                    AdminOperation.APPLICATION_CREATE,
+                    Map.of(
+                            "name",
+                            APPLICATION,
+                            "description",
+                            "Root on the nodes' machines",
+                            "interfaces",
+                            List.of(ApplicationInterface.PKCS11.text()),
+                            "credentials",
+                            List.of("user:root")));
+        }
+        // An operator may have revoked it, or chosen its grants.
+        if (earlier.filter(it -> !it.path("state").asText().equals("active")
+                        || !it.path("grants").isEmpty())
+                .isEmpty()) {
+            change(
+                    AdminOperation.APPLICATION_GRANT,
+                    Map.of("grant", "slot=" + SLOT + " keys=all allow=use,create,destroy"),
+                    APPLICATION);
+        }
+    }
+
+    private void change(AdminOperation operation, Map<String, ?> fields, Object... path) {
+        if (api.call(operation, fields, path).isEmpty()) {
             throw new SetupException(operation.id() + " needs approval.");
         }
     }

@@ -19,46 +19,47 @@ final class Summary {
     @SuppressWarnings("InlineFormatString") // Too long for a method.
     private static final String SETUP = """
 
-            Node %s of the cluster %s is serving at %s.
+        Node %s of the cluster %s is serving at %s.
 
-              Status:     sudo craton-admin status
-              Operators:  sudo craton-admin --profile NAME ...
-                          (%18$s)
-              Console:    %17$s
-              User PIN:   %s (token in slot 0)
-              SO PIN:     %s
-              KMS:        %15$s (gRPC, REST and the Vault API; see docs/operate/kms.md)
-              KMIP:       %16$s (see docs/integrate/kmip.md)
-              Guides:     %13$s
-            %14$s
-            To open the console, run "sudo craton-hsm operator-certificate --pkcs12 security-officer".
-            Import the file that it writes into your browser, and %19$s as an authority.
+          Status:     sudo craton-admin status
+          Operators:  sudo craton-admin --profile NAME ...
+                      (%18$s)
+          Console:    %17$s
+          User PIN:   %s (token in slot 0)
+          SO PIN:     %s
+          KMS:        %15$s (gRPC, REST and the Vault API; see docs/operate/kms.md)
+          KMIP:       %16$s (see docs/integrate/kmip.md)
+          Guides:     %13$s
+        %14$s
+        To open the console, run "sudo craton-hsm operator-certificate --pkcs12 security-officer".
+        Import the file that it writes into your browser, and %19$s as an authority.
 
-            Create a key and sign with it (needs the packages craton-hsm-client and opensc):
+        Create a key and sign with it (needs the packages craton-hsm-client and opensc):
 
-              tool='PIN=$(cat %4$s) pkcs11-tool --pin env:PIN --module %s'
-              sudo sh -c "$tool --keypairgen --key-type EC:prime256v1 --id 01"
-              echo hello | sudo sh -c "$tool --sign --mechanism ECDSA-SHA256 --id 01 -o hello.sig"
+          tool='PIN=$(cat %4$s) pkcs11-tool --pin env:PIN --module %s'
+          sudo sh -c "$tool --keypairgen --key-type EC:prime256v1 --id 01"
+          echo hello | sudo sh -c "$tool --sign --mechanism ECDSA-SHA256 --id 01 -o hello.sig"
 
-            To let an application use a key, onboard it (see the examples in docs/tutorials):
+        Only root is registered so far, as the application "local-root". To let another program use a key,
+        onboard it (see the examples in docs/tutorials):
 
-              sudo craton-admin --profile security-officer application onboard --help
+          sudo craton-admin --profile security-officer application onboard --help
 
-            The token is unattended: each application can have its own PIN, but the cluster key with a disk or
-            a backup opens its keys without one (see docs/operate/unattended-tokens.md).
+        The token is unattended: each application can have its own PIN, but the cluster key with a disk or
+        a backup opens its keys without one (see docs/operate/unattended-tokens.md).
 
-            Before you store keys that matter (see docs/install/cluster-setup.md):
+        Before you store keys that matter (see docs/install/cluster-setup.md):
 
-              1. Use three nodes. A single node has the only copy of your keys.
-              2. Copy the cluster key to a safe place, apart from your backups. No backup can be restored without it:
-                 %s
-              3. Move the SO PIN to a safe place, with the break-glass password. It is shown only once:
-                 %s
-              4. Give the operators their certificates and keys from %s.
-              5. When all nodes have joined, move the keys of the CAs offline:
-                 %s
-              6. Plan the renewals: operators' certificates expire in %s days, and nodes' certificates in %s days.
-            """;
+          1. Use three nodes. A single node has the only copy of your keys.
+          2. Copy the cluster key to a safe place, apart from your backups. No backup can be restored without it:
+             %s
+          3. Move the SO PIN to a safe place, with the break-glass password. It is shown only once:
+             %s
+          4. Give the operators their certificates and keys from %s.
+          5. When all nodes have joined, move the keys of the CAs offline:
+             %s
+          6. Plan the renewals: operators' certificates expire in %s days, and nodes' certificates in %s days.
+        """;
 
     private Summary() {}
 
@@ -76,7 +77,7 @@ final class Summary {
                 Files.exists(key) ? key : "sudo systemd-creds decrypt --name=cluster.key " + credential + " FILE",
                 breakGlassPassword(installation),
                 installation.directory(Purpose.OPERATORS),
-                installation.secrets() + "/{cluster/ca,operators/operators,applications/applications}.key",
+                installation.secrets() + "/{cluster/ca,operators/operators}.key",
                 Lifetimes.OPERATOR.toDays(),
                 Lifetimes.NODE.toDays(),
                 documents(),

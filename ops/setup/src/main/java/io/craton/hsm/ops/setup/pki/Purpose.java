@@ -1,10 +1,9 @@
 package io.craton.hsm.ops.setup.pki;
 
-/** The three CAs of a cluster. Each signs one kind of certificate, so that no holder can act as another kind. */
+/** The two CAs of a cluster. Each signs one kind of certificate, so that no holder can act as another kind. */
 public enum Purpose {
     NODES("node", "cluster", "ca"),
-    OPERATORS("operator", "operators", "operators"),
-    APPLICATIONS("application", "applications", "applications");
+    OPERATORS("operator", "operators", "operators");
 
     private final String holder;
     private final String title;

@@ -14,7 +14,7 @@ import org.bouncycastle.asn1.x500.style.BCStyle;
  * The holder of a certificate.
  *
  * @param name the common name
- * @param units the organisational units: an operator's groups or an application's slots
+ * @param units the organisational units: an operator's groups
  */
 public record Subject(String name, List<String> units) {
     public Subject {

@@ -181,7 +181,7 @@ class InstallationTest {
         try (Cluster cluster = Cluster.open(first)) {
             new NodeCertificates(cluster).renew(List.of("n1", "n2"), Lifetimes.NODE);
             new NodeCertificates(cluster).revokeEarlier("n2");
-            assertThat(new Applications(cluster).gateways())
+            assertThat(cluster.nodes().stream().flatMap(node -> node.gatewayUrl().stream()))
                     .containsExactly("tls://a.example.org:7106", "tls://192.0.2.12:7206");
         }
         copy.update(second);

@@ -98,7 +98,7 @@ class CommandsTest {
             assertThat(operator.getNotAfter()).isBefore(Instant.now().plus(Duration.ofDays(91)));
         }
         assertThat(program.file("operators")).isDirectoryNotContaining("glob:**.p12");
-        assertThat(program.file("n2")).isDirectoryNotContaining("glob:**/{ca,operators,applications}.key");
+        assertThat(program.file("n2")).isDirectoryNotContaining("glob:**/{ca,operators}.key");
         assertThat(verify(program.file("n2/ca"), program.file("operators/auditor.pem")))
                 .doesNotContain(OK);
     }
@@ -117,7 +117,7 @@ class CommandsTest {
 
     private void assertListsOutlive(String node, Duration longest) {
         Instant end = certificate(node + "/node.pem").getNotAfter().toInstant();
-        for (String list : List.of("n3/ca.crl", "n3/operators.crl", "n3/applications.crl")) {
+        for (String list : List.of("n3/ca.crl", "n3/operators.crl")) {
             assertThat(RevocationListFile.read(program.file(list)).expires())
                     .isBetween(end.plus(Duration.ofDays(29)), Instant.now().plus(longest));
         }
@@ -193,8 +193,7 @@ class CommandsTest {
         program.init();
 
         program.expect(1, "operator-certificate", "--roles", "viewer", "operators");
-        program.expect(1, "client-certificate", "index.txt");
-        program.expect(2, "client-certificate", "../ca");
+        program.expect(2, "operator-certificate", "../ca");
         program.expect(1, "certificate", "renew", "../ca");
         assertThat(program.expect(1, "certificate", "revoke", "n9")).contains("no certificate was issued to");
     }
@@ -215,30 +214,19 @@ class CommandsTest {
     }
 
     @Test
-    void revokesAnApplicationWhoseFilesWereMovedAway() throws IOException {
-        program.init();
-        assertThat(program.run("client-certificate", "web")).contains("slot 0", "tls://3com.example:7106");
-        Path moved = Files.move(program.file("applications/web"), directory.resolve("web"));
-
-        program.run("client-certificate", "--revoke", "web");
-
-        assertThat(verify(program.file("n1/applications"), moved.resolve("client.pem")))
-                .contains(REVOKED);
-    }
-
-    @Test
     void commandsAtTheSameTimeLoseNoRecord() {
         program.init();
 
-        IntStream.range(0, 6).parallel().forEach(i -> program.run("client-certificate", "app" + i));
+        IntStream.range(0, 6)
+                .parallel()
+                .forEach(i -> program.run("operator-certificate", "--roles", "viewer", "viewer" + i));
 
-        assertThat(program.file("applications/index.txt")).content().hasLineCount(6);
+        assertThat(program.file("operators/index.txt")).content().hasLineCount(4 + 6);
     }
 
     @Test
     void replacesTheCaInThreeSteps() throws IOException {
         program.init();
-        program.run("client-certificate", "web");
         Path trusted = program.file("n3/ca");
         Path old = keep("n1/node.pem");
         assertThat(program.expect(1, "ca", "drop")).contains("nothing to drop");
@@ -247,8 +235,7 @@ class CommandsTest {
         program.run("ca", "add");
         program.run("certificate", "renew", "n1", "n2");
 
-        assertThat(PemFiles.certificates(program.file("applications/web/ca.pem")))
-                .hasSize(2);
+        assertThat(PemFiles.certificates(program.file("ca/ca.pem"))).hasSize(2);
         assertThat(verify(trusted, old)).contains(OK);
         assertThat(verify(trusted, program.file("n1/node.pem"))).contains(OK);
         program.run("certificate", "revoke", "n1");
@@ -264,25 +251,18 @@ class CommandsTest {
     }
 
     @Test
-    void replacesTheCasOfApplicationsAndOperators() throws IOException {
+    void replacesTheCaOfTheOperators() throws IOException {
         program.init();
-        program.run("client-certificate", "web");
-        Path trusted = program.file("n3/applications");
-        Path old = keep("applications/web/client.pem");
-
-        program.run("ca", "add", "--applications");
-        assertThat(program.expect(1, "ca", "drop", "--applications")).contains("no certificate to web");
-        program.run("client-certificate", "web");
-        assertThat(verify(trusted, old)).contains(OK);
-        program.run("ca", "drop", "--applications");
-
-        assertThat(verify(trusted, old)).doesNotContain(OK);
-        assertThat(verify(trusted, program.file("applications/web/client.pem"))).contains(OK);
+        Path trusted = program.file("n3/operators");
+        Path old = keep("operators/auditor.pem");
 
         program.run("ca", "add", "--operators");
         program.run("operator-certificate", "auditor");
+        assertThat(program.expect(1, "ca", "drop", "--operators")).contains("no certificate to", "crypto-officer");
+        assertThat(verify(trusted, old)).contains(OK);
         program.run("ca", "drop", "--operators", "--force");
 
+        assertThat(verify(trusted, old)).doesNotContain(OK);
         assertThat(verify(program.file("n3/operators"), program.file("operators/auditor.pem")))
                 .contains(OK);
         assertThat(program.run("certificate", "list"))
@@ -308,30 +288,29 @@ class CommandsTest {
     void honoursTheRecordsOfOpenSsl() {
         program.init();
         Shell.run("bash", "-c", """
-                set -e; cd "$0/applications"; rm applications.*; : >index.txt; echo 01 >crlnumber
-                new() { openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30 "$@"; }
-                ca() { openssl ca -config ca.cnf -cert applications.pem -keyfile applications.key -md sha256 "$@"; }
-                printf '[ca]\\ndefault_ca = c\\n[c]\\ndatabase = index.txt\\ncrlnumber = crlnumber\\n' >ca.cnf
-                new -subj /CN=old -addext keyUsage=critical,keyCertSign,cRLSign -keyout applications.key -out applications.pem
-                for each in web1:web web2:web other:myweb gone:gone; do
-                    new -subj "/OU=slot-0/CN=${each#*:}" -CA applications.pem -CAkey applications.key \\
-                        -addext basicConstraints=critical,CA:FALSE -keyout /dev/null -out "../../${each%:*}.pem"
-                    echo 'unique_subject = no' >index.txt.attr
-                    ca -valid "../../${each%:*}.pem"
-                done
-                ca -revoke ../../gone.pem -crl_reason keyCompromise
-                ca -gencrl -crldays 30 | openssl crl -outform DER -out applications.crl
-                """, program.home().toString());
+            set -e; cd "$0/operators"; rm operators.*; : >index.txt; echo 01 >crlnumber
+            new() { openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30 "$@"; }
+            ca() { openssl ca -config ca.cnf -cert operators.pem -keyfile operators.key -md sha256 "$@"; }
+            printf '[ca]\\ndefault_ca = c\\n[c]\\ndatabase = index.txt\\ncrlnumber = crlnumber\\n' >ca.cnf
+            new -subj /CN=old -addext keyUsage=critical,keyCertSign,cRLSign -keyout operators.key -out operators.pem
+            for each in web1:web web2:web other:myweb gone:gone; do
+                new -subj "/OU=viewers/CN=${each#*:}" -CA operators.pem -CAkey operators.key \\
+                    -addext basicConstraints=critical,CA:FALSE -keyout /dev/null -out "../../${each%:*}.pem"
+                echo 'unique_subject = no' >index.txt.attr
+                ca -valid "../../${each%:*}.pem"
+            done
+            ca -revoke ../../gone.pem -crl_reason keyCompromise
+            ca -gencrl -crldays 30 | openssl crl -outform DER -out operators.crl
+            """, program.home().toString());
 
-        program.run("client-certificate", "--revoke", "web");
-        program.run("client-certificate", "new");
+        program.run("operator-certificate", "--revoke", "web");
+        program.run("operator-certificate", "--roles", "viewer", "new");
 
-        Path authority = program.file("applications/applications");
+        Path authority = program.file("operators/operators");
         for (String file : List.of("web1.pem", "web2.pem", "gone.pem")) {
             assertThat(verify(authority, directory.resolve(file))).contains(REVOKED);
         }
         assertThat(verify(authority, directory.resolve("other.pem"))).contains(OK);
-        assertThat(verify(authority, program.file("applications/new/client.pem")))
-                .contains(OK);
+        assertThat(verify(authority, program.file("operators/new.pem"))).contains(OK);
     }
 }

@@ -1,22 +1,35 @@
 package io.craton.hsm.ops.setup.guided;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.actors.agreed.AgreedState.UnavailableException;
+import io.craton.hsm.actors.edge.AgreedCluster;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
+import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.application.ApplicationInterface;
+import io.craton.hsm.core.application.Credential;
+import io.craton.hsm.crypto.seal.ClusterKey;
+import io.craton.hsm.ops.applications.ApplicationService;
 import io.craton.hsm.ops.audit.MemoryTrail;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.Fixture;
 import io.craton.hsm.ops.route.KeyFixture;
+import io.craton.hsm.ops.route.Route;
+import io.craton.hsm.ops.route.application.RegistryResource;
 import io.craton.hsm.ops.route.token.SlotResource;
 import io.craton.hsm.ops.route.token.UnattendedResource;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -35,12 +48,21 @@ class FirstTokenTest {
             "192.0.2.1");
 
     @Test
-    void createsAnUnattendedTokenOnce(@TempDir Path pins) {
-        try (Fixture node = new Fixture()) {
+    void createsAnUnattendedTokenOnceAndAdmitsOnlyRoot(@TempDir Path pins, @TempDir Path folder)
+            throws UnavailableException {
+        try (Fixture node = new Fixture();
+                AgreedCluster cluster = new AgreedCluster(folder, List.of(ApplicationService.KIND));
+                ApplicationService applications = applicationsOf(cluster.node("n1"))) {
+            await().atMost(Duration.ofMinutes(1))
+                    .ignoreExceptions()
+                    .until(() -> applications.read().applications().isEmpty());
+            node.applications = Optional.of(applications);
             RouteCaller routes = new RouteCaller(
-                    Stream.concat(
-                                    new SlotResource(node).routes().stream(),
-                                    new UnattendedResource(node).routes().stream())
+                    Stream.of(
+                                    new SlotResource(node).routes(),
+                                    new UnattendedResource(node).routes(),
+                                    new RegistryResource(node).routes())
+                            .<Route<?, ?>>flatMap(List::stream)
                             .toList(),
                     new MemoryTrail().operators());
             FirstToken first =
@@ -54,7 +76,24 @@ class FirstTokenTest {
             assertThat(first.initialise("first")).isEmpty();
             assertThat(call(routes, AdminOperation.TOKEN_SHOW, Map.of()).at("/token/serial"))
                     .isEqualTo(token.required("serial"));
+            assertThat(applications.read().applications()).singleElement().satisfies(root -> {
+                assertThat(root.interfaces()).containsExactly(ApplicationInterface.PKCS11);
+                assertThat(root.credentials()).containsExactly(Credential.parse("user:root"));
+                assertThat(root.policy().grants())
+                        .containsExactly(Grant.parse("slot=0 keys=all allow=use,create,destroy"));
+            });
         }
+    }
+
+    private static ApplicationService applicationsOf(AgreedCluster.Node node) {
+        return new ApplicationService(
+                node.system(),
+                node.consensus(),
+                node.states(),
+                ClusterKey.of(new byte[ClusterKey.BYTES]),
+                _ -> () -> {},
+                _ -> {},
+                Clock.systemUTC());
     }
 
     private static JsonNode call(RouteCaller routes, AdminOperation operation, Map<String, ?> fields) {
@@ -62,7 +101,11 @@ class FirstTokenTest {
             return JSON.valueToTree(Map.of("level", 1));
         }
         String body = operation.method().hasBody() ? JSON.valueToTree(fields).toString() : "";
-        return KeyFixture.done(
-                routes.ask(OFFICER, operation, Map.of("slot", "0"), Map.of(), body.getBytes(StandardCharsets.UTF_8)));
+        return KeyFixture.done(routes.ask(
+                OFFICER,
+                operation,
+                Map.of("slot", "0", "name", "local-root"),
+                Map.of(),
+                body.getBytes(StandardCharsets.UTF_8)));
     }
 }

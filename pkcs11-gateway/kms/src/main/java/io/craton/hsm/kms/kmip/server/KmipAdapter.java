@@ -1,6 +1,7 @@
 package io.craton.hsm.kms.kmip.server;
 
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.kms.KmsAccess;
@@ -40,6 +41,11 @@ public final class KmipAdapter implements KmsAdapter {
     }
 
     @Override
+    public ApplicationInterface served() {
+        return ApplicationInterface.KMIP;
+    }
+
+    @Override
     public boolean serves(KmsRequest request) {
         return request.path().equals(PATH) || request.path().startsWith(PATH + "/");
     }
@@ -72,7 +78,7 @@ public final class KmipAdapter implements KmsAdapter {
         Batch batch = new Batch(message, response);
         try {
             batch.checkOptions();
-            Authenticated application = access.authenticate(request, request.bearerToken());
+            Authenticated application = access.authenticate(served(), request, request.bearerToken());
             KmipCall call = new KmipCall(
                     response.version(),
                     application,
@@ -93,10 +99,10 @@ public final class KmipAdapter implements KmsAdapter {
                         .flatMap(it ->
                                 it.get(Tag.CREDENTIAL).get(Tag.CREDENTIAL_VALUE).find(Tag.USERNAME))
                         .map(Ttlv::text))
-                .orElseThrow(
-                        () -> new Refusal(
-                                ProblemKind.NOT_ALLOWED,
-                                "The application has grants for no token or for several. Grant one, or send its label as the user name."));
+                .orElseThrow(() -> new Refusal(
+                        ProblemKind.NOT_ALLOWED,
+                        "The application has grants for no token or for several. Grant one, or send its label"
+                                + " as the user name."));
     }
 
     /** The version is the first item of the first item, so even a damaged message can be answered in it. */

@@ -1,6 +1,7 @@
 package io.craton.hsm.kms.vault.adapter;
 
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.kms.KmsAccess;
@@ -69,6 +70,11 @@ public final class VaultAdapter implements KmsAdapter {
     }
 
     @Override
+    public ApplicationInterface served() {
+        return ApplicationInterface.VAULT;
+    }
+
+    @Override
     public boolean serves(KmsRequest request) {
         return request.path().startsWith(VaultRequest.PREFIX);
     }
@@ -85,7 +91,7 @@ public final class VaultAdapter implements KmsAdapter {
         if (Mount.isReserved(first)) {
             return open.answer(request, null, null).orElseGet(() -> system(request));
         }
-        Authenticated application = access.authenticate(http, request.token());
+        Authenticated application = access.authenticate(served(), http, request.token());
         return Mount.find(access, http, application, first)
                 .map(mount -> mounted(request, application, mount))
                 .orElseGet(() -> unmounted(request, first));
@@ -99,7 +105,7 @@ public final class VaultAdapter implements KmsAdapter {
     }
 
     private KmsResponse system(VaultRequest request) {
-        Authenticated application = access.authenticate(request.http(), request.token());
+        Authenticated application = access.authenticate(served(), request.http(), request.token());
         for (Routes routes : system) {
             Optional<KmsResponse> response = routes.answer(request, application, null);
             if (response.isPresent()) {

@@ -5,6 +5,7 @@ import io.craton.hsm.auth.application.ApplicationAuthenticator.Authenticated;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.Proof;
 import io.craton.hsm.auth.application.ApplicationAuthenticator.SignInToken;
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.application.ApplicationInterface;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.time.TimeOfDay;
@@ -52,7 +53,7 @@ public final class SignIn {
         Parameters parameters = call.parameters();
         SignInToken issued;
         try {
-            issued = access.signIn(call.request(), proof(call));
+            issued = access.signIn(ApplicationInterface.VAULT, call.request(), proof(call));
         } catch (Refusal refusal) {
             throw refusal.kind() == ProblemKind.NOT_SIGNED_IN
                     ? Refusal.malformed(String.valueOf(refusal.getMessage()))

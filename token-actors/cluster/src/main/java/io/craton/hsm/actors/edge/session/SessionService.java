@@ -76,8 +76,8 @@ public final class SessionService {
      * The tokens that the application sees, and the first empty slot, for {@code C_InitToken}. Fails if any token does
      * not answer, because a missing slot would look unplugged.
      */
-    public Outcome<List<TokenView>> views(Call call, SlotSet wanted) {
-        SlotSet seen = wanted.and(call.policy().slots());
+    public Outcome<List<TokenView>> views(Call call) {
+        SlotSet seen = call.policy().slots();
         TokenSlots used = tokens.slots(call.deadlineNanos());
         Stream<SlotId> asked = Stream.concat(
                 used.found().stream().filter(seen::has),

@@ -7,18 +7,18 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 
-/** Replaces the CA of the operators or of the applications. Running nodes reload the changed files. */
-public record ClientAuthority(Cluster cluster, Purpose purpose) {
+/** Replaces the CA of the operators. Running nodes reload the changed files. */
+public record OperatorAuthority(Cluster cluster) {
     /** Creates the CA that is going to replace the present one, unless it exists. */
     public X509Certificate add() {
-        X509Certificate added = cluster.authority(purpose).addSuccessor(cluster.listEnd());
+        X509Certificate added = cluster.authority(Purpose.OPERATORS).addSuccessor(cluster.listEnd());
         cluster.distribute();
         return added;
     }
 
     /** Removes the old CA. Unless it is {@code forced}, every holder must have a certificate from the new one. */
     public X509Certificate drop(boolean forced) {
-        Authority authority = cluster.authority(purpose);
+        Authority authority = cluster.authority(Purpose.OPERATORS);
         authority.requireKey();
         Optional<X509Certificate> next = authority.successor();
         if (next.isPresent()) {
@@ -31,7 +31,7 @@ public record ClientAuthority(Cluster cluster, Purpose purpose) {
             authority.dropPredecessor();
         }
         // Also without a successor, because an earlier call may have been interrupted here.
-        cluster.renewList(purpose);
+        cluster.renewList(Purpose.OPERATORS);
         return next.orElseThrow(() -> new SetupException("nothing to drop: run 'ca add' first, with the same option"));
     }
 }
