@@ -79,7 +79,7 @@ public record SignInRefusal(Reason reason, String detail) {
                         + " your security officer to unlock you.";
             case PROVIDER_UNAVAILABLE ->
                 "Sign-in failed: the node cannot use the directory or OpenID provider. Try again later, or ask your"
-                        + " security officer to test the provider.";
+                        + " security officer to test the provider and read the node's log.";
             case TOKEN_REFUSED ->
                 "Sign-in failed: the answer of the OpenID provider was not accepted. The node's log has the reason.";
             case CERTIFICATE_REFUSED ->

@@ -18,6 +18,7 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -126,10 +127,17 @@ final class DirectoryServers {
             bindAsService(connection);
         } catch (LDAPException e) {
             String problem = e.getResultCode().equals(ResultCode.INVALID_CREDENTIALS)
-                    ? "the service account's DN or password was refused"
-                    : e.getResultCode().toString();
-            throw new LDAPException(ResultCode.CONNECT_ERROR, problem + ": " + e.getMessage(), e);
+                    ? "the service account's DN or password was refused: "
+                    : "";
+            throw new LDAPException(
+                    ResultCode.CONNECT_ERROR, server.host() + ":" + server.port() + ": " + problem + firstCause(e), e);
         }
+    }
+
+    /** The SDK wraps it in several messages, which together are too long to show. */
+    private static String firstCause(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return cause == null ? Objects.requireNonNullElse(failure.getMessage(), failure.toString()) : firstCause(cause);
     }
 
     void bindAsService(LDAPConnection connection) throws LDAPException {

@@ -251,7 +251,8 @@ final class LdapAuthenticatorTest {
         server.shutDown(true);
         server = serving(pki.serverTls("/CN=directory.example", "elsewhere"), 0);
         LdapAuthenticator ldap = authenticator(4);
-        Found.of(ldap, "alice", "right").refused(Reason.PROVIDER_UNAVAILABLE, "127.0.0.1");
+        Found.of(ldap, "alice", "right")
+                .refused(Reason.PROVIDER_UNAVAILABLE, ": the server's certificate is not for 127.0.0.1");
     }
 
     @Test

@@ -67,8 +67,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
         description = "Administers a Craton HSM cluster through its administration API.",
         footerHeading = "%n",
         footer = {
-            "Exit codes: 0 success; 1 failed; 2 usage error; 3 denied; 4 no quorum or no node"
-                    + " reachable; 5 approval pending; 8 warning alert; 9 critical alert; 10 policy finding; 11 migration incomplete; 12 difference found."
+            "Exit codes: 0 success; 1 failed; 2 usage error; 3 denied; 4 no quorum or no node reachable; 5 approval"
+                    + " pending; 8 warning alert; 9 critical alert; 10 policy finding; 11 migration incomplete; 12"
+                    + " difference found."
         })
 public final class AdminCli implements GlobalOptions {
     private static final String PROFILE_VARIABLE = "CRATON_ADMIN_PROFILE";
@@ -219,7 +220,9 @@ public final class AdminCli implements GlobalOptions {
         }
         line.setParameterExceptionHandler(briefErrors(line.getParameterExceptionHandler()));
         return line.setCaseInsensitiveEnumValuesAllowed(true).setExecutionExceptionHandler((failure, command, _) -> {
-            command.getErr().println("craton-admin: " + messageOf(failure) + options.adviceOnDenial(failure));
+            // A refused sign-in has not used the saved credentials.
+            String advice = command.getCommand() instanceof LoginCommand ? "" : options.adviceOnDenial(failure);
+            command.getErr().println("craton-admin: " + messageOf(failure) + advice);
             command.getErr().flush();
             return failure instanceof CliException refused ? refused.exitCode() : ExitCode.FAILED;
         });

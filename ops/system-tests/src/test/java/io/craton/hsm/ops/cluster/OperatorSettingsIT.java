@@ -116,6 +116,8 @@ class OperatorSettingsIT {
         try (ApiClient second = ApiClient.anonymous(cluster.home(), "n2");
                 ApiClient third = ApiClient.anonymous(cluster.home(), "n3")) {
             String token = signInAsBob(second);
+            assertThat(admin.run("operator provider test corp --user bob").out())
+                    .contains("cn=readers", "viewer");
             await(() -> assertThat(operator(third, token).body()).contains("viewer"));
             try (JMXConnector jmx = new JmxClients(cluster.home()).connect("n3", null, "corp/bob", "right-bob")) {
                 MBeanServerConnection beans = jmx.getMBeanServerConnection();
@@ -127,7 +129,7 @@ class OperatorSettingsIT {
                 await(() -> assertThatThrownBy(beans::getMBeanCount).isInstanceOf(SecurityException.class));
             }
             await(() -> assertThat(operator(second, token).status()).isEqualTo(401));
-            assertThat(second.post("/api/v1/sign-in", BOB).status()).isEqualTo(401);
+            assertThat(second.post("/api/v1/sign-in", BOB).status()).isEqualTo(404);
         }
     }
 
@@ -186,6 +188,8 @@ class OperatorSettingsIT {
             submit(page, "Add LDAP directory", "Provider corp added", directoryFields("service"));
             page.getByLabel("Actions for corp").click();
             submit(page, "Change corp", "Change the sign-in provider corp", Map.of("groupsBase", "dc=example,dc=com"));
+            page.getByLabel("Actions for corp").click();
+            submit(page, "Test a user of corp", "cannot sign in. Groups: cn=readers", Map.of("user", "bob"));
 
             page.navigate(browser.url("n1") + "/operators/roles");
             open(page, "Grant roles");
